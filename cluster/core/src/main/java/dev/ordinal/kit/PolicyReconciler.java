@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import com.google.common.collect.Maps;
 import dev.ordinal.common.Printable;
+import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
@@ -38,6 +39,7 @@ final class PolicyReconciler implements Reconciler {
   private final Scheduler.Identity self;
   private final Policy policy;
   private final Engine engine;
+  private final WishRooms rooms;
   private final Name group;
   private final QueueReader queue;
   private volatile Map<String, WaitReason> waiting = Map.of();
@@ -57,6 +59,7 @@ final class PolicyReconciler implements Reconciler {
     this.policy = policy;
     this.queue = new QueueReader(new TaskQueue(self.cluster(), self.name()));
     this.engine = new Engine(store, self.realm());
+    this.rooms = new WishRooms(engine, self);
     this.group = new Name(self.cluster(), self.group());
   }
 
@@ -108,7 +111,7 @@ final class PolicyReconciler implements Reconciler {
     }
     fulfilled = done;
     WishRound round =
-        new WishRound(engine, seen, self, shares, !(policy instanceof UnexplainedPolicy));
+        new WishRound(engine, seen, self, shares, rooms, !(policy instanceof UnexplainedPolicy));
     boolean hasActed = round.start(open);
     hasActed |= stop(seen, unwanted, reasons);
     reasons.putAll(round.waiting());

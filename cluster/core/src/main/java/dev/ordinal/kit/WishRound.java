@@ -7,6 +7,7 @@ import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.ItemTooLargeException;
 import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.NoPlace;
+import dev.ordinal.manager.launch.RoomRequest;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class WishRound {
   private final Catalog seen;
   private final Scheduler.Identity self;
   private final Shares shares;
+  private final WishRooms rooms;
   private final Round round;
   private final Templates templates;
   private final Map<String, WaitReason> waiting = new LinkedHashMap<>();
@@ -72,11 +75,18 @@ final class WishRound {
     }
   }
 
-  WishRound(Engine engine, Catalog seen, Scheduler.Identity self, Shares shares, boolean explains) {
+  WishRound(
+      Engine engine,
+      Catalog seen,
+      Scheduler.Identity self,
+      Shares shares,
+      WishRooms rooms,
+      boolean explains) {
     this.explains = explains;
     this.seen = seen;
     this.self = self;
     this.shares = shares;
+    this.rooms = rooms;
     this.templates = new Templates(seen, self.cluster(), self.name());
     // A choice may depend on the policy's catalog, so the policy is asked again after a refusal.
     this.round = engine.round(self.cluster(), EngineSettings.ONE_ATTEMPT, RoundListener.NONE);
@@ -89,6 +99,7 @@ final class WishRound {
 
   /** Starts the wishes in this order, and returns whether there was anything to commit. */
   boolean start(List<Wish.Run> wishes) {
+    rooms.begin(wishes, shares);
     round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))));
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
       Wish.Run wish = wishes.get(index);
@@ -99,7 +110,29 @@ final class WishRound {
       }
     }
     var _ = round.finish();
-    return offered > 0;
+    return rooms.claim(this::request) || offered > 0;
+  }
+
+  /** It is void if a task has started since the policy's catalog. The next pass asks again. */
+  private Optional<RoomRequest> request(Wish.Run wish) {
+    if (!(resolve(wish) instanceof Templates.Valid(TaskTemplate template, _))) {
+      return Optional.empty();
+    }
+    List<NewTask> tasks = missing(wish, template);
+    if (tasks.isEmpty() || (tasks.size() < wish.count() && !wish.changes().isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new RoomRequest(
+            rooms.owner(wish.name()),
+            template,
+            tasks.size(),
+            wish.together(),
+            tasks.getFirst().where(),
+            whole(wish, tasks)
+                .premise()
+                .and(now ->
+                    tasks.stream().noneMatch(task -> now.hasTask(self.cluster(), task.id())))));
   }
 
   private boolean fitsSomewhere(Shape shape) {
@@ -110,12 +143,16 @@ final class WishRound {
   }
 
   private void start(Wish.Run wish) {
-    if (!explains && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
+    boolean holds = rooms.holds(wish);
+    if (!explains && !holds && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
+      rooms.lacksRoom(wish);
       return;
     }
-    WaitReason known = wish.together() && wish.count() > 1 ? null : withoutRoom.get(Shape.of(wish));
+    WaitReason known =
+        holds || (wish.together() && wish.count() > 1) ? null : withoutRoom.get(Shape.of(wish));
     if (known != null) {
       waiting.put(wish.name(), known);
+      rooms.lacksRoom(wish);
       return;
     }
     switch (resolve(wish)) {
@@ -153,9 +190,13 @@ final class WishRound {
     }
     List<WorkItem> items =
         wish.together() ? List.of(whole(wish, tasks)) : tasks.stream().map(WorkItem::of).toList();
-    for (WorkItem item : items) {
+    for (WorkItem plain : items) {
+      WorkItem item = plain.usingReservation(rooms.owner(wish.name()));
       boolean isOwn = shares.has(item.name());
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
+      if (result instanceof ItemResult.Blocked) {
+        rooms.lacksRoom(wish);
+      }
       if (!explains && result instanceof ItemResult.Blocked) {
         return;
       } else if (result instanceof ItemResult.Blocked(_, _, NoPlace why) && why.refusal() != null) {

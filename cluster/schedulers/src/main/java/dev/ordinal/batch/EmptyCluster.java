@@ -1,11 +1,13 @@
 package dev.ordinal.batch;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.Shape;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
@@ -18,23 +20,37 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A cluster as it would be without any task, and with every instance active and connected. A job
  * that does not fit here waits in vain.
  */
 final class EmptyCluster {
-  private final List<Instance> instances;
+  private final Resources capacity;
+  private final Supplier<List<Instance>> instances;
   private final Map<Request, Optional<WaitReason>> known = new HashMap<>();
 
   private record Request(Shape shape, int together) {}
 
   EmptyCluster(Catalog seen, String cluster) {
-    this.instances =
+    List<InstanceState> states =
         seen.instanceStatesFrom(cluster, "")
             .filter(state -> state.instance().isRegistered())
-            .map(EmptyCluster::emptied)
             .toList();
+    this.capacity =
+        states.stream()
+            .map(state -> Resources.of(state.instance()))
+            .reduce(Resources.NONE, Resources::plus);
+    this.instances = Suppliers.memoize(() -> states.stream().map(EmptyCluster::emptied).toList());
+  }
+
+  Resources capacity() {
+    return capacity;
+  }
+
+  List<Instance> instances() {
+    return instances.get();
   }
 
   private static Instance emptied(InstanceState state) {
@@ -61,7 +77,7 @@ final class EmptyCluster {
 
   /** Why the job does not fit. Empty if it does, or if the cluster has no instances yet. */
   Optional<WaitReason> whyNot(Candidate job) {
-    return instances.isEmpty()
+    return instances().isEmpty()
         ? Optional.empty()
         : known.computeIfAbsent(new Request(job.shape(), job.together()), this::whyNot);
   }
@@ -78,7 +94,7 @@ final class EmptyCluster {
             List.of());
     List<Instance> filled = new ArrayList<>();
     int placed = 0;
-    for (Instance empty : instances) {
+    for (Instance empty : instances()) {
       Instance instance = empty;
       while (Planner.obstacle(instance, need, rules) == null) {
         if (++placed >= request.together()) {

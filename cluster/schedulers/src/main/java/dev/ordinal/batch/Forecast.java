@@ -2,13 +2,15 @@ package dev.ordinal.batch;
 
 import com.google.common.collect.Iterables;
 import dev.ordinal.batch.model.JobState;
-import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.plan.Backlog;
+import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.QueuePlanner;
-import dev.ordinal.batch.plan.Room;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Census;
+import dev.ordinal.manager.launch.RoomMaker;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.preemption.Means;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -34,13 +36,22 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     Shapes shapes = new Shapes();
     jobs.filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
-    Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
-    Room room = Rooms.of(seen, cluster, Rooms.capacity(seen, cluster), now);
-    SequencedMap<String, Turn> turns = new LinkedHashMap<>();
     EmptyCluster empty = new EmptyCluster(seen, cluster);
+    CatalogRoom room = new CatalogRoom(seen, cluster, empty, now);
+    SequencedMap<String, Turn> turns = new LinkedHashMap<>();
+    boolean isFirst = true;
     for (Turn turn :
-        new QueuePlanner(queue, backlog, room, now, new Random(0)).forecast().turns()) {
-      turns.put(turn.candidate().name(), turn.preferring(() -> empty.whyNot(turn.candidate())));
+        new QueuePlanner(room.queue(), backlog, room, new Random(0)).forecast().turns()) {
+      Candidate job = turn.candidate();
+      Turn explained = turn.preferring(() -> empty.whyNot(job));
+      if (turn.claim() == Turn.Claim.ROOM) {
+        Means means = new Means(room.reach(), isFirst && room.isOld(job));
+        explained =
+            explained.withRoom(() ->
+                RoomMaker.dryRun(new Census(seen, cluster, now), JobClaims.request(job), means));
+        isFirst = false;
+      }
+      turns.put(job.name(), explained);
     }
     return new Forecast(seen.order(), Collections.unmodifiableSequencedMap(turns));
   }

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Turns what the queue has decided into items for the engine. */
 final class JobItems {
@@ -44,18 +43,16 @@ final class JobItems {
    * The item that starts tasks of a slice, and records that in its row.
    *
    * @param places the planned instance of each task, by number
-   * @param reserved the instances that are kept for a waiting job
    */
-  static WorkItem item(
-      Candidate job, Slice slice, Map<Integer, String> places, Set<String> reserved) {
+  static WorkItem item(Candidate job, Slice slice, Map<Integer, String> places) {
     Map<Integer, String> ids = new HashMap<>();
     List<NewTask> tasks = new ArrayList<>();
     places.forEach((number, instance) -> {
       String id = TaskTemplate.id(slice.origin(number), 0);
       ids.put(number, id);
-      tasks.add(new NewTask(template(job, number), id, new Planned(instance, reserved)));
+      tasks.add(new NewTask(template(job, number), id, new Planned(instance)));
     });
-    return changing(slice, slice.started(ids), tasks);
+    return changing(slice, slice.started(ids), tasks).usingReservation(job.job().group());
   }
 
   /** The item that replaces a slice and starts these tasks, unless the slice has changed. */
@@ -65,8 +62,8 @@ final class JobItems {
         .writing((draft, _) -> JobRows.put(draft, before, after));
   }
 
-  /** The planned instance. If another scheduler has filled it, the best that is not reserved. */
-  private record Planned(String instance, Set<String> reserved) implements Where.Search {
+  /** The planned instance. If another scheduler has filled it, the best one. */
+  private record Planned(String instance) implements Where.Search {
     @Override
     public Optional<Instance> next(Planner planner, Need need, Rules rules, List<Instance> taken) {
       if (!taken.isEmpty()) {
@@ -76,12 +73,7 @@ final class JobItems {
       return fleet
           .instance(instance)
           .filter(each -> Planner.obstacle(each, need, rules) == null)
-          .or(() ->
-              planner.choose(
-                  need,
-                  rules,
-                  planner.choice(rules),
-                  reserved.stream().flatMap(id -> fleet.instance(id).stream()).toList()));
+          .or(() -> planner.choose(need, rules, planner.choice(rules), List.of()));
     }
   }
 }

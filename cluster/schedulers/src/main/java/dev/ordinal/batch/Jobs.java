@@ -20,8 +20,6 @@ import dev.ordinal.manager.model.TaskDefinition;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
@@ -224,32 +222,6 @@ public record Jobs(ClusterStore store, InstantSource clock) {
                 .filter(job -> job.isOver() && job.equals(each.job()))
                 .ifPresent(job -> JobRows.delete(draft, job)),
         progress);
-  }
-
-  /**
-   * Stops tasks of less important jobs, unless one of their slices or {@code important} has
-   * changed. That takes one transaction, unless they are too many.
-   *
-   * @param victims the numbers of the tasks in each slice
-   */
-  void preempt(Job important, Map<Slice, List<Integer>> victims) {
-    UnaryOperator<Slice> yielding =
-        slice -> slice.yielding(Objects.requireNonNull(victims.get(slice)));
-    List<Slice> left = List.copyOf(victims.keySet());
-    while (!left.isEmpty()) {
-      List<Slice> batch = firstBatch(left, slice -> yielding.apply(slice).stopping().size());
-      int done =
-          store.change(draft -> {
-            boolean isUnchanged =
-                JobRows.head(draft, important.name()).equals(Optional.of(important))
-                    && batch.stream().allMatch(slice -> JobRows.isUnchanged(draft, slice));
-            return isUnchanged
-                ? draft.changeSome(
-                    batch, (part, slice) -> JobRows.put(part, slice, yielding.apply(slice)))
-                : 0;
-          });
-      left = done == 0 ? List.of() : left.subList(done, left.size());
-    }
   }
 
   private <T> void inBatches(

@@ -6,6 +6,8 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.preemption.RoomPlan;
+import dev.ordinal.manager.preemption.Slot;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Describes jobs in lines of text. */
@@ -59,13 +62,18 @@ final class Lines {
       words.add("It starts %s.".formatted(Phrases.count(turn.places().size(), "task")));
     }
     turn.reason().map(wording).ifPresent(words::addAll);
-    if (turn.way() != null) {
-      words.add("Instances reserved for it: %d.".formatted(turn.way().places().size()));
-      turn.way()
-          .stops()
-          .forEach((job, tasks) ->
-              words.add("It stops %s of %s.".formatted(Phrases.count(tasks.size(), "task"), job)));
+    RoomPlan room = turn.room().get();
+    if (room.slots().size() > turn.places().size()) {
+      words.add(
+          "Instances reserved for it: %d."
+              .formatted(room.slots().stream().map(Slot::instance).distinct().count()));
     }
+    Map<String, Integer> stops = new TreeMap<>();
+    room.victims()
+        .forEach(
+            task -> stops.merge(Job.nameIn(task.group()).orElse(task.group()), 1, Integer::sum));
+    stops.forEach((owner, tasks) ->
+        words.add("It stops %s of %s.".formatted(Phrases.count(tasks, "task"), owner)));
     return words.stream().map(Printable::line).toList();
   }
 

@@ -1,13 +1,12 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
-import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.JobReview;
 import dev.ordinal.batch.plan.QueuePlanner;
-import dev.ordinal.batch.plan.Room;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
@@ -17,15 +16,16 @@ import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemTooLargeException;
+import dev.ordinal.manager.launch.RoomMaker;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.preemption.Means;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
@@ -42,10 +42,10 @@ final class QueueRunner {
   private final String cluster;
   private final JobIndex index;
   private final Duty duty;
-  private final WayMaker wayMaker;
+  private final JobClaims claims;
 
   /** Null after a change of the instances. */
-  private @Nullable Amount capacity;
+  private @Nullable EmptyCluster empty;
 
   QueueRunner(Engine engine, String cluster) {
     this.engine = engine;
@@ -53,7 +53,7 @@ final class QueueRunner {
     this.cluster = cluster;
     this.index = new JobIndex(cluster);
     this.duty = new Duty(cluster);
-    this.wayMaker = new WayMaker(new Jobs(store, engine.clock()), cluster);
+    this.claims = new JobClaims(new RoomMaker(engine, cluster));
   }
 
   JobIndex index() {
@@ -70,11 +70,11 @@ final class QueueRunner {
   }
 
   void instancesChanged() {
-    capacity = null;
+    empty = null;
   }
 
   Revisit run(Shares shares) {
-    if (index.backlog().jobs().isEmpty() && store.latest().held(cluster).isEmpty()) {
+    if (index.backlog().jobs().isEmpty() && !claims.hasReservations()) {
       return Revisit.NEVER;
     } else if (!duty.isServing(shares)) {
       return Revisit.SOON;
@@ -128,36 +128,65 @@ final class QueueRunner {
     return !old.isEmpty();
   }
 
-  /** Returns whether there were tasks to start. */
+  /** Returns whether there were tasks to start, or room was claimed. */
   private boolean plan(Moment now) {
+    Catalog before = store.latest();
+    // A scheduler of release 0.3.0 holds room in the counters.
+    before.held(cluster).keySet().stream()
+        .filter(group -> group.startsWith(Job.GROUP))
+        .forEach(group -> store.giveBack(before, cluster, group));
     Catalog seen = store.latest();
-    if (capacity == null) {
-      capacity = Rooms.capacity(seen, cluster);
+    if (empty == null) {
+      empty = new EmptyCluster(seen, cluster);
+      index.backlog().reconsider(empty::instances);
     }
-    Room room = Rooms.of(seen, cluster, capacity, now);
-    Queue queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
+    CatalogRoom room = new CatalogRoom(seen, cluster, empty, now);
     QueuePlanner.Pass pass =
-        new QueuePlanner(queue, index.backlog(), room, now, engine.chance()).plan(STARTS_MAX);
-    Map<Slice.Id, WorkItem> starts = new LinkedHashMap<>();
-    pass.turns().forEach(turn -> starts.putAll(starts(turn, room, pass.reserved())));
-    commit(starts);
-    refresh(wayMaker.apply(seen, room, pass));
-    return !starts.isEmpty();
+        new QueuePlanner(room.queue(), index.backlog(), room, engine.chance()).plan(STARTS_MAX);
+    claims.begin(pass, index.backlog(), room);
+    return carryOut(pass.turns(), room);
   }
 
-  /** One item for each slice. The first also gives back the room that is held for the job. */
-  private static Map<Slice.Id, WorkItem> starts(Turn turn, Room room, Set<String> reserved) {
-    Candidate job = turn.candidate();
+  /** A claim comes after the starts of its own rank or a higher one, and before all others. */
+  private boolean carryOut(List<Turn> turns, CatalogRoom room) {
+    boolean hasActed = turns.stream().anyMatch(turn -> !turn.places().isEmpty());
+    int started = 0;
+    for (Turn turn : turns) {
+      Optional<Means> means = claims.means(turn, room);
+      if (means.isPresent()) {
+        int from = started;
+        while (started < turns.size()
+            && !turn.candidate()
+                .entitlement()
+                .outranks(turns.get(started).candidate().entitlement())) {
+          started++;
+        }
+        start(turns.subList(from, started));
+        hasActed |=
+            index
+                .backlog()
+                .job(turn.candidate().name())
+                .map(job -> claims.claim(turn, job, means.get()))
+                .orElse(false);
+      }
+    }
+    start(turns.subList(started, turns.size()));
+    return hasActed;
+  }
+
+  /** Commits one item for each slice. */
+  private void start(List<Turn> turns) {
     Map<Slice.Id, WorkItem> items = new LinkedHashMap<>();
-    Slice.Id.ofTasks(job.name(), turn.places().keySet())
-        .forEach((id, numbers) -> {
-          Map<Integer, String> places =
-              turn.places().subMap(numbers.getFirst(), numbers.getLast() + 1);
-          WorkItem item = JobItems.item(job, job.state().slice(id.index()), places, reserved);
-          boolean holds = items.isEmpty() && room.held().containsKey(job.name());
-          items.put(id, holds ? item.usingReservation(job.job().group()) : item);
-        });
-    return items;
+    for (Turn turn : turns) {
+      Candidate job = turn.candidate();
+      Slice.Id.ofTasks(job.name(), turn.places().keySet())
+          .forEach((id, numbers) -> {
+            Map<Integer, String> places =
+                turn.places().subMap(numbers.getFirst(), numbers.getLast() + 1);
+            items.put(id, JobItems.item(job, job.state().slice(id.index()), places));
+          });
+    }
+    commit(items);
   }
 
   /** The rows say afterwards what was committed. The next pass decides the rest anew. */

@@ -6,10 +6,12 @@ import dev.ordinal.blox.plan.DaemonPlan;
 import dev.ordinal.blox.plan.EnvironmentReview;
 import dev.ordinal.blox.plan.EnvironmentService;
 import dev.ordinal.kit.Reconciler;
+import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.WaitRecords;
@@ -27,6 +29,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.Waiting;
 import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.services.ServiceRooms;
 import dev.ordinal.services.TaskFacts;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.ServicePlan;
@@ -55,12 +58,14 @@ public final class DaemonReconciler implements Reconciler {
 
   private final Engine engine;
   private final ClusterStore store;
+  private final ServiceRooms rooms;
   private final Duration healthyAfter;
 
   /** Uses the store and the clock of {@code engine}. */
   public DaemonReconciler(Engine engine, Duration healthyAfter) {
     this.engine = engine;
     this.store = engine.store();
+    this.rooms = new ServiceRooms(engine);
     this.healthyAfter = healthyAfter;
   }
 
@@ -104,6 +109,7 @@ public final class DaemonReconciler implements Reconciler {
         .map(environment -> reconcile(seen, environment, shares))
         .orElseGet(() -> {
           record(item, null);
+          rooms.release(seen, new Name(item.cluster(), Situation.ENVIRONMENT_GROUP + item.name()));
           return Revisit.NEVER;
         });
   }
@@ -122,11 +128,12 @@ public final class DaemonReconciler implements Reconciler {
         EnvironmentReview.plan(
             environment,
             arn -> definitions.computeIfAbsent(arn, _ -> seen.definition(arn).orElseThrow()),
-            seen.forPlacement(cluster),
+            ReservationRows.fleetFor(seen, cluster, environment.group()).instances(),
             seen.tasks(cluster, environment.group()),
             new Health(facts.now(), healthyAfter, facts::checkTime));
     List<ItemResult> starts = start(seen, environment, plan, shares);
     boolean areStarted = starts.stream().allMatch(ItemResult.Committed.class::isInstance);
+    claimRoom(seen, environment, plan);
     settle(seen, environment, plan);
     record(
         item(environment),
@@ -163,13 +170,7 @@ public final class DaemonReconciler implements Reconciler {
       Catalog seen, Environment environment, DaemonPlan plan, Shares shares) {
     List<NewTask> tasks = new ArrayList<>();
     for (DaemonDeployment deployment : environment.deployments()) {
-      TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();
-      TaskTemplate daemon =
-          TaskTemplate.of(
-              environment.clusterName(),
-              definition,
-              EnvironmentService.rules(environment, definition),
-              deployment.id());
+      TaskTemplate daemon = template(seen, environment, deployment);
       plan.starts()
           .getOrDefault(deployment.id(), new TreeMap<>())
           .forEach((instance, origin) -> {
@@ -181,9 +182,38 @@ public final class DaemonReconciler implements Reconciler {
     }
     Round round = engine.round(environment.clusterName());
     for (NewTask task : tasks) {
-      var _ = round.offer(WorkItem.of(task).onlyIf(now -> isAsSeen(now, environment)));
+      var _ =
+          round.offer(
+              WorkItem.of(task)
+                  .onlyIf(now -> isAsSeen(now, environment))
+                  .usingReservation(environment.group()));
     }
     return round.finish();
+  }
+
+  private static TaskTemplate template(
+      Catalog seen, Environment environment, DaemonDeployment deployment) {
+    TaskDefinition definition = seen.definition(deployment.taskDefinition()).orElseThrow();
+    return TaskTemplate.of(
+        environment.clusterName(),
+        definition,
+        EnvironmentService.rules(environment, definition),
+        deployment.id());
+  }
+
+  /** The claim includes the starts that are left to other copies, so that they keep their room. */
+  private void claimRoom(Catalog seen, Environment environment, DaemonPlan plan) {
+    List<String> lacking = new ArrayList<>(plan.crowded());
+    plan.starts().values().forEach(places -> lacking.addAll(places.keySet()));
+    rooms.trimDaemon(
+        seen, new Name(environment.clusterName(), environment.group()), !lacking.isEmpty());
+    if (!plan.crowded().isEmpty()) {
+      boolean _ =
+          rooms.claimOn(
+              template(seen, environment, environment.present().orElseThrow()),
+              lacking,
+              now -> isAsSeen(now, environment));
+    }
   }
 
   /** Stores the result unless the environment has changed, as another deployment may count now. */

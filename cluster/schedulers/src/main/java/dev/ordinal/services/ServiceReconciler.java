@@ -1,9 +1,11 @@
 package dev.ordinal.services;
 
 import dev.ordinal.kit.Reconciler;
+import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.Touched;
@@ -51,6 +53,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
   private final ClusterStore store;
   private final InstantSource clock;
   private final ServiceTasks tasks;
+  private final ServiceRooms rooms;
   private final ServiceScheduler.Pace pace;
   private final LostInstances lost = new LostInstances();
   private final PortCheck ports;
@@ -67,6 +70,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     this.store = engine.store();
     this.clock = engine.clock();
     this.tasks = new ServiceTasks(engine, clock);
+    this.rooms = new ServiceRooms(engine);
     this.pace = pace;
   }
 
@@ -185,7 +189,8 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       if (next == Revisit.WITH_INSTANCES && demand.rules().queriesLookAtTasks()) {
         next = Revisit.SOON;
       }
-      List<Instance> registered = seen.fleet(service.clusterName()).instances();
+      List<Instance> registered =
+          ReservationRows.fleetFor(seen, service.clusterName(), service.group()).instances();
       ServiceWaits waits = new ServiceWaits(service, demand, plan, served, situation, registered);
       if (!explain(waits, targets) && next != Revisit.NEXT) {
         next = Revisit.SOON;
@@ -231,7 +236,13 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
         events.tellOnce(Notice.refused(refusal.get()));
         return steps.record(refusal.get());
       }
-      Optional<WaitReason.NoPlace> unplaced = waits.unplaced(this::need);
+      Optional<WaitReason.NoPlace> unplaced =
+          waits
+              .unplaced(this::need)
+              .map(none ->
+                  none.withReserved(
+                      ReservationRows.in(seen, managed.service().clusterName())
+                          .instancesOfOthers(managed.service().group())));
       unplaced.ifPresent(none -> steps.unplaced(none, waits.demand().need()));
       WaitReason ofTargets =
           targets.unknown().isEmpty() ? null : new WaitReason.NoAddress(Traffic.ADDRESS);
@@ -253,6 +264,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
 
     private Revisit carryOut(ServicePlan plan, TargetPlan targets, Shares shares) {
 
+      rooms.trim(seen, managed.service(), plan, own);
       int others = 0;
       boolean isWorkLeft =
           plan.stops().size() == ServicePlan.STOPS_MAX && !targets.stops().isEmpty();
@@ -265,6 +277,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       List<TargetPlan.Stop> stops = new ArrayList<>(targets.stops());
       stops.addAll(traffic.failed(new TargetChanges(events, ports).apply(targets)));
       steps.stop(stops, facts::isProtected);
+      tasks.claim(seen, managed, plan.starts(), rooms);
       if (isWorkLeft) {
         return Revisit.NEXT;
       } else if (!isSettled(plan, targets)) {

@@ -71,18 +71,14 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
                           new Where.On(List.of(instance))));
         };
     Round round = engine.round(service.clusterName());
-    long generation = ServiceRecords.generation(seen, service);
-    // The tasks of a lost instance count again when it returns.
-    List<String> lost = managed.details().lostInstances();
-    Predicate<Catalog> isWanted =
-        now ->
-            ServiceRecords.generation(now, service) == generation
-                && (lost.isEmpty()
-                    || ServiceRecords.joined(now, service).details().lostInstances().equals(lost));
+    Predicate<Catalog> isWanted = isWanted(seen, managed);
     int placed = 0;
     for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
       boolean isBlocked =
-          round.offer(WorkItem.of(rest.next()).onlyIf(isWanted)).orElse(null)
+          round
+                  .offer(
+                      WorkItem.of(rest.next()).onlyIf(isWanted).usingReservation(service.group()))
+                  .orElse(null)
               instanceof ItemResult.Blocked;
       placed += isBlocked ? 0 : 1;
       if ((isBlocked && starts instanceof Starts.Anywhere) || hasChanged(seen, service)) {
@@ -93,6 +89,46 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
         .map(each -> each.item().name())
         .filter(id -> engine.store().latest().hasTask(service.clusterName(), id))
         .toList();
+  }
+
+  private static Predicate<Catalog> isWanted(Catalog seen, ManagedService managed) {
+    Service service = managed.service();
+    long generation = ServiceRecords.generation(seen, service);
+    // The tasks of a lost instance count again when it returns.
+    List<String> lost = managed.details().lostInstances();
+    return now ->
+        ServiceRecords.generation(now, service) == generation
+            && (lost.isEmpty()
+                || ServiceRecords.joined(now, service).details().lostInstances().equals(lost));
+  }
+
+  /**
+   * Claims room for the first of these starts that lacks it. The claim is void once one of its
+   * tasks has started.
+   */
+  void claim(Catalog seen, ManagedService managed, List<Starts> all, ServiceRooms rooms) {
+    Service service = managed.service();
+    int count = Math.min(STARTS_MAX, all.stream().mapToInt(Starts::count).sum());
+    for (Starts starts : all) {
+      TaskTemplate tasks = template(seen, managed, starts.deployment());
+      Predicate<Catalog> isWanted = isWanted(seen, managed);
+      boolean isBlocked =
+          switch (starts) {
+            case Starts.Anywhere _ ->
+                rooms.claim(
+                    tasks,
+                    starts.count(),
+                    isWanted.and(now ->
+                        free(seen, service, "")
+                            .limit(count)
+                            .noneMatch(id -> now.hasTask(service.clusterName(), id))));
+            case Starts.OneOnEach(_, List<String> instances) ->
+                rooms.claimOn(tasks, instances, isWanted);
+          };
+      if (isBlocked) {
+        return;
+      }
+    }
   }
 
   /**

@@ -10,6 +10,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.SimulatedEcs;
@@ -124,13 +125,13 @@ class BatchLifeIT {
     jobs.submit("wide", wish(PLACES - 1, false, "x"));
     awaitStarted("wide", PLACES - 1);
     jobs.submit("gang", wish(PLACES, true, "x"));
-    cluster.advanceUntil(() -> !store.current().held("default").isEmpty());
+    cluster.advanceUntil(() -> !ReservationRows.in(store.current(), "default").all().isEmpty());
     assertThat(ecs.call("RunTask", "{'taskDefinition': 'grade'}").toString())
         .contains("RESOURCE:CPU");
 
     jobs.cancel("wide");
     awaitStarted("gang", PLACES);
-    assertThat(store.current().held("default")).isEmpty();
+    assertThat(ReservationRows.in(store.current(), "default").all()).isEmpty();
   }
 
   private void awaitStarted(String job, int count) {

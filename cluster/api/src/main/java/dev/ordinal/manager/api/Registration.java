@@ -4,6 +4,7 @@ import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.KeptRoom;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Cluster;
@@ -103,6 +104,9 @@ record Registration(ApiContext site) {
     String id =
         site.change(draft -> {
           String stored = store(draft, asked, newId, fresh);
+          if (draft.registered(cluster, stored).isEmpty()) {
+            new KeptRoom(seen, draft).onNewInstance(cluster, stored, fresh);
+          }
           AgentKeys.bind(request.rights(), draft, cluster, stored);
           return stored;
         });

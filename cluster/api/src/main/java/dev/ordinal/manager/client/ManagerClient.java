@@ -38,6 +38,10 @@ public final class ManagerClient {
   private static final Logger LOG = LoggerFactory.getLogger(ManagerClient.class);
   private static final JsonMapper MAPPER = Times.SECONDS.mapper();
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** A request that preempts waits for its victims. */
+  private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(60);
+
   private static final Duration PAUSE_MIN = Duration.ofMillis(100);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
   private static final Duration WARNING_PAUSE = Duration.ofMinutes(1);
@@ -255,7 +259,7 @@ public final class ManagerClient {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(manager)
             .version(HttpClient.Version.HTTP_1_1)
-            .timeout(PATIENCE)
+            .timeout(ANSWER_PATIENCE)
             .header("Content-Type", "application/x-amz-json-1.1")
             .header("X-Amz-Target", "AmazonEC2ContainerServiceV20141113." + operation)
             .POST(HttpRequest.BodyPublishers.ofString(content));

@@ -169,7 +169,13 @@ public final class TaskUpdates {
       draft
           .task(update.task.cluster(), update.task.name())
           .map(Versioned::value)
-          .ifPresent(task -> draft.update(task, update.next.apply(task, draft)));
+          .ifPresent(task -> {
+            Task.Progress next = update.next.apply(task, draft);
+            draft.update(task, next);
+            if (!update.wasRefused) { // A task must stop even if the store has no lease left.
+              new KeptRoom(seen, draft).afterUpdate(task, next);
+            }
+          });
     } catch (RuntimeException failure) {
       if (isCurrent) {
         update.done.completeExceptionally(failure);

@@ -2,12 +2,14 @@ package dev.ordinal.manager.launch;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.preemption.Reservations;
 import dev.ordinal.manager.waiting.EcsWords;
 import dev.ordinal.manager.waiting.Rejection;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -48,23 +50,32 @@ public record PlacementExplanation(
   public static PlacementExplanation of(
       Catalog seen, String cluster, String definition, List<PlacementConstraint> constraints) {
     List<InstanceState> instances = seen.instanceStates(seen.activeCluster(cluster));
-    return on(instances, seen.usableDefinition(definition), constraints);
+    return on(
+        instances,
+        seen.usableDefinition(definition),
+        constraints,
+        ReservationRows.in(seen, seen.activeCluster(cluster)));
   }
 
   /** The same for these instances only. */
   private static PlacementExplanation on(
-      List<InstanceState> instances, TaskDefinition known, List<PlacementConstraint> constraints) {
+      List<InstanceState> instances,
+      TaskDefinition known,
+      List<PlacementConstraint> constraints,
+      Reservations reserved) {
     Rules rules = PlacementRules.of("family:" + known.family(), known, constraints, List.of());
     Need need = Needs.of(known);
     SortedMap<String, String> reasons = new TreeMap<>();
     SortedMap<String, String> details = new TreeMap<>();
     for (InstanceState state : instances) {
-      Obstacle obstacle = Planner.obstacle(state.forPlacement(), need, rules);
+      Instance planned = reserved.masked(state.forPlacement());
+      Obstacle obstacle = Planner.obstacle(planned, need, rules);
       reasons.put(state.id(), obstacle == null ? FITS : EcsWords.reason(obstacle));
       Optional<String> detail =
           obstacle == null
               ? NoEffect.on(state.instance(), known).map(fields -> "no effect there: " + fields)
-              : detail(obstacle, state.forPlacement(), need, rules, Optional.of(state.instance()));
+              : detail(obstacle, planned, need, rules, Optional.of(state.instance()))
+                  .or(() -> holder(reserved, state.id()));
       detail.ifPresent(text -> details.put(state.id(), text));
     }
     return new PlacementExplanation(reasons, details);
@@ -84,6 +95,7 @@ public record PlacementExplanation(
         ids.forEach(id -> reasons.put(id, MISSING));
       }
       TaskTemplate template = each.task().template();
+      Reservations reserved = ReservationRows.in(seen, template.cluster());
       Map<String, Obstacle> obstacles = each.obstacles();
       for (Instance instance : each.instances()) {
         Obstacle obstacle = obstacles.get(instance.id());
@@ -95,11 +107,18 @@ public record PlacementExplanation(
                   each.need(),
                   template.rules(),
                   seen.instance(template.cluster(), instance.id()))
+              .or(() -> holder(reserved, instance.id()))
               .ifPresent(text -> details.put(instance.id(), text));
         }
       }
     }
     return new PlacementExplanation(reasons, details);
+  }
+
+  private static Optional<String> holder(Reservations reserved, String instance) {
+    return reserved.on(instance).stream()
+        .findFirst()
+        .map(first -> "room is reserved for " + first.owner());
   }
 
   /** What exactly keeps a task from an instance, where the reason of ECS is only one word. */

@@ -174,7 +174,7 @@ public final class Round {
     }
   }
 
-  private static EcsException shuttingDown() {
+  static EcsException shuttingDown() {
     Thread.currentThread().interrupt();
     return new EcsException(EcsException.Kind.SERVER, "This program is shutting down.");
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.launch;
 
 import com.google.common.collect.Lists;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.Versioned;
@@ -9,6 +10,8 @@ import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.preemption.Means;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,14 @@ import org.jspecify.annotations.Nullable;
  * twice.
  */
 public record TaskRequests(Engine engine) {
+  /** How long a request waits for its victims. Clients give up after a minute. */
+  private static final Duration WAIT_MAX = Duration.ofSeconds(45);
+
+  /** It takes no victim with a longer stop timeout, and none once less than that is left. */
+  private static final Duration STOP_MAX = Duration.ofSeconds(30);
+
+  private static final Duration POLL = Duration.ofMillis(50);
+
   /**
    * What became of a request.
    *
@@ -56,7 +68,8 @@ public record TaskRequests(Engine engine) {
   }
 
   /**
-   * Starts those tasks that do not exist yet, until no instance has room.
+   * Starts those tasks that do not exist yet, until no instance has room. If it preempts, it waits
+   * for the victims.
    *
    * @param together start all or none
    * @throws EcsException if a different request with the same token has started one of them
@@ -77,8 +90,62 @@ public record TaskRequests(Engine engine) {
     return ids.stream().map(id -> new NewTask(tasks, id)).toList();
   }
 
-  /** Each turn of the loop starts a task, finds one started, or gives one up. */
   private Started run(TaskTemplate template, List<NewTask> wanted, boolean together) {
+    Started started = place(template, wanted, together);
+    if (started.unplaced().stream().allMatch(each -> each.refusal() != null)
+        || RoomMaker.reach(engine.store().latest(), template.cluster()) == Means.Reach.NONE) {
+      return started;
+    }
+    RoomMaker maker = new RoomMaker(engine, template.cluster());
+    Host host = engine.store().host();
+    long end = host.nanoTime() + WAIT_MAX.toNanos();
+    try {
+      while (!started.unplaced().isEmpty() && end - host.nanoTime() > 0) {
+        if (end - host.nanoTime() > STOP_MAX.plus(POLL).toNanos()) {
+          Means.Reach reach = RoomMaker.reach(engine.store().latest(), template.cluster());
+          boolean _ =
+              maker.claim(
+                  request(wanted, started, together), new Means(reach, false, STOP_MAX.toMillis()));
+        }
+        if (maker.reservations().of(owner(wanted)).isEmpty()) {
+          return place(template, wanted, together);
+        }
+        host.sleep(POLL);
+        started = place(template, wanted, together);
+      }
+      return started;
+    } catch (InterruptedException closing) {
+      throw Round.shuttingDown();
+    } finally {
+      maker.release(owner(wanted));
+    }
+  }
+
+  /** It is never the group, because a request can name that of another owner. */
+  private static String owner(List<NewTask> wanted) {
+    return "request:" + wanted.getFirst().id();
+  }
+
+  private static RoomRequest request(List<NewTask> wanted, Started started, boolean together) {
+    List<NewTask> open =
+        wanted.stream().filter(task -> !started.tasks().contains(task.id())).toList();
+    TaskTemplate template = open.getFirst().template();
+    List<String> instances =
+        open.stream()
+            .flatMap(task ->
+                task.where() instanceof Where.On(List<String> ids) ? ids.stream() : Stream.empty())
+            .toList();
+    return new RoomRequest(
+        owner(wanted),
+        template,
+        open.size(),
+        together,
+        instances.isEmpty() ? Where.BEST : new Where.On(instances),
+        now -> open.stream().noneMatch(task -> now.hasTask(template.cluster(), task.id())));
+  }
+
+  /** Each turn of the loop starts a task, finds one started, or gives one up. */
+  private Started place(TaskTemplate template, List<NewTask> wanted, boolean together) {
     TaskRequest request = template.options().request();
     ClientToken token = request == null ? null : request.clientToken();
     Round round = engine.round(template.cluster());
@@ -96,7 +163,8 @@ public record TaskRequests(Engine engine) {
       // If another request with this token takes the first ID, none of these tasks may start.
       boolean isAtomic = together || (token != null && present.isEmpty());
       for (List<NewTask> some : Lists.partition(open, isAtomic ? open.size() : 1)) {
-        var _ = round.offer(WorkItem.of(some.getFirst().id(), some));
+        var _ =
+            round.offer(WorkItem.of(some.getFirst().id(), some).usingReservation(owner(wanted)));
       }
       round.finish().forEach(result -> note(result, open, unplaced));
     }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class Space {
   private final Instance base;
   private final Map<String, Integer> gpus = new LinkedHashMap<>();
-  private final SortedMap<Port, Integer> portUsers = new TreeMap<>();
+  private final Map<Port, Integer> portUsers = new TreeMap<>();
   private final SortedMap<String, Integer> groups;
   private long cpu;
   private long memory;

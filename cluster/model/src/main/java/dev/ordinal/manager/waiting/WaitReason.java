@@ -29,7 +29,7 @@ public sealed interface WaitReason {
    *
    * @param rejections one for each obstacle, in the order of the checks
    * @param closest null if no instance has an obstacle
-   * @param reserved the number of instances that are reserved for another job
+   * @param reserved the number of instances with room that is reserved for other tasks
    * @param declined the number of instances that fit, but that the scheduler did not choose
    * @param placeable how many of the {@code wanted} tasks have room
    * @param wanted how many tasks must start together

@@ -63,7 +63,7 @@ public final class WaitWords {
     List<String> sentences = new ArrayList<>();
     none.rejections().forEach(each -> sentences.add(on(each.instances(), clause(each))));
     if (none.reserved() > 0) {
-      sentences.add(on(none.reserved(), "the room is reserved for another job"));
+      sentences.add(on(none.reserved(), "the room is reserved for other tasks"));
     }
     if (none.declined() > 0) {
       sentences.add(on(none.declined(), "the task fits, but the scheduler did not choose it"));

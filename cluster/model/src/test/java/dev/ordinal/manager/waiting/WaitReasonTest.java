@@ -55,7 +55,7 @@ class WaitReasonTest {
                 + " free.",
             "On 1 instance, too little memory is free: the task needs 100 MiB, and at most 9 MiB"
                 + " are free.",
-            "On 4 instances, the room is reserved for another job.");
+            "On 4 instances, the room is reserved for other tasks.");
   }
 
   @Test

@@ -48,7 +48,7 @@ public record JobTask(State state, @Nullable String task, int starts, int failur
     return new JobTask(State.WAITING, task, starts, failures);
   }
 
-  JobTask stopping() {
+  public JobTask stopping() {
     return state == State.STARTED ? new JobTask(State.STOPPING, task, starts, failures) : this;
   }
 

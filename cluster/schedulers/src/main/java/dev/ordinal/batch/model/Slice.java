@@ -134,16 +134,6 @@ public record Slice(Job job, int index, List<JobTask> parts) {
     return with(after);
   }
 
-  /** Returns the slice with some tasks preempted. A gang is preempted as a whole. */
-  public Slice yielding(Collection<Integer> numbers) {
-    if (job.wish().gang()) {
-      return anew();
-    }
-    List<JobTask> after = new ArrayList<>(parts);
-    numbers.forEach(number -> after.set(number % TASKS_MAX, part(number).stopping()));
-    return with(after);
-  }
-
   /** Returns the gang with all tasks to be restarted, once the running ones have stopped. */
   public Slice anew() {
     int failures = parts.stream().mapToInt(JobTask::failures).max().orElseThrow();

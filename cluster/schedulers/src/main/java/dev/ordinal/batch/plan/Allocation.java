@@ -1,7 +1,6 @@
 package dev.ordinal.batch.plan;
 
 import com.google.common.base.Suppliers;
-import dev.ordinal.manager.placement.Amount;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
@@ -21,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** The instances during one pass: what the {@link Planner} has placed, and which are reserved. */
+/** The instances during one pass, with what the {@link Planner} has placed. */
 final class Allocation {
   private final Room room;
   private final RandomGenerator chance;
@@ -31,14 +30,16 @@ final class Allocation {
   private final Map<String, Instance> openings;
 
   private final Set<String> changed = new TreeSet<>();
-  private final Set<String> reserved = new TreeSet<>();
+
+  /** As in {@link Room#readyFor}, by job. */
+  private final Map<String, List<String>> ready = new HashMap<>();
 
   /** Jobs with equal demands fail alike, until the instances change. */
   private Map<Shape.Demands, Shortage> shortages = new HashMap<>();
 
   private Planner planner;
   private boolean plannerKnowsQueue;
-  private boolean hasReleased;
+
   private int tasks;
 
   /** Only {@code placeable} tasks fit. */
@@ -56,7 +57,7 @@ final class Allocation {
     this.planner = new Planner(room.instances(), chance);
   }
 
-  /** The instances that are not reserved, with the tasks of this pass. */
+  /** The instances, with the tasks of this pass. */
   Fleet fleet() {
     return planner.fleet();
   }
@@ -69,50 +70,42 @@ final class Allocation {
     return changed;
   }
 
-  Set<String> reserved() {
-    return reserved;
-  }
-
   int tasks() {
     return tasks;
   }
 
   /**
-   * Places the next task, or all of a gang, or notes why not. The room held for the job counts as
-   * free, and stays held if the job does not start.
+   * Places the next task, or all of a gang, or notes why not. The job's reserved slots come first.
    */
   boolean place(Applicant next) {
     Candidate job = next.job;
-    boolean holds = next.places.isEmpty() && room.held().containsKey(job.name());
-    Shortage known = holds ? null : shortages.get(job.shape().demands());
-    if (known != null && known.placeable < job.together()) {
-      return refuse(next, known);
+    List<String> reserved =
+        room.holders().contains(job.name())
+            ? ready.computeIfAbsent(job.name(), _ -> room.readyFor(job)).stream()
+                .skip(next.places.size())
+                .limit(job.together())
+                .toList()
+            : List.of();
+    int wanted = job.together() - reserved.size();
+    Shortage known = shortages.get(job.shape().demands());
+    if (known != null && known.placeable < wanted) {
+      return refuse(next, known, reserved.size());
     }
     tellQueue(job);
-    Planner trial = trial(next);
-    List<String> places = placeTogether(job, trial);
-    if (places.size() < job.together()) {
+    Planner trial = planner.copy();
+    List<String> places = placeTogether(job, wanted, trial);
+    if (places.size() < wanted) {
       Shortage shortage = shortage(job, places.size(), trial.fleet());
-      if (!holds) {
-        shortages.put(job.shape().demands(), shortage);
-      }
-      return refuse(next, shortage);
+      shortages.put(job.shape().demands(), shortage);
+      return refuse(next, shortage, reserved.size());
     }
     planner = trial;
+    next.places.addAll(reserved);
     next.places.addAll(places);
-    tasks += places.size();
+    tasks += job.together();
     places.forEach(this::noteChange);
-    if (holds) {
-      room.heldFor(job.name()).keySet().forEach(this::noteChange);
-      hasReleased = true;
-    }
     shortages = new HashMap<>();
     return true;
-  }
-
-  /** Whether a job has started with held room. What it left over may serve any job. */
-  boolean hasReleased() {
-    return hasReleased;
   }
 
   private void noteChange(String id) {
@@ -131,21 +124,12 @@ final class Allocation {
     }
   }
 
-  private Planner trial(Applicant next) {
-    Planner trial = planner.copy();
-    if (next.places.isEmpty()) {
-      room.giveBack(next.job.name(), trial);
-    }
-    return trial;
-  }
-
   /** Places the tasks that start together, as far as they fit. */
-  private List<String> placeTogether(Candidate job, Planner on) {
-    Map<String, Integer> failures =
-        room.failures().apply(job.shape().definition().taskDefinitionArn());
+  private List<String> placeTogether(Candidate job, int wanted, Planner on) {
+    Map<String, Integer> failures = room.failures(job.shape().definition().taskDefinitionArn());
     Rules rules = job.rules();
     List<String> places = new ArrayList<>();
-    while (places.size() < job.together()) {
+    while (places.size() < wanted) {
       Optional<Instance> place =
           on.choose(job.need(), rules, on.choice(rules), List.of(), failures);
       if (place.isEmpty()) {
@@ -157,64 +141,20 @@ final class Allocation {
     return places;
   }
 
-  private Shortage shortage(Candidate job, int placeable, Fleet full) {
-    int kept = reserved.size();
+  private static Shortage shortage(Candidate job, int placeable, Fleet full) {
     return new Shortage(
         placeable,
-        Suppliers.memoize(() ->
-            WaitReason.NoPlace.of(full.instances(), job.need(), job.rules()).withReserved(kept)));
+        Suppliers.memoize(() -> WaitReason.NoPlace.of(full.instances(), job.need(), job.rules())));
   }
 
-  private static boolean refuse(Applicant next, Shortage shortage) {
-    int together = next.job.together();
+  private boolean refuse(Applicant next, Shortage shortage, int reserved) {
     next.why =
         () ->
-            together > 1
-                ? shortage.reason.get().forGang(shortage.placeable, together)
-                : shortage.reason.get();
+            shortage
+                .reason
+                .get()
+                .withReserved(room.reservedAgainst(next.job))
+                .forGang(reserved + shortage.placeable, next.job.together());
     return false;
-  }
-
-  /** Reserves what the job could use if these jobs gave back their room, if that is enough. */
-  boolean reserveRoomOf(Set<String> holders, Applicant next) {
-    Planner trial = trial(next);
-    holders.forEach(holder -> room.giveBack(holder, trial));
-    List<String> places = placeTogether(next.job, trial);
-    boolean isEnough = places.size() == next.job.together();
-    if (isEnough) {
-      exclude(places);
-    }
-    return isEnough;
-  }
-
-  /**
-   * Reserves the instances of a way. A job that starts nothing holds what is free there already.
-   */
-  void reserve(Way way, Applicant next) {
-    next.way = way;
-    if (next.places.isEmpty()) {
-      Fleet seen = trial(next).fleet();
-      way.places()
-          .forEach((id, count) -> {
-            Amount free = Amount.of(seen.instance(id).orElseThrow().free());
-            Amount part = Amount.NONE.plus(next.job.need(), count).within(free);
-            if (!part.equals(Amount.NONE)) {
-              next.held.put(id, part);
-            }
-          });
-    }
-    exclude(way.places().keySet());
-  }
-
-  private void exclude(Collection<String> instances) {
-    Fleet others = fleet();
-    for (String id : instances) {
-      others = others.without(id);
-      openings.remove(id);
-    }
-    reserved.addAll(instances);
-    planner = new Planner(others, chance);
-
-    shortages = new HashMap<>();
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.preemption.RoomPlan;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +14,7 @@ final class Applicant {
   final Candidate job;
   final Lane lane;
   final List<String> places = new ArrayList<>();
-  final SortedMap<String, Amount> held = new TreeMap<>();
-  @Nullable Way way;
+  Turn.Claim claim = Turn.Claim.NOTHING;
   @Nullable Supplier<WaitReason> why;
 
   Applicant(Candidate job, Lane lane) {
@@ -32,6 +31,6 @@ final class Applicant {
     for (int number : job.state().waiting(places.size())) {
       byNumber.put(number, places.get(byNumber.size()));
     }
-    return new Turn(job, byNumber, way, held, why);
+    return new Turn(job, byNumber, claim, why, () -> RoomPlan.NONE);
   }
 }

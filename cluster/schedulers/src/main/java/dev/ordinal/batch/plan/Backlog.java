@@ -1,7 +1,7 @@
 package dev.ordinal.batch.plan;
 
 import com.google.common.collect.Sets;
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
@@ -9,14 +9,15 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,15 +30,11 @@ import org.jspecify.annotations.Nullable;
 public final class Backlog {
   private final Map<String, Candidate> jobs = new HashMap<>();
   private final SortedMap<String, ShareQueue> shares = new TreeMap<>();
-  private final Map<String, Amount> used = new HashMap<>();
+  private final Map<String, Resources> used = new HashMap<>();
   private final Map<Need, Integer> waiting = new LinkedHashMap<>();
-
-  /** How many tasks are present, by priority. */
-  private final NavigableMap<Integer, Integer> present = new TreeMap<>();
 
   private final Set<String> holders = new TreeSet<>();
   private final Set<String> openings = new TreeSet<>();
-  private final Vacancies vacancies = new Vacancies();
 
   /** The instances as the last pass left them. */
   private @Nullable Fleet planned;
@@ -79,15 +76,14 @@ public final class Backlog {
   private Lane.Key key(Candidate job) {
     boolean isSpecial = job.isRestarting() || holders.contains(job.name());
     return new Lane.Key(
-        job.priority(), job.shape().demands(), job.together(), isSpecial ? job.name() : null);
+        job.entitlement(), job.shape().demands(), job.together(), isSpecial ? job.name() : null);
   }
 
   private void count(Candidate job, int sign) {
     int tasks = job.job().isOver() ? 0 : sign * job.state().present();
     if (tasks != 0) {
-      used.put(job.share(), used(job.share()).plus(job.need(), tasks));
-      used.remove(job.share(), Amount.NONE);
-      add(present, job.priority(), tasks);
+      used.put(job.share(), used(job.share()).plus(Resources.of(job.need()).times(tasks)));
+      used.remove(job.share(), Resources.NONE);
     }
     if (job.waiting() > 0) {
       add(waiting, job.need(), sign * job.waiting());
@@ -105,8 +101,8 @@ public final class Backlog {
     return shares;
   }
 
-  Amount used(String share) {
-    return used.getOrDefault(share, Amount.NONE);
+  Resources used(String share) {
+    return used.getOrDefault(share, Resources.NONE);
   }
 
   /** How many tasks wait, by their need. */
@@ -116,17 +112,13 @@ public final class Backlog {
 
   /** Begins a pass, and returns the openings by ID. */
   Map<String, Instance> begin(Room room) {
-    for (String name : Sets.symmetricDifference(holders, room.held().keySet()).immutableCopy()) {
+    for (String name : Sets.symmetricDifference(holders, room.holders()).immutableCopy()) {
       Optional<Candidate> job = job(name);
       remove(name);
       if (!holders.remove(name)) {
         holders.add(name);
       }
       job.ifPresent(this::put);
-    }
-    if (shares.values().stream()
-        .anyMatch(each -> each.lanes(Lane.State.HOPELESS).next(null) != null)) {
-      Fleet _ = vacant(room);
     }
     if (planned != null) {
       planned.compare(room.instances(), _ -> {}, changed -> openings.add(changed.id()));
@@ -145,7 +137,7 @@ public final class Backlog {
   /**
    * Ends a pass.
    *
-   * @param changed the instances on which it placed tasks, or gave room back
+   * @param changed the instances on which it placed tasks
    * @param isComplete whether every lane had its chance
    */
   void end(Fleet after, Collection<String> changed, boolean isComplete) {
@@ -156,15 +148,13 @@ public final class Backlog {
     openings.addAll(changed);
   }
 
-  /** The instances as they would be if no job ran. */
-  Fleet vacant(Room room) {
-    return vacancies.ofAll(
-        room, changed -> shares.values().forEach(each -> each.reconsider(changed)));
-  }
-
-  /** The same without only the tasks that are stopping, or have less than this priority. */
-  Fleet vacantBelow(Room room, int priority) {
-    Integer highest = present.lowerKey(priority);
-    return vacancies.through(room, highest == null ? Long.MIN_VALUE : highest);
+  /**
+   * Gives hopeless lanes another chance after the instances have changed. {@code empty} has them
+   * without tasks.
+   */
+  public void reconsider(Supplier<List<Instance>> empty) {
+    shares.values().stream()
+        .filter(each -> each.lanes(Lane.State.HOPELESS).next(null) != null)
+        .forEach(each -> each.reconsider(empty.get()));
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.batch.plan;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.Comparator;
@@ -15,9 +16,11 @@ public record Candidate(JobState state, Shape shape) {
           .thenComparingInt(each -> each.job().position())
           .thenComparing(Candidate::name);
 
-  /** The order within a share: the highest priority first, then the oldest. */
+  /** The order within a share: the highest rank first, then the oldest. */
   static final Comparator<Candidate> ORDER =
-      Comparator.comparingInt(Candidate::priority).reversed().thenComparing(BY_AGE);
+      Comparator.comparing(Candidate::entitlement, Entitlement.BY_RANK)
+          .reversed()
+          .thenComparing(BY_AGE);
 
   public Job job() {
     return state.job();
@@ -37,15 +40,15 @@ public record Candidate(JobState state, Shape shape) {
         job().group(), common.queries(), common.distinctInstance(), common.strategies());
   }
 
-  int priority() {
-    return job().wish().priority();
+  public Entitlement entitlement() {
+    return job().wish().entitlement();
   }
 
   String share() {
     return job().wish().share();
   }
 
-  int waiting() {
+  public int waiting() {
     return job().isOver() ? 0 : state.count(JobTask.State.WAITING);
   }
 

@@ -29,7 +29,8 @@ public record JobReview(
     if (job.isOver()) {
       return before.stopped();
     }
-    Slice slice = before.with(before.parts().stream().map(this::after).toList());
+    Slice yielded = withPreemptions(before);
+    Slice slice = yielded.with(yielded.parts().stream().map(this::after).toList());
     int succeeded =
         state.count(JobTask.State.SUCCEEDED)
             - before.count(JobTask.State.SUCCEEDED)
@@ -45,7 +46,25 @@ public record JobReview(
           "not done %d s after it was submitted".formatted(job.wish().deadlineSeconds());
       return slice.ended(new End(End.Result.LATE, reason, now));
     }
-    return job.wish().gang() && slice.failures() > before.failures() ? slice.anew() : slice;
+    return job.wish().gang() && slice.failures() > yielded.failures() ? slice.anew() : slice;
+  }
+
+  /** A preempted task runs again, and has not failed. A gang starts anew as a whole. */
+  private Slice withPreemptions(Slice slice) {
+    if (slice.parts().stream().noneMatch(this::isPreempted)) {
+      return slice;
+    }
+    return slice.job().wish().gang()
+        ? slice.anew()
+        : slice.with(
+            slice.parts().stream()
+                .map(part -> isPreempted(part) ? part.stopping() : part)
+                .toList());
+  }
+
+  private boolean isPreempted(JobTask part) {
+    return part.is(JobTask.State.STARTED)
+        && task(part).filter(task -> task.progress().wasPreempted()).isPresent();
   }
 
   private JobTask after(JobTask part) {

@@ -1,5 +1,6 @@
 package dev.ordinal.batch.plan;
 
+import dev.ordinal.manager.model.Entitlement;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +18,14 @@ final class Lane {
    * @param only the name of a job that is like no other, because it holds room or restarts. Its
    *     lane is always ready
    */
-  record Key(int priority, Shape.Demands demands, int together, @Nullable String only) {}
+  record Key(Entitlement entitlement, Shape.Demands demands, int together, @Nullable String only) {}
 
   /** What earlier passes have found out. */
   enum State {
     READY,
     /** Its jobs did not fit. Only an instance that has changed since then can help them. */
     BLOCKED,
-    /** They would not even fit if no other job ran, so nothing is reserved for them. */
+    /** They would not even fit if nothing ran, so nothing is reserved for them. */
     HOPELESS
   }
 

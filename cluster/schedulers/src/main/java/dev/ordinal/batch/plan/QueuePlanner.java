@@ -1,11 +1,11 @@
 package dev.ordinal.batch.plan;
 
-import com.google.common.collect.Sets;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
-import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,30 +17,36 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which jobs of a cluster start tasks now. The highest priority goes first, then the share
- * that uses the least of the cluster for its weight, then the oldest job. A gang starts all of its
- * tasks in one turn or none; for other jobs each task is a turn. For the first job that does not
- * fit, it looks for a {@link Way} to make room.
+ * Decides which jobs of a cluster start tasks now. The highest precedence goes first, then the
+ * highest priority, then the share that uses the least of the cluster for its weight, then the
+ * oldest job. A gang starts all of its tasks in one turn or none; for other jobs each task is a
+ * turn. The first jobs that do not fit may claim room.
  *
  * <p>An object makes one pass. It skips the jobs of which the {@link Backlog} knows that they do
  * not fit.
  */
 public final class QueuePlanner {
-  /** A pass looks for a way for the first jobs of so many lanes, not counting hopeless ones. */
+  /** The first jobs of so many lanes claim room, not counting hopeless ones. */
   private static final int CLAIMS_MAX = 100;
 
-  private static final long SECOND_MILLIS = 1_000;
+  /** The same for each share that is at its ceiling. */
+  private static final int QUOTA_CLAIMS_MAX = 10;
 
   private final Queue queue;
   private final Backlog backlog;
   private final Room room;
-  private final Moment now;
+
   private final Allocation allocation;
 
   /** By name, in the order of their first turns. */
   private final Map<String, Applicant> applicants = new LinkedHashMap<>();
 
   private final Set<Lane> claims = new HashSet<>();
+  private final Map<String, Integer> quotaClaims = new HashMap<>();
+  private boolean hasWaitingHolder;
+
+  /** The first job of each share that its ceiling refuses. It blocks no other share. */
+  private final Map<String, String> atCeiling = new HashMap<>();
 
   /** Without backfill, the first job that does not fit. */
   private @Nullable String blocker;
@@ -50,11 +56,11 @@ public final class QueuePlanner {
    *
    * @param chance draws among equally good instances
    */
-  public QueuePlanner(Queue queue, Backlog backlog, Room room, Moment now, RandomGenerator chance) {
+  public QueuePlanner(Queue queue, Backlog backlog, Room room, RandomGenerator chance) {
     this.queue = queue;
     this.backlog = backlog;
     this.room = room;
-    this.now = now;
+
     this.allocation = new Allocation(room, backlog.begin(room), backlog.waiting(), chance);
   }
 
@@ -62,21 +68,14 @@ public final class QueuePlanner {
    * The result of a pass.
    *
    * @param turns in the order of the queue
-   * @param reserved the IDs of the instances that are kept for one job
    * @param isCutShort whether more jobs may fit
    */
-  public record Pass(List<Turn> turns, Set<String> reserved, boolean isCutShort) {}
+  public record Pass(List<Turn> turns, boolean isCutShort) {}
 
-  /**
-   * Plans until no job fits, or about {@code tasksMax} tasks have a place. It also ends when a job
-   * gives held room back, because skipped jobs may fit then.
-   */
+  /** Plans until no job fits, or about {@code tasksMax} tasks have a place. */
   public Pass plan(int tasksMax) {
     PriorityQueue<ShareCursor> shares = cursors(this::nextPromising);
-    while (!shares.isEmpty()
-        && blocker == null
-        && allocation.tasks() < tasksMax
-        && !allocation.hasReleased()) {
+    while (!shares.isEmpty() && blocker == null && allocation.tasks() < tasksMax) {
       step(shares, false);
     }
     return end(shares.isEmpty() && blocker == null);
@@ -95,15 +94,14 @@ public final class QueuePlanner {
   private Pass end(boolean isComplete) {
     backlog.end(allocation.fleet(), allocation.changed(), isComplete);
     return new Pass(
-        applicants.values().stream().map(Applicant::turn).toList(),
-        allocation.reserved(),
-        !isComplete && blocker == null);
+        applicants.values().stream().map(Applicant::turn).toList(), !isComplete && blocker == null);
   }
 
   private PriorityQueue<ShareCursor> cursors(ShareCursor.Search search) {
     PriorityQueue<ShareCursor> cursors =
         new PriorityQueue<>(
-            Comparator.comparingInt((ShareCursor each) -> each.current().job.priority())
+            Comparator.comparing(
+                    (ShareCursor each) -> each.current().job.entitlement(), Entitlement.BY_RANK)
                 .reversed()
                 .thenComparingDouble(each ->
                     each.used().partOf(room.all()) / queue.weight(each.current().job.share()))
@@ -131,9 +129,9 @@ public final class QueuePlanner {
     return needsTurn ? lanes.next(after) : lanes.nextFitting(after, allocation.openings());
   }
 
-  /** Only one job has reservations, so that no two wait for each other. */
+  /** Without preemption, the jobs behind one that waits for its reservation can get none. */
   private boolean takesClaims() {
-    return allocation.reserved().isEmpty() && claims.size() < CLAIMS_MAX;
+    return claims.size() < CLAIMS_MAX && (room.preempts() || !hasWaitingHolder);
   }
 
   private void step(PriorityQueue<ShareCursor> shares, boolean visitsAll) {
@@ -141,7 +139,10 @@ public final class QueuePlanner {
     Applicant next = share.current();
     applicants.putIfAbsent(next.job.name(), next);
     takeTurn(next, share);
-    if (next.why != null && blocker == null && !queue.backfill()) {
+    if (next.why != null
+        && blocker == null
+        && !queue.backfill()
+        && !atCeiling.containsKey(next.job.share())) {
       blocker = next.job.name();
     }
     if (next.isDone()) {
@@ -153,46 +154,40 @@ public final class QueuePlanner {
   }
 
   private void takeTurn(Applicant next, ShareCursor share) {
-    String first = blocker;
+    Candidate job = next.job;
+    String first = blocker != null || queue.backfill() ? blocker : atCeiling.get(job.share());
     if (first != null) {
       next.why = () -> new WaitReason.Behind(first);
-    } else if (next.job.isRestarting()) {
-      next.why = () -> new WaitReason.Stopping(next.job.state().count(JobTask.State.STOPPING));
-    } else if (allocation.place(next)) {
-      share.use(next.job.need(), next.job.together());
-    } else if (next.lane.state() != Lane.State.HOPELESS) {
-      share.mark(Lane.State.BLOCKED);
-      if (takesClaims() && claims.add(next.lane)) {
-        claim(next, share);
-      }
-    }
-  }
-
-  /** Looks for a way to make room, and reserves the instances against later jobs. */
-  private void claim(Applicant next, ShareCursor share) {
-    // Later jobs give their room back as soon as instances are reserved for this one.
-    Set<String> behind = Sets.difference(room.held().keySet(), applicants.keySet());
-    if (!behind.isEmpty() && allocation.reserveRoomOf(behind, next)) {
+      share.mark(Lane.State.READY);
       return;
     }
-    Clearing clearing = new Clearing(next, backlog, room);
-    boolean isOld = isOld(next.job);
-    Optional<Way> way = queue.preemption() ? clearing.byStopping() : Optional.empty();
-    if (way.isEmpty() && isOld) {
-      way = clearing.byWaiting();
-    }
-    if (way.isPresent()) {
-      allocation.reserve(way.get(), next);
-    } else if ((isOld || queue.preemption()) && clearing.isHopeless()) {
-      share.mark(Lane.State.HOPELESS);
-      claims.remove(next.lane);
+    Optional<WaitReason> refusal = room.refusal(job, share.planned());
+    if (job.isRestarting()) {
+      next.why = () -> new WaitReason.Stopping(job.state().count(JobTask.State.STOPPING));
+    } else if (refusal.isPresent()) {
+      next.why = refusal::orElseThrow;
+      share.mark(Lane.State.READY); // It may start although no instance has changed.
+      atCeiling.putIfAbsent(job.share(), job.name());
+      if (room.holders().contains(job.name())
+          || quotaClaims.merge(job.share(), 1, Integer::sum) <= QUOTA_CLAIMS_MAX) {
+        next.claim = Turn.Claim.QUOTA;
+      }
+    } else if (allocation.place(next)) {
+      share.use(job.need(), job.together());
+    } else if (next.lane.state() != Lane.State.HOPELESS) {
+      share.mark(Lane.State.BLOCKED);
+      claim(next, share);
     }
   }
 
-  /** A job with held room keeps it: it was old by some scheduler's clock, or it has preempted. */
-  private boolean isOld(Candidate job) {
-    long ageMillis = now.millis() - job.job().submittedAt().millis();
-    return ageMillis >= queue.patienceSeconds() * SECOND_MILLIS
-        || room.held().containsKey(job.name());
+  private void claim(Applicant next, ShareCursor share) {
+    if (room.holders().contains(next.job.name())) {
+      next.claim = Turn.Claim.ROOM;
+      hasWaitingHolder = true;
+    } else if (takesClaims() && room.neverFits(next.job)) {
+      share.mark(Lane.State.HOPELESS);
+    } else if (takesClaims() && claims.add(next.lane)) {
+      next.claim = Turn.Claim.ROOM;
+    }
   }
 }

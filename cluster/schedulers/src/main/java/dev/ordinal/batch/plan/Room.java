@@ -1,35 +1,43 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
-import dev.ordinal.scheduler.chain.Planner;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.Set;
 
-/**
- * The resources for jobs.
- *
- * @param all the total of all instances, free or not
- * @param held by job and instance
- * @param residents by the ID of an instance. They change only together with that instance
- * @param failures by the ARN of a definition: how often it has failed lately on each instance
- */
-public record Room(
-    Fleet instances,
-    Amount all,
-    SortedMap<String, SortedMap<String, Amount>> held,
-    Function<String, List<Resident>> residents,
-    Function<String, Map<String, Integer>> failures) {
-  /** The room held for a job, by instance. */
-  public SortedMap<String, Amount> heldFor(String job) {
-    return held.getOrDefault(job, Collections.emptySortedMap());
-  }
+/** What the queue's planner asks about a cluster. */
+public interface Room {
+  /** Reserved room counts as taken. */
+  Fleet instances();
 
-  /** Lets the planner use the room held for a job. */
-  void giveBack(String job, Planner to) {
-    heldFor(job).forEach((instance, room) -> to.giveBack(instance, room.cpu(), room.memory()));
-  }
+  /** The total of all instances, free or not. */
+  Resources all();
+
+  /** The names of the jobs that have a reservation. */
+  Set<String> holders();
+
+  /** The instance of each reserved slot that a holder can use now. */
+  List<String> readyFor(Candidate job);
+
+  /** The number of instances on which others have reserved room. */
+  int reservedAgainst(Candidate job);
+
+  /** Whether jobs may preempt. */
+  boolean preempts();
+
+  /** Whether the job would not fit even if nothing ran. */
+  boolean neverFits(Candidate job);
+
+  /**
+   * Why a pause or a ceiling refuses the job's next start.
+   *
+   * @param planned what this pass has given to its share
+   */
+  Optional<WaitReason> refusal(Candidate job, Resources planned);
+
+  /** How often the definition with this ARN has failed lately, by instance. */
+  Map<String, Integer> failures(String definition);
 }

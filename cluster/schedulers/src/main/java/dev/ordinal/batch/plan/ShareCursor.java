@@ -1,6 +1,6 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Need;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,14 +20,15 @@ final class ShareCursor {
   private final Map<Applicant, Lane.State> foundIn = new HashMap<>();
 
   private final Search search;
-  private Amount used;
+  private final Resources used;
+  private Resources planned = Resources.NONE;
 
   /** Finds the next lane that is worth a turn. */
   interface Search {
     @Nullable Lane next(ShareQueue share, Lane.State state, @Nullable Candidate after);
   }
 
-  ShareCursor(ShareQueue share, Amount used, Search search) {
+  ShareCursor(ShareQueue share, Resources used, Search search) {
     this.share = share;
     this.used = used;
     this.search = search;
@@ -76,11 +77,16 @@ final class ShareCursor {
   }
 
   /** What the share uses, with the tasks of this pass. */
-  Amount used() {
-    return used;
+  Resources used() {
+    return used.plus(planned);
+  }
+
+  /** Only the tasks of this pass. */
+  Resources planned() {
+    return planned;
   }
 
   void use(Need need, int tasks) {
-    used = used.plus(need, tasks);
+    planned = planned.plus(Resources.of(need).times(tasks));
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.preemption.RoomPlan;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
 import java.util.Optional;
@@ -12,18 +12,24 @@ import org.jspecify.annotations.Nullable;
  * What a job gets now.
  *
  * @param places the instance of each task to start, by task number
- * @param held the room to hold for the job until it starts, by instance
  * @param why finds out why other tasks do not start, which takes a look at every instance; null:
  *     nothing is in their way
+ * @param room finds out what is reserved and preempted for them; only a forecast knows that
  */
 public record Turn(
     Candidate candidate,
     SortedMap<Integer, String> places,
-    @Nullable Way way,
-    SortedMap<String, Amount> held,
-    @Nullable Supplier<WaitReason> why) {
+    Claim claim,
+    @Nullable Supplier<WaitReason> why,
+    Supplier<RoomPlan> room) {
+  /** What the job asks the engine for, after its starts. */
+  public enum Claim {
+    NOTHING,
+    ROOM,
+    QUOTA
+  }
+
   public Turn {
-    held = Collections.unmodifiableSortedMap(held);
     places = Collections.unmodifiableSortedMap(places);
   }
 
@@ -32,7 +38,11 @@ public record Turn(
     Supplier<WaitReason> own = why;
     return own == null
         ? this
-        : new Turn(candidate, places, way, held, () -> stronger.get().orElseGet(own));
+        : new Turn(candidate, places, claim, () -> stronger.get().orElseGet(own), room);
+  }
+
+  public Turn withRoom(Supplier<RoomPlan> plan) {
+    return new Turn(candidate, places, claim, why, plan);
   }
 
   public Optional<WaitReason> reason() {

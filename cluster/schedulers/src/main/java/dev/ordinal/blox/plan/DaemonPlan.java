@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param starts by deployment ID: the instances that lack their daemon, each with the text from
  *     which the new task's ID is derived. Schedulers that see the same state start the same task
+ * @param crowded the IDs of the instances where the newest daemon would start if it had room
  * @param stops tasks to replace, and daemons of drained instances
  * @param isUnderway whether the deployment is not complete
  * @param failed the IDs of instances that have no room for the daemon, or where it keeps failing
@@ -20,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record DaemonPlan(
     SortedMap<String, SortedMap<String, String>> starts,
+    List<String> crowded,
     List<Task> stops,
     boolean isUnderway,
     List<String> failed,
     @Nullable WaitReason reason) {
   public DaemonPlan {
     starts = Collections.unmodifiableSortedMap(new TreeMap<>(starts));
+    crowded = List.copyOf(crowded);
     stops = List.copyOf(stops);
     failed = List.copyOf(failed);
   }

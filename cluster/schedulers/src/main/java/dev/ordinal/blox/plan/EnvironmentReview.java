@@ -19,6 +19,7 @@ import dev.ordinal.services.plan.ServicePlanner;
 import dev.ordinal.services.plan.Situation;
 import dev.ordinal.services.plan.Starts;
 import dev.ordinal.services.plan.TrackRecord;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -92,12 +93,16 @@ public final class EnvironmentReview {
             situation);
     SortedMap<String, SortedMap<String, String>> starts = new TreeMap<>();
     SortedSet<String> started = new TreeSet<>();
+    List<String> crowded = new ArrayList<>();
     for (Starts each : plan.starts()) {
       if (each instanceof Starts.OneOnEach(String deployment, List<String> places)) {
         SortedMap<String, String> origins = new TreeMap<>();
         places.stream()
             .filter(place -> isPossible(place, deployment))
             .forEach(place -> origins.put(place, origin(place)));
+        places.stream()
+            .filter(place -> deployment.equals(newest.id()) && !origins.containsKey(place))
+            .forEach(crowded::add);
         if (!origins.isEmpty()) {
           starts.put(deployment, origins);
           started.addAll(origins.keySet());
@@ -110,6 +115,7 @@ public final class EnvironmentReview {
         missed.stream().filter(place -> !hasRoom(place) || hasFailed(place)).toList();
     return new DaemonPlan(
         starts,
+        crowded,
         plan.stops(),
         missed.stream().anyMatch(place -> isAwaited(place, started.contains(place))),
         failed,

@@ -8,8 +8,10 @@ import dev.ordinal.manager.waiting.WaitReason.NoPlace;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -18,7 +20,7 @@ import java.util.stream.Stream;
  * starts, so all copies of the scheduler record the same reason.
  *
  * @param tasks of the service, including stopped ones
- * @param registered the instances of the cluster
+ * @param registered the instances of the cluster, without the room that others have reserved
  */
 public record ServiceWaits(
     Service service,
@@ -52,9 +54,12 @@ public record ServiceWaits(
   private Optional<NoPlace> unplaced(Starts starts) {
     return switch (starts) {
       case Starts.Anywhere _ -> nowhere();
-      case Starts.OneOnEach(_, List<String> places) ->
-          rejecting(places.stream().map(id -> situation.instances().get(id)));
+      case Starts.OneOnEach(_, List<String> places) -> rejecting(among(new HashSet<>(places)));
     };
+  }
+
+  private Stream<Instance> among(Set<String> ids) {
+    return registered.stream().filter(each -> ids.contains(each.id()));
   }
 
   private Optional<NoPlace> nowhere() {

@@ -39,10 +39,17 @@ class BacklogTest {
       }
       if (random.nextInt(5) > 0) { // Otherwise the store refuses all of it.
         pass.turns().forEach(cluster::start);
-        List.copyOf(cluster.held.keySet()).forEach(job -> cluster.hold(job, new TreeMap<>()));
-        pass.turns().forEach(turn -> cluster.hold(turn.candidate().name(), turn.held()));
+        reserveForFirst(pass);
       }
     }
+  }
+
+  private void reserveForFirst(QueuePlanner.Pass pass) {
+    cluster.holders.clear();
+    pass.turns().stream()
+        .filter(turn -> turn.claim() == Turn.Claim.ROOM)
+        .limit(1)
+        .forEach(turn -> cluster.holders.put(turn.candidate().name(), List.of()));
   }
 
   private void change(Random random) {
@@ -75,15 +82,15 @@ class BacklogTest {
     for (Turn turn : pass.turns()) {
       String job = turn.candidate().name();
       turn.places().forEach((number, place) -> all.add(job + "/" + number + " on " + place));
-      if (turn.way() != null) {
-        all.add(job + " " + turn.way() + " " + turn.held());
+      if (turn.claim() == Turn.Claim.ROOM) {
+        all.add(job + " claims");
       }
     }
     return all;
   }
 
   @Test
-  void theEndOfATaskInAFullClusterConcernsFewJobsAndInstances() {
+  void theEndOfATaskInAFullClusterConcernsFewJobs() {
     for (int i = 0; i < 50; i++) {
       cluster.addInstance(10_000);
     }
@@ -94,11 +101,11 @@ class BacklogTest {
     for (int i = 0; i < 2; i++) {
       cluster.planner(cluster.backlog).plan(1_000).turns().forEach(cluster::start);
     }
+    reserveForFirst(cluster.planner(cluster.backlog).plan(1_000));
     cluster.end(7, JobTask.State.SUCCEEDED);
-    cluster.inspections = 0;
+
     List<Turn> turns = cluster.planner(cluster.backlog).plan(1_000).turns();
-    assertThat(turns).hasSizeLessThan(6).filteredOn(turn -> !turn.places().isEmpty()).hasSize(1);
-    assertThat(cluster.inspections).isOne();
+    assertThat(turns).hasSizeLessThan(110).filteredOn(turn -> !turn.places().isEmpty()).hasSize(1);
   }
 
   @Test

@@ -9,7 +9,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.placement.Amount;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -26,17 +25,15 @@ import java.util.function.UnaryOperator;
 final class SimulatedQueue {
   final Backlog backlog = new Backlog();
   final List<Running> running = new ArrayList<>();
-  final SortedMap<String, SortedMap<String, Amount>> held = new TreeMap<>();
+  final Map<String, List<String>> holders = new TreeMap<>();
   Queue settings = Queue.USUAL;
   long nowMillis;
 
-  /** How often a planner has asked for the tasks on an instance. */
-  int inspections;
-
+  private final List<Instance> empty = new ArrayList<>();
   private Fleet fleet = Fleet.of(List.of());
   private int submitted;
 
-  record Running(String instance, Resident task) {}
+  record Running(String instance, Candidate job, int number) {}
 
   /** Memory differs by less than any task needs, so packing has no ties. */
   void addInstance(int size) {
@@ -50,6 +47,8 @@ final class SimulatedQueue {
                 new Free(size, size * 1000L + number, new TreeSet<>()),
                 new TreeMap<>(),
                 new TreeMap<>()));
+    empty.add(fleet.instance("i" + number).orElseThrow());
+    backlog.reconsider(() -> empty);
   }
 
   void submit(JobRequest wish, int cpu, int memory) {
@@ -64,46 +63,31 @@ final class SimulatedQueue {
   }
 
   QueuePlanner planner(Backlog of) {
-    Room room =
-        new Room(
-            fleet, new Amount(100, 100_000), new TreeMap<>(held), this::residents, _ -> Map.of());
-    return new QueuePlanner(settings, of, room, new Moment(nowMillis), new Random(1));
-  }
-
-  private List<Resident> residents(String instance) {
-    inspections++;
-    return running.stream()
-        .filter(each -> each.instance.equals(instance))
-        .map(Running::task)
-        .toList();
+    long cpuMax = empty.stream().mapToLong(each -> each.free().cpu()).max().orElse(0);
+    return new QueuePlanner(
+        settings,
+        of,
+        new PlainRoom(fleet, new Resources(100, 100_000, 0), holders, cpuMax),
+        new Random(1));
   }
 
   void start(Turn turn) {
     Candidate job = turn.candidate();
     if (!turn.places().isEmpty()) {
-      hold(job.name(), new TreeMap<>());
+      holders.remove(job.name());
     }
     turn.places()
         .forEach((number, instance) -> {
           change(instance, each -> each.with(job.need(), job.job().group()));
-          running.add(
-              new Running(instance, new Resident(job.job(), number, job.need(), List.of(), false)));
+          running.add(new Running(instance, job, number));
           become(job.name(), number, JobTask.State.STARTED);
         });
   }
 
-  void hold(String job, SortedMap<String, Amount> rooms) {
-    held.getOrDefault(job, new TreeMap<>())
-        .forEach((id, room) -> change(id, each -> each.withRoom(room.cpu(), room.memory())));
-    rooms.forEach((id, room) -> change(id, each -> each.withRoom(-room.cpu(), -room.memory())));
-    held.put(job, rooms);
-    held.values().removeIf(Map::isEmpty);
-  }
-
   void end(int index, JobTask.State next) {
     Running ended = running.remove(index);
-    change(ended.instance, ended.task::leave);
-    become(ended.task.job().name(), ended.task.number(), next);
+    change(ended.instance, each -> each.without(ended.job.need(), ended.job.job().group()));
+    become(ended.job.name(), ended.number, next);
   }
 
   private void change(String instance, UnaryOperator<Instance> change) {

@@ -144,7 +144,7 @@ class EnvironmentReviewTest {
     tasks.removeLast();
     task("b", NEW, TaskStatus.RUNNING, 0);
     assertThat(plan())
-        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of(), null));
+        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), List.of(), false, List.of(), null));
   }
 
   @Test
@@ -154,7 +154,8 @@ class EnvironmentReviewTest {
     assertThat(plan().stops()).containsExactly(old);
     assertThat(plan().starts()).isEmpty();
     tasks.set(0, old.with(old.progress().toStop("why")));
-    assertThat(plan()).isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), true, List.of(), null));
+    assertThat(plan())
+        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), List.of(), true, List.of(), null));
     tasks.clear();
     task("a", OLD, TaskStatus.STOPPED, 0);
     assertThat(starts(plan(), NEW)).containsOnlyKeys("a");
@@ -166,11 +167,17 @@ class EnvironmentReviewTest {
     instance("lost", true, false, 1_000, "family:other");
     instance("drained", false, true, 1_000, "family:other");
     assertThat(plan())
-        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), false, List.of(), null));
+        .isEqualTo(new DaemonPlan(new TreeMap<>(), List.of(), List.of(), false, List.of(), null));
     instance("full", true, true, 10, "family:other");
     assertThat(plan())
         .isEqualTo(
-            new DaemonPlan(new TreeMap<>(), List.of(), false, List.of("full"), plan().reason()));
+            new DaemonPlan(
+                new TreeMap<>(),
+                List.of("full"),
+                List.of(),
+                false,
+                List.of("full"),
+                plan().reason()));
     assertThat(WaitWords.line(Objects.requireNonNull(plan().reason())))
         .contains("On 1 instance, too little");
   }

@@ -11,17 +11,15 @@ import dev.ordinal.client.Value;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LaunchTransaction;
-import dev.ordinal.manager.catalog.ReservationOwner;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.placement.Amount;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.preemption.Means;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Obstacle;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -292,12 +290,9 @@ class EngineIT {
   @Test
   void onlyItsHolderUsesAReservation() {
     instances(1);
-    assertThat(
-            store.hold(
-                store.latest(),
-                new ReservationOwner(cluster, "test", NOTES, cluster),
-                new TreeMap<>(Map.of(instance(0), new Amount(900, 0))),
-                Duration.ofHours(1)))
+    RoomRequest request =
+        new RoomRequest("test", task("b", 600).template(), 1, false, Where.BEST, _ -> true);
+    assertThat(new RoomMaker(engine(), cluster).claim(request, new Means(Means.Reach.NONE, true)))
         .isTrue();
     Round round = round(100, 1);
     assertThat(round.offer(WorkItem.of(task("a", 600))))

@@ -7,6 +7,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.util.HashSet;
 import java.util.List;
@@ -98,6 +99,8 @@ final class JobWork implements Work {
             .hasSize(job.wish().count());
       }
     }
-    assertThat(seen.held(cluster.name())).as("room that is held for no job").isEmpty();
+    assertThat(ReservationRows.in(seen, cluster.name()).owners(Job.GROUP))
+        .as("room that is held for no job")
+        .isEmpty();
   }
 }

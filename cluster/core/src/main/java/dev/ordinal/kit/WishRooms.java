@@ -1,0 +1,136 @@
+package dev.ordinal.kit;
+
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.Reservation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Claims room for the wishes of a policy that lack it. Any of them may preempt. Only the first
+ * waits with a reservation, so the policy's order holds.
+ */
+final class WishRooms {
+  /** In one pass, for each precedence and share. */
+  private static final int CLAIMS_MAX = 100;
+
+  private final Engine engine;
+  private final Scheduler.Identity self;
+  private final RoomMaker maker;
+  private final List<Wish.Run> blocked = new ArrayList<>();
+  private final Map<Terms, Integer> counts = new HashMap<>();
+
+  /** The names of the wishes that had reservations when the pass began. */
+  private final Set<String> holders = new TreeSet<>();
+
+  /** Since when each of the blocked wishes has waited. */
+  private Map<String, Long> sinceMillis = Map.of();
+
+  private record Terms(@Nullable String precedence, @Nullable String share) {}
+
+  WishRooms(Engine engine, Scheduler.Identity self) {
+    this.engine = engine;
+    this.self = self;
+    this.maker = new RoomMaker(engine, self.cluster());
+  }
+
+  /** The owner of a wish's reservations. */
+  String owner(String wish) {
+    return self.group() + "/" + wish;
+  }
+
+  /** Begins a pass, and releases the room of all wishes but the {@code open} ones. */
+  void begin(List<Wish.Run> open, Shares shares) {
+    blocked.clear();
+    counts.clear();
+    holders.clear();
+    String prefix = owner("");
+    maker
+        .reservations()
+        .owners(prefix)
+        .forEach(owner -> holders.add(owner.substring(prefix.length())));
+    if (!holders.isEmpty()) {
+      Set<String> gone = new TreeSet<>(holders);
+      open.forEach(wish -> gone.remove(wish.name()));
+      gone.stream().map(this::owner).filter(shares::has).forEach(maker::release);
+    }
+  }
+
+  boolean holds(Wish.Run wish) {
+    return holders.contains(wish.name());
+  }
+
+  /** Notes a wish of which a task cannot start. */
+  void lacksRoom(Wish.Run wish) {
+    Map<String, String> tags = wish.spec().tags();
+    Terms terms = new Terms(tags.get(Entitlement.PRECEDENCE_TAG), tags.get(Entitlement.SHARE_TAG));
+    if (holds(wish) || counts.merge(terms, 1, Integer::sum) <= CLAIMS_MAX) {
+      blocked.add(wish);
+    }
+  }
+
+  /**
+   * Ends a pass whose starts are committed. Returns whether anything has changed.
+   *
+   * @param requests gives nothing for a wish that is invalid or has all its tasks
+   */
+  boolean claim(Function<Wish.Run, Optional<RoomRequest>> requests) {
+    Map<String, Long> before = sinceMillis;
+    long now = engine.clock().millis();
+    sinceMillis = new HashMap<>();
+    blocked.forEach(
+        wish -> sinceMillis.put(owner(wish.name()), before.getOrDefault(owner(wish.name()), now)));
+    // A wish that the policy puts before an old one is as urgent.
+    Means means = maker.means(sinceMillis.values().stream().reduce(now, Math::min));
+    if (means.reach() == Means.Reach.NONE
+        && !means.waits()
+        && maker.reservations().all().isEmpty()) {
+      return false;
+    }
+    boolean hasChanged = false;
+    Set<Entitlement> served = new HashSet<>();
+    for (RoomRequest request : byRank(requests)) {
+      Entitlement who = request.template().entitlement();
+      hasChanged |=
+          served.contains(who) ? claimBehind(request, means) : maker.claim(request, means);
+      if (!waiting(request).isEmpty()) {
+        served.add(who);
+      }
+    }
+    return hasChanged;
+  }
+
+  private boolean claimBehind(RoomRequest request, Means means) {
+    List<Reservation> waiting = waiting(request);
+    // One that has passed a lower reservation gets its room at once.
+    if (maker.reservations().waitingBelow(request.template().entitlement()).findAny().isEmpty()) {
+      maker.release(waiting);
+    }
+    return maker.claim(request, new Means(means.reach(), false));
+  }
+
+  private List<Reservation> waiting(RoomRequest request) {
+    return maker.reservations().of(request.owner()).stream().filter(Reservation::waits).toList();
+  }
+
+  private List<RoomRequest> byRank(Function<Wish.Run, Optional<RoomRequest>> requests) {
+    return blocked.stream()
+        .flatMap(wish -> requests.apply(wish).stream())
+        .sorted(
+            Comparator.comparing(
+                each -> each.template().entitlement(), Entitlement.BY_RANK.reversed()))
+        .toList();
+  }
+}

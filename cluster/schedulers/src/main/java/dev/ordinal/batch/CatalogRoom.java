@@ -1,0 +1,133 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.Room;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.RecentFailures;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.ShareLimits;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.Reservations;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Planner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Answers the queue's planner from a catalog. */
+final class CatalogRoom implements Room {
+  private final Catalog seen;
+  private final String cluster;
+  private final EmptyCluster empty;
+  private final Moment now;
+  private final Queue queue;
+  private final Means.Reach reach;
+  private final Reservations reservations;
+  private final Set<String> holders = new TreeSet<>();
+
+  CatalogRoom(Catalog seen, String cluster, EmptyCluster empty, Moment now) {
+    this.seen = seen;
+    this.cluster = cluster;
+    this.empty = empty;
+    this.now = now;
+    this.queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
+    Means.Reach common = RoomMaker.reach(seen, cluster);
+    this.reach = common == Means.Reach.NONE && queue.preemption() ? Means.Reach.JOBS : common;
+    this.reservations = ReservationRows.in(seen, cluster);
+    reservations.owners(Job.GROUP).forEach(owner -> Job.nameIn(owner).ifPresent(holders::add));
+  }
+
+  Queue queue() {
+    return queue;
+  }
+
+  Moment now() {
+    return now;
+  }
+
+  Means.Reach reach() {
+    return reach;
+  }
+
+  /** Whether the job has waited for the patience of the queue. */
+  boolean isOld(Candidate job) {
+    return Duration.ofMillis(now.millis() - job.job().submittedAt().millis()).toSeconds()
+        >= queue.patienceSeconds();
+  }
+
+  @Override
+  public Fleet instances() {
+    return seen.fleet(cluster);
+  }
+
+  @Override
+  public Resources all() {
+    return empty.capacity();
+  }
+
+  @Override
+  public Set<String> holders() {
+    return holders;
+  }
+
+  @Override
+  public List<String> readyFor(Candidate job) {
+    String owner = job.job().group();
+    List<String> ready = new ArrayList<>();
+    for (Instance instance : ReservationRows.instancesFor(seen, cluster, owner)) {
+      int slots =
+          ReservationRows.usable(seen, cluster, owner, instance.id()).stream()
+              .mapToInt(each -> each.slotsOn(instance.id()).size())
+              .sum();
+      Stream.iterate(
+              instance,
+              left -> Planner.obstacle(left, job.need(), job.rules()) == null,
+              left -> left.with(job.need(), owner))
+          .limit(slots)
+          .forEach(_ -> ready.add(instance.id()));
+    }
+    return ready;
+  }
+
+  @Override
+  public int reservedAgainst(Candidate job) {
+    return reservations.instancesOfOthers(job.job().group());
+  }
+
+  @Override
+  public boolean preempts() {
+    return reach != Means.Reach.NONE;
+  }
+
+  @Override
+  public boolean neverFits(Candidate job) {
+    return empty.whyNot(job).isPresent();
+  }
+
+  @Override
+  public Optional<WaitReason> refusal(Candidate job, Resources planned) {
+    return new ShareLimits(seen, cluster, reservations)
+        .refusal(
+            job.entitlement(),
+            job.job().group(),
+            Resources.of(job.need()).times(job.together()),
+            planned);
+  }
+
+  @Override
+  public Map<String, Integer> failures(String definition) {
+    return RecentFailures.in(seen, cluster).count(definition, now);
+  }
+}

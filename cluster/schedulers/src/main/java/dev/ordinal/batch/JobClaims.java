@@ -1,0 +1,128 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.plan.Backlog;
+import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.QueuePlanner;
+import dev.ordinal.batch.plan.Room;
+import dev.ordinal.batch.plan.Turn;
+import dev.ordinal.common.Backoff;
+import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.Reservation;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Decides by which means the jobs of a queue claim room from the engine. */
+final class JobClaims {
+  /** A job keeps its reservation when another becomes the first, so there can be several. */
+  private static final int WAITING_MAX = 16;
+
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
+
+  private final RoomMaker maker;
+
+  /** By job. A job whose tasks keep failing must not preempt in a loop. */
+  private final Map<String, Pause> pauses = new HashMap<>();
+
+  /**
+   * The lines whose first job has a waiting reservation in this pass: one for room, and one for
+   * each ceiling.
+   */
+  private final Set<String> served = new HashSet<>();
+
+  private record Pause(int failures, int round, long untilMillis) {}
+
+  JobClaims(RoomMaker maker) {
+    this.maker = maker;
+  }
+
+  /** The request for all waiting tasks of a job. */
+  static RoomRequest request(Candidate job) {
+    int next = job.state().waiting(1).getFirst();
+    Slice slice = job.state().slice(Slice.Id.ofTask(job.name(), next).index());
+    return new RoomRequest(
+        job.job().group(),
+        JobItems.template(job, next),
+        job.waiting(),
+        job.job().wish().gang(),
+        Where.BEST,
+        now -> JobRows.isUnchanged(now, slice));
+  }
+
+  boolean hasReservations() {
+    return !maker.reservations().owners(Job.GROUP).isEmpty();
+  }
+
+  /** Empty if a claim would change nothing. */
+  Optional<Means> means(Turn turn, CatalogRoom room) {
+    if (turn.claim() == Turn.Claim.NOTHING) {
+      return Optional.empty();
+    }
+    Candidate job = turn.candidate();
+    boolean waits =
+        room.isOld(job)
+            && !served.contains(line(turn))
+            && room.holders().stream().filter(this::waitsForRoom).count() < WAITING_MAX;
+    Means means = new Means(pauses(job, room.now()) ? Means.Reach.NONE : room.reach(), waits);
+    return Optional.of(means)
+        .filter(_ -> maker.mayHelp(job.job().group(), job.entitlement(), means));
+  }
+
+  private boolean waitsForRoom(String job) {
+    return maker.reservations().of(Job.GROUP + job).stream()
+        .anyMatch(each -> each.waits() && !each.slots().isEmpty());
+  }
+
+  private static String line(Turn turn) {
+    return turn.claim() == Turn.Claim.QUOTA ? turn.candidate().entitlement().share() : "";
+  }
+
+  private boolean pauses(Candidate job, Moment now) {
+    Pause last = pauses.getOrDefault(job.name(), new Pause(0, 0, 0));
+    if (job.state().failures() > last.failures) {
+      long millis = Backoff.ceiling(PAUSE_MIN, PAUSE_MAX, last.round + 1).toMillis();
+      last = new Pause(job.state().failures(), last.round + 1, now.millis() + millis);
+      pauses.put(job.name(), last);
+    }
+    return now.millis() < last.untilMillis;
+  }
+
+  /** Returns whether anything has changed. {@code job} has the starts of its turn. */
+  boolean claim(Turn turn, Candidate job, Means means) {
+    boolean hasChanged = job.waiting() > 0 && maker.claim(request(job), means);
+    if (maker.reservations().of(job.job().group()).stream().anyMatch(Reservation::waits)) {
+      served.add(line(turn));
+    }
+    return hasChanged;
+  }
+
+  /**
+   * Begins a pass. It releases the room of jobs that no longer wait, or that the pass keeps from
+   * starting.
+   */
+  void begin(QueuePlanner.Pass pass, Backlog backlog, Room room) {
+    served.clear();
+    pauses
+        .keySet()
+        .removeIf(name -> backlog.job(name).filter(job -> !job.job().isOver()).isEmpty());
+    Set<String> idle = new TreeSet<>(room.holders());
+    pass.turns().stream()
+        .filter(turn -> turn.claim() != Turn.Claim.NOTHING || !turn.places().isEmpty())
+        .forEach(turn -> idle.remove(turn.candidate().name()));
+    idle.stream()
+        .filter(name ->
+            !pass.isCutShort() || backlog.job(name).filter(job -> job.waiting() > 0).isEmpty())
+        .forEach(name -> maker.release(Job.GROUP + name));
+  }
+}

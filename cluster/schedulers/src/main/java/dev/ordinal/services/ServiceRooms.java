@@ -1,0 +1,165 @@
+package dev.ordinal.services;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.launch.Engine;
+import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.launch.ShareLimits;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Strategy;
+import dev.ordinal.services.plan.ServicePlan;
+import dev.ordinal.services.plan.Starts;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Claims room for the services or daemons that lack it, and releases what they no longer need. For
+ * one thread.
+ */
+@Internal
+public final class ServiceRooms {
+  private final Engine engine;
+
+  /** By cluster. */
+  private final Map<String, RoomMaker> makers = new HashMap<>();
+
+  /** Since when each group has lacked room. */
+  private final Map<Name, Long> sinceMillis = new HashMap<>();
+
+  public ServiceRooms(Engine engine) {
+    this.engine = engine;
+  }
+
+  private RoomMaker maker(String cluster) {
+    return makers.computeIfAbsent(cluster, _ -> new RoomMaker(engine, cluster));
+  }
+
+  /** Claims room for tasks that may go anywhere, unless one can start. Returns whether none can. */
+  boolean claim(TaskTemplate tasks, int count, Predicate<Catalog> isWanted) {
+    Need need = Needs.of(tasks.definition());
+    boolean isBlocked =
+        isRefused(tasks, need)
+            || new Planner(fleet(tasks), engine.chance())
+                .choose(need, tasks.rules(), Choice.by(new Strategy.FirstFit()), List.of())
+                .isEmpty();
+    if (isBlocked) {
+      claim(new RoomRequest(tasks.rules().group(), tasks, count, false, Where.BEST, isWanted));
+    }
+    return isBlocked;
+  }
+
+  /** The same for a daemon on these instances. Returns whether it lacks room on any. */
+  public boolean claimOn(TaskTemplate tasks, List<String> instances, Predicate<Catalog> isWanted) {
+    Need need = Needs.of(tasks.definition());
+    String group = tasks.rules().group();
+    Fleet fleet = fleet(tasks);
+    List<Instance> lacking =
+        instances.stream()
+            .flatMap(id -> fleet.instance(id).stream())
+            .filter(each -> !each.taskGroups().contains(group))
+            .toList();
+    boolean isBlocked =
+        lacking.stream().anyMatch(each -> Planner.obstacle(each, need, tasks.rules()) != null);
+    if (isBlocked) {
+      claim(
+          new RoomRequest(
+              group,
+              tasks,
+              lacking.size(),
+              false,
+              new Where.On(lacking.stream().map(Instance::id).toList()),
+              isWanted));
+    }
+    return isBlocked;
+  }
+
+  private Fleet fleet(TaskTemplate tasks) {
+    return ReservationRows.fleetFor(
+        engine.store().latest(), tasks.cluster(), tasks.rules().group());
+  }
+
+  private boolean isRefused(TaskTemplate tasks, Need need) {
+    return new ShareLimits(
+            engine.store().latest(), tasks.cluster(), maker(tasks.cluster()).reservations())
+        .refusal(tasks.entitlement(), tasks.rules().group(), Resources.of(need), Resources.NONE)
+        .isPresent();
+  }
+
+  private void claim(RoomRequest request) {
+    String cluster = request.template().cluster();
+    long since =
+        sinceMillis.computeIfAbsent(
+            new Name(cluster, request.owner()), _ -> engine.clock().millis());
+    boolean _ = maker(cluster).claim(request, maker(cluster).means(since));
+  }
+
+  /** Releases the reservations that a service does not need for this plan. */
+  void trim(Catalog seen, Service service, ServicePlan plan, List<Task> tasks) {
+    Name group = new Name(service.clusterName(), service.group());
+    int starts = plan.starts().stream().mapToInt(Starts::count).sum();
+    if (service.isActive() && service.isDaemon()) {
+      trimDaemon(seen, group, starts > 0);
+      return;
+    }
+    long staying =
+        tasks.stream()
+            .filter(task ->
+                !task.progress().isToStop()
+                    && (service.isOfNewest(task) || plan.state() == ServicePlan.State.HALTED))
+            .count();
+    long lacking = service.isActive() ? Math.max(starts, service.desiredCount() - staying) : 0;
+    Map<Reservation.Purpose, Integer> counts = new EnumMap<>(Reservation.Purpose.class);
+    trim(seen, group, starts > 0, each -> counts.merge(each.purpose(), 1, Integer::sum) <= lacking);
+  }
+
+  /** Releases a daemon's reservations on the instances that have it. */
+  public void trimDaemon(Catalog seen, Name group, boolean isStarting) {
+    Fleet fleet = seen.fleet(group.cluster());
+    trim(
+        seen,
+        group,
+        isStarting,
+        each ->
+            each.instances().stream()
+                .flatMap(id -> fleet.instance(id).stream())
+                .noneMatch(instance -> instance.taskGroups().contains(group.name())));
+  }
+
+  /** Releases all reservations of a group that is gone. */
+  public void release(Catalog seen, Name group) {
+    trim(seen, group, false, _ -> false);
+  }
+
+  /** Between its starts, a group keeps only the room of its own tasks. */
+  private void trim(Catalog seen, Name group, boolean isStarting, Predicate<Reservation> isNeeded) {
+    if (!isStarting) {
+      sinceMillis.remove(group);
+    }
+    List<Reservation> unwanted = new ArrayList<>();
+    for (Reservation each : ReservationRows.in(seen, group.cluster()).of(group.name())) {
+      if ((!isStarting && each.purpose() != Reservation.Purpose.REPLACEMENT)
+          || !isNeeded.test(each)) {
+        unwanted.add(each);
+      }
+    }
+    maker(group.cluster()).release(unwanted);
+  }
+}
