@@ -1,0 +1,99 @@
+package dev.ordinal.manager.launch;
+
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.SharingControl;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.testing.SimulatedEcs;
+import dev.ordinal.testkit.SimulatedCluster;
+import java.time.Duration;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/** Starts the competitors of a test. The family {@code cN} takes N CPU units. */
+record Competition(SimulatedCluster cluster) {
+  Competition {
+    for (int cpu : List.of(256, 512, 1_024)) {
+      cluster.define("c" + cpu, cpu, 10);
+    }
+  }
+
+  SharingControl control() {
+    return new SharingControl(cluster.store(), cluster.name());
+  }
+
+  Jobs jobs() {
+    return new Jobs(cluster.store(), cluster::now);
+  }
+
+  void queue(long patienceSeconds, boolean preemption) {
+    jobs()
+        .change(cluster.name(), old -> new Queue(true, patienceSeconds, preemption, old.weights()));
+  }
+
+  void job(String name, String family, int count, int priority) {
+    submit(
+        name,
+        new JobRequest(cluster.name(), family, List.of(), count, false, priority, name, 0, 0));
+  }
+
+  void gang(String name, String family, int count, int priority) {
+    submit(
+        name, new JobRequest(cluster.name(), family, List.of(), count, true, priority, name, 0, 0));
+  }
+
+  void submit(String name, JobRequest request) {
+    jobs().submit(name, request);
+    pass(3);
+  }
+
+  void service(String name, String family, String more) {
+    call(
+        "CreateService",
+        "{'serviceName': '%s', 'taskDefinition': '%s', %s}".formatted(name, family, more));
+    pass(3);
+  }
+
+  /** Returns the ARNs of the tasks that have started. */
+  List<String> run(String family, String more) {
+    return call("RunTask", "{'taskDefinition': '%s'%s}".formatted(family, more))
+        .path("tasks")
+        .valueStream()
+        .map(task -> task.path("taskArn").asString())
+        .toList();
+  }
+
+  void define(String family, String container) {
+    call(
+        "RegisterTaskDefinition",
+        "{'family': '%s', 'containerDefinitions': [{'name': 'c', 'image': 'i', 'memory': 10, %s}]}"
+            .formatted(family, container));
+  }
+
+  JsonNode call(String operation, String body) {
+    return new SimulatedEcs(cluster).call(operation, body);
+  }
+
+  void pass(int seconds) {
+    cluster.advance(Duration.ofSeconds(seconds));
+  }
+
+  List<Task> live(String group) {
+    return cluster.catalog().liveTasks(cluster.name(), group);
+  }
+
+  /** The group of each preempted task. */
+  List<String> victims() {
+    return cluster.tasks().stream()
+        .filter(task -> task.progress().wasPreempted())
+        .map(Task::group)
+        .toList();
+  }
+
+  List<Reservation> reservations() {
+    return List.copyOf(ReservationRows.in(cluster.catalog(), cluster.name()).all());
+  }
+}

@@ -1,0 +1,179 @@
+package dev.ordinal.manager.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.blox.model.Environment;
+import dev.ordinal.kit.Policy;
+import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.share.Quota;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedScheduler;
+import dev.ordinal.testkit.TaskBehavior;
+import dev.ordinal.testkit.junit.OrdinalTest;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Preemption is off. */
+@OrdinalTest
+class ReservationTest {
+  private SimulatedCluster cluster;
+  private Competition all;
+
+  @BeforeEach
+  void start(SimulatedCluster simulated) {
+    cluster = simulated;
+    all = new Competition(cluster);
+    cluster.addInstances(1, 1_024, 1_000);
+  }
+
+  @Test
+  void aServiceKeepsItsRoomAfterACrashAndGivesItUpWhenItShrinks() {
+    all.service("web", "c256", "'desiredCount': 4");
+    all.job("filler", "c256", 20, 0);
+    all.live("service:web").forEach(task -> cluster.exit(task.id(), 1));
+    all.pass(10);
+    assertThat(all.live("service:web")).hasSize(4);
+    all.call("UpdateService", "{'service': 'web', 'desiredCount': 1}");
+    all.pass(3);
+    assertThat(all.live("job:filler")).hasSize(3);
+  }
+
+  @Test
+  void aServiceThatKeepsFailingLosesItsRoom() {
+    cluster.taskBehavior(task ->
+        task.group().equals("service:web")
+            ? TaskBehavior.exitsAfter(Duration.ofSeconds(1), 1)
+            : TaskBehavior.endless());
+    all.service("web", "c1024", "'desiredCount': 1");
+    all.job("filler", "c1024", 1, 0);
+    all.pass(100);
+    assertThat(all.live("job:filler")).isEmpty();
+    all.pass(400);
+    assertThat(all.live("job:filler")).hasSize(1);
+  }
+
+  @Test
+  void daemonsGetRoomOnANewInstanceAndKeepItInADeployment() {
+    all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
+    Environment metrics =
+        new Environment(
+                "metrics",
+                cluster.realm().arn(Realm.Kind.CLUSTER, "default"),
+                cluster.define("metrics", 256, 10),
+                "a",
+                List.of())
+            .deploying("first", "b", new Moment(cluster.now().toEpochMilli()));
+    cluster.store().update(draft -> draft.put(Environment.SHELF, "metrics", metrics));
+    all.pass(2);
+    all.job("filler", "c256", 40, 0);
+    cluster.addInstances(3, 1_024, 1_000);
+    all.pass(50);
+    all.live("daemon:metrics").forEach(task -> cluster.exit(task.id(), 1));
+    all.call("UpdateService", "{'service': 'logs', 'forceNewDeployment': true}");
+    all.pass(100);
+    assertThat(all.live("service:logs")).hasSize(4);
+    assertThat(all.live("daemon:metrics")).hasSize(4);
+    assertThat(all.live("job:filler")).hasSize(8);
+  }
+
+  @Test
+  void aGangCollectsTheRoomOfOtherSchedulersAndKeepsItsAge() {
+    all.queue(1, false);
+    String first = all.run("c256", "").getFirst();
+    all.gang("gang", "c256", 4, 0);
+    Moment since = all.reservations().getFirst().since();
+    all.pass(300);
+    assertThat(all.reservations()).map(Reservation::since).containsExactly(since);
+    assertThat(all.run("c256", ", 'group': 'job:gang'")).isEmpty();
+    all.call("StopTask", "{'task': '%s'}".formatted(first));
+    all.pass(2);
+    assertThat(all.live("job:gang")).hasSize(4);
+  }
+
+  @Test
+  void aHigherRankPassesAWaitingReservation() {
+    all.queue(0, false);
+    all.run("c256", "");
+    all.gang("gang", "c256", 4, 0);
+    all.job("equal", "c256", 1, 0);
+    all.job("urgent", "c256", 1, 1);
+    assertThat(all.live("job:equal")).isEmpty();
+    assertThat(all.live("job:urgent")).hasSize(1);
+    all.service("web", "c256", "'desiredCount': 2");
+    assertThat(all.live("service:web")).hasSize(2);
+  }
+
+  @Test
+  void aReservationExpiresWithoutItsScheduler() {
+    all.queue(0, false);
+    all.run("c256", "");
+    all.gang("gang", "c256", 4, 0);
+    cluster.schedulers().forEach(SimulatedScheduler::stop);
+    assertThat(all.run("c256", "")).isEmpty();
+    all.pass(125);
+    assertThat(all.run("c256", "")).hasSize(1);
+  }
+
+  @Test
+  void twoGangsThatEachNeedTheWholeClusterBothStart() {
+    cluster.addInstances(1, 1_024, 1_000);
+    runStream("stream");
+    for (String name : List.of("one", "two")) {
+      cluster.schedule(
+          name, (Policy) _ -> List.of(Wish.run("w", "c512", Choice.by()).times(4).allOrNone()));
+    }
+    all.pass(130);
+    assertThat(cluster.tasks())
+        .filteredOn(task -> task.group().startsWith("scheduler:"))
+        .hasSize(8);
+  }
+
+  @Test
+  void aGangDoesNotStarveAtItsCeiling() {
+    all.queue(5, false);
+    all.control().setQuota("team", new Quota(Resources.NONE, new Resources(512, 1_000, 0)));
+    runStream("team");
+    all.submit("gang", new JobRequest("default", "c256", List.of(), 2, true, 1, "team", 0, 0));
+    all.job("other", "c256", 2, 0);
+    assertThat(all.live("job:other")).hasSize(2);
+    all.pass(30);
+    assertThat(cluster.catalog().tasks("default", "job:gang")).hasSize(2);
+  }
+
+  @Test
+  void aLaunchThatWasPlannedBeforeAReservationOrIgnoresItIsRefused() {
+    all.queue(0, false);
+    all.run("c256", "");
+    Catalog before = cluster.catalog();
+    TaskDefinition small = before.usableDefinition("c256");
+    Launch launch =
+        new Engine(cluster.store(), cluster.realm())
+            .launch(
+                TaskTemplate.of("default", small, PlacementRules.of("own", small), null),
+                "late",
+                List.of(cluster.instances().getFirst().id()));
+    all.gang("gang", "c256", 4, 0);
+    assertThat(cluster.store().launch(before, List.of(launch), true)).isFalse();
+    assertThat(cluster.store().launch(cluster.catalog(), List.of(launch), true)).isFalse();
+  }
+
+  /** Small tasks that end at different times. */
+  private void runStream(String share) {
+    cluster.taskBehavior(task ->
+        TaskBehavior.exitsAfter(
+            Duration.ofMillis(8_000 + Math.floorMod(task.id().hashCode(), 8_000))));
+    all.job(share, "c256", 500, 0);
+  }
+}
