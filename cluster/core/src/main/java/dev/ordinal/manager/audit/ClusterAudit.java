@@ -20,6 +20,7 @@ public final class ClusterAudit {
   private static final long PERCENT = 100;
 
   private final Ledger ledger = new Ledger();
+  private final SharingAudit sharing = new SharingAudit(ledger);
   private final Promises promises;
 
   /** Which tasks, by ARN, hold each seat: something that only one task at a time may have. */
@@ -48,6 +49,7 @@ public final class ClusterAudit {
     touched.tasks().forEach(change -> checkLife(change, found));
     checkStarts(touched.tasks().stream().filter(TaskChange::isStart).toList(), found);
     checkSeats(touched.tasks(), found);
+    sharing.check(record.changes(), touched.tasks(), found);
     return found.all();
   }
 

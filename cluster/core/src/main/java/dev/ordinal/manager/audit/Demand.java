@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.ContainerDefinition.ResourceRequirement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.SortedSet;
@@ -69,6 +70,15 @@ record Demand(
         .flatMap(List::stream)
         .filter(requirement -> requirement.type().equals(type))
         .map(ResourceRequirement::value);
+  }
+
+  Resources amount() {
+    return new Resources(cpu, memory, gpuMilli);
+  }
+
+  /** The thousandths that it has of one GPU. */
+  long milliOf(String gpu) {
+    return gpus.contains(gpu) ? Math.min(gpuMilli, Gpu.WHOLE) : 0;
   }
 
   boolean sharesGpu() {

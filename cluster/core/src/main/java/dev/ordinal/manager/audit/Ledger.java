@@ -96,7 +96,7 @@ final class Ledger {
     return touched;
   }
 
-  private <T> @Nullable T read(@Nullable Content content, Class<T> type) {
+  <T> @Nullable T read(@Nullable Content content, Class<T> type) {
     return content instanceof Value value ? mapper.readValue(value.toBytes(), type) : null;
   }
 
@@ -166,7 +166,8 @@ final class Ledger {
     return new TaskChange(cluster, before, after);
   }
 
-  private @Nullable Demand demand(Task task) {
+  /** Null if the task has stopped. */
+  @Nullable Demand demand(Task task) {
     TaskDefinition definition = definitions.get(task.taskDefinitionArn());
     return task.progress().isStopped() || definition == null ? null : Demand.of(task, definition);
   }

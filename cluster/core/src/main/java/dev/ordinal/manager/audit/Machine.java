@@ -7,6 +7,10 @@ import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ContainerInstance.Status;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.placement.Held;
+import dev.ordinal.manager.preemption.Slot;
+import dev.ordinal.scheduler.chain.Gpu;
+import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -144,6 +148,31 @@ final class Machine {
     if (demand != null && instance != null) {
       gpus.checkStart(task, demand, instance, found);
     }
+  }
+
+  boolean has(String task) {
+    return demands.containsKey(task);
+  }
+
+  /** Whether the slots' part is still free, of each resource that a new task has taken. */
+  boolean leaves(List<Slot> slots, Demand taken) {
+    return (taken.cpu() == 0 || freeCpu >= slots.stream().mapToLong(Slot::cpu).sum())
+        && (taken.memory() == 0 || freeMemory >= slots.stream().mapToLong(Slot::memory).sum())
+        && taken.gpus().stream().allMatch(gpu -> leavesGpu(slots, gpu))
+        && slots.stream()
+            .flatMap(slot -> slot.ports().stream())
+            .noneMatch(port ->
+                taken
+                    .ports()
+                    .contains(
+                        port.protocol().name().toLowerCase(Locale.ROOT) + "/" + port.number()));
+  }
+
+  private boolean leavesGpu(List<Slot> slots, String gpu) {
+    long used = demands.values().stream().mapToLong(demand -> demand.milliOf(gpu)).sum();
+    long reserved =
+        slots.stream().filter(slot -> slot.gpus().contains(gpu)).mapToLong(Slot::gpuMilli).sum();
+    return used + reserved <= Gpu.WHOLE;
   }
 
   /** Compares pairs of port and task, so a port that two tasks demand is always found. */

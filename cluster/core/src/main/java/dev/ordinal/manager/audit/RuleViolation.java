@@ -27,7 +27,19 @@ public record RuleViolation(long order, Kind kind, String detail) {
     /** Only some tasks of a gang were started. */
     PARTED,
     /** A GPU is overbooked, its row is wrong, or a task got other GPUs than it needs. */
-    GPU
+    GPU,
+    /** W1: a task took room that is reserved for a higher rank. */
+    RESERVED,
+    /** W2: a successor was started beside its victim. */
+    SUCCESSOR,
+    /** W3: a launch took its share above a ceiling. */
+    CEILING,
+    /** W4: preemption goes on although the demand is constant. */
+    STABLE,
+    /** W5: a share lacks a part of its guarantee that would fit. */
+    GUARANTEE,
+    /** W6: a gang that fits the cluster has not started in time. */
+    STARVED
   }
 
   @Override
