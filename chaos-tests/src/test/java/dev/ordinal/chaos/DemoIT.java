@@ -12,6 +12,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,9 +33,7 @@ class DemoIT {
   @ParameterizedTest
   @CsvSource({"first-fit, 7784", "best-fit, 7669"})
   void oneSchedulerPlacesTheTraceAsTheReferenceDoes(String policy, int placed) throws Exception {
-    String variable = System.getenv("ORDINAL_OPENB");
-    assumeTrue(variable != null, "skipped: ORDINAL_OPENB does not name the folder of the trace");
-    Path trace = Path.of(String.valueOf(variable));
+    Path trace = trace();
     String nodes = trace.resolve("openb_node_list_all_node.csv").toString();
     String pods = trace.resolve("openb_pod_list_default.csv").toString();
     String placements = folder.resolve("placements.csv").toString();
@@ -62,6 +65,64 @@ class DemoIT {
             pods,
             "--placements",
             placements));
+  }
+
+  @Test
+  void waitingTasksPreemptLowerClasses() throws Exception {
+    Path nodes =
+        Files.writeString(
+            folder.resolve("nodes.csv"),
+            "sn,cpu_milli,memory_mib,gpu,model\na,4000,4000,2,T4\nb,4000,4000,2,T4\n");
+    List<String> pods = new ArrayList<>(List.of("name,cpu_milli,memory_mib,num_gpu,gpu_milli,qos"));
+    IntStream.range(0, 8).forEach(i -> pods.add("low" + i + ",100,100,1,500,be"));
+    IntStream.range(0, 3).forEach(i -> pods.add("high" + i + ",100,100,1,1000,LS"));
+
+    JsonNode classes = withQos(nodes, pods, "--replicas=1", "--schedulers=1").get("classes");
+
+    assertThat(classes.findValuesAsString("qos")).containsExactly("LS", "BE");
+    assertThat(classes.findValuesAsString("running")).containsExactly("3", "2");
+    assertThat(classes.findValuesAsString("preempted")).containsExactly("0", "6");
+  }
+
+  /** The demo's own verification looks for a task that waits for the room of a lower class. */
+  @Test
+  @Tag("long")
+  void atThirtyPercentOverloadNoTaskWaitsForALowerClass() throws Exception {
+    List<String> trace = Files.readAllLines(trace().resolve("openb_pod_list_default.csv"));
+    List<String> pods = new ArrayList<>(trace);
+    // The trace asks for 98 % of the GPUs.
+    IntStream.iterate(1, i -> i < trace.size(), i -> i + 3)
+        .forEach(i -> pods.add("again-" + trace.get(i)));
+    Collections.shuffle(pods.subList(1, pods.size()), new SplittableRandom(1));
+
+    JsonNode classes =
+        withQos(
+                trace().resolve("openb_node_list_all_node.csv"),
+                pods,
+                "--batch=25",
+                "--kill-leader")
+            .get("classes");
+
+    System.out.println(classes);
+    assertThat(classes.findValues("preempted").getLast().asInt()).isGreaterThan(500);
+  }
+
+  private JsonNode withQos(Path nodes, List<String> pods, String... options) throws Exception {
+    List<String> words = new ArrayList<>(List.of(options));
+    words.addAll(
+        List.of(
+            "--qos",
+            "--nodes=" + nodes,
+            "--pods=" + Files.write(folder.resolve("pods.csv"), pods)));
+    JsonNode result = new DemoProcess(folder, Processors.TWO).result(words.toArray(String[]::new));
+    assertThat(result.get("faults")).isEmpty();
+    return result;
+  }
+
+  private static Path trace() {
+    String variable = System.getenv("ORDINAL_OPENB");
+    assumeTrue(variable != null, "skipped: ORDINAL_OPENB does not name the folder of the trace");
+    return Path.of(String.valueOf(variable));
   }
 
   @Test

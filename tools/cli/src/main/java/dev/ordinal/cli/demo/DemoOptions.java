@@ -98,6 +98,13 @@ final class DemoOptions {
               + " or more, and without --json.")
   private @Nullable Boolean killLeader;
 
+  @Option(
+      names = "--qos",
+      description =
+          "Rank the tasks by their column qos: Guaranteed, LS, Burstable, BE."
+              + " Once the cluster is full, waiting tasks preempt lower ones.")
+  private boolean qos;
+
   @ArgGroup(exclusive = false)
   private @Nullable Files files;
 
@@ -162,8 +169,15 @@ final class DemoOptions {
   }
 
   PlacementWorkload workload() throws IOException {
-    PlacementWorkload all =
-        files == null ? BuiltInWorkload.load() : WorkloadReader.read(files.nodes, files.pods);
+    PlacementWorkload all;
+    if (files == null) {
+      all = qos ? BuiltInWorkload.loadWithQos() : BuiltInWorkload.load();
+    } else {
+      all =
+          qos
+              ? WorkloadReader.readWithQos(files.nodes, files.pods)
+              : WorkloadReader.read(files.nodes, files.pods);
+    }
     return tasks == null ? all : all.limitedTo(tasks);
   }
 

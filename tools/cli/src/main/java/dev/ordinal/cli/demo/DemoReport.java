@@ -29,7 +29,8 @@ record DemoReport(
     double placingSeconds,
     Latency latency,
     List<Scheduler> schedulers,
-    List<Replica> replicas) {
+    List<Replica> replicas,
+    List<QosTally.Line> classes) {
 
   private static final int DIGEST_SHOWN = 12;
   private static final String BREAK = System.lineSeparator();
@@ -83,13 +84,16 @@ record DemoReport(
    */
   record Times(double seconds, Timeline.Parts parts) {}
 
+  /** What became of the tasks, by scheduler and by class. */
+  record Work(List<SchedulerReport> members, List<QosTally.Line> classes) {}
+
   static DemoReport of(
-      List<SchedulerReport> members,
+      Work work,
       Verification.Result verification,
       int leaderChanges,
       Times times,
       List<ReplicaStatus> statuses) {
-    List<Scheduler> schedulers = members.stream().map(Scheduler::of).toList();
+    List<Scheduler> schedulers = work.members().stream().map(Scheduler::of).toList();
     Map<String, Long> byKind = new TreeMap<>();
     for (Scheduler scheduler : schedulers) {
       scheduler.conflictsByKind.forEach((kind, count) -> byKind.merge(kind, count, Long::sum));
@@ -109,9 +113,10 @@ record DemoReport(
         times.parts().setUp(),
         times.parts().election(),
         times.parts().placing(),
-        Latency.of(members, SchedulerReport::committingMicros),
+        Latency.of(work.members(), SchedulerReport::committingMicros),
         schedulers,
-        statuses.stream().map(Replica::of).toList());
+        statuses.stream().map(Replica::of).toList(),
+        work.classes());
   }
 
   /** What each scheduler and each replica did. */

@@ -108,7 +108,9 @@ public final class DemoVerb extends Verb {
 
   private String text(DemoReport report) {
     String gap = System.lineSeparator();
-    return (verbose ? report.details() + gap + gap : "") + Story.ending(report);
+    return (verbose ? report.details() + gap + gap : "")
+        + Story.ending(report)
+        + (report.verified() && !report.classes().isEmpty() ? QosTally.text(report.classes()) : "");
   }
 
   private DemoReport run(EcsRecords records, Store store, Timeline timeline) throws Exception {
@@ -122,21 +124,25 @@ public final class DemoVerb extends Verb {
         Thread.sleep(SlowMotion.HEAD_START);
         started = System.nanoTime();
       }
+      QosTally classes = new QosTally();
       List<SchedulerReport> members =
-          work(records.workload().tasks().size(), store, leaders, timeline);
+          work(records.workload().tasks().size(), store, leaders, timeline, classes);
       double seconds = (System.nanoTime() - started) / 1e9;
       List<Placement> acknowledged =
-          members.stream().flatMap(member -> member.placements().stream()).toList();
+          members.stream()
+              .flatMap(member -> member.placements().stream())
+              .filter(each -> !classes.preempted().contains(each.task()))
+              .toList();
       Path file = options.placements();
       if (file != null) {
         WorkloadWriter.writePlacements(acknowledged, file);
       }
       System.err.println("Comparing every placement with what each replica holds ...");
       Verification.Result verification =
-          new Verification(records, addresses).verify(client, acknowledged);
+          new Verification(records, addresses).verify(client, acknowledged, classes.preempted());
       List<ReplicaStatus> statuses = addresses.stream().map(client::status).toList();
       return DemoReport.of(
-          members,
+          new DemoReport.Work(members, classes.lines(records.workload().tasks())),
           verification,
           leaders.changes(),
           new DemoReport.Times(seconds, timeline.parts()),
@@ -147,11 +153,14 @@ public final class DemoVerb extends Verb {
   /** The replicas, the demo's client, and the schedulers that use it. */
   private record Store(LocalCluster cluster, OrdinalClient client, SchedulerGroup schedulers) {}
 
-  private List<SchedulerReport> work(int tasks, Store store, LeaderWatch leaders, Timeline timeline)
+  private List<SchedulerReport> work(
+      int tasks, Store store, LeaderWatch leaders, Timeline timeline, QosTally classes)
       throws Exception {
     Progress progress = new Progress();
     List<SchedulerListener> listeners =
-        watch ? List.of(progress, timeline, new SlowMotion(tasks)) : List.of(progress, timeline);
+        watch
+            ? List.of(progress, timeline, classes, new SlowMotion(tasks))
+            : List.of(progress, timeline, classes);
     LiveLine line = new LiveLine(System.err, progress, leaders, tasks);
     try (line;
         LeaderKill kill = new LeaderKill(watch ? SlowMotion.DOWNTIME : DOWNTIME, timeline)) {

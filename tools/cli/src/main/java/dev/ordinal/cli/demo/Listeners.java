@@ -34,4 +34,9 @@ record Listeners(List<SchedulerListener> all) implements SchedulerListener {
   public void onAnswered(Outcome outcome, long latencyNanos) {
     all.forEach(listener -> listener.onAnswered(outcome, latencyNanos));
   }
+
+  @Override
+  public void onPreempted(PendingTask victim) {
+    all.forEach(each -> each.onPreempted(victim));
+  }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
+import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.stored.StoreCheck;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -61,8 +63,12 @@ final class Verification {
     this.addresses = addresses;
   }
 
-  /** {@code acknowledged}: every placement that a scheduler was told is committed. */
-  Result verify(OrdinalClient client, List<Placement> acknowledged) throws InterruptedException {
+  /**
+   * {@code acknowledged}: every placement that a scheduler was told is committed, unless it was
+   * preempted.
+   */
+  Result verify(OrdinalClient client, List<Placement> acknowledged, Set<PendingTask> preempted)
+      throws InterruptedException {
     OrderId order = client.snapshot(Consistency.linearizable()).order();
     Map<String, String> digests = new LinkedHashMap<>();
     Digests.at(client, addresses, order, CATCH_UP_MAX)
@@ -71,7 +77,7 @@ final class Verification {
       faults.add("the replicas' digests differ at order ID %s: %s".formatted(order, digests));
     }
     faults.addAll(StoreCheck.faults(records, sameRows(order), acknowledged));
-    checkPlacedOnce(client, order);
+    checkPlacedOnce(client, order, preempted);
     return new Result(order, digests, faults);
   }
 
@@ -93,8 +99,9 @@ final class Verification {
     }
   }
 
-  /** Replays the journal: each task is written once, and never changed. */
-  private void checkPlacedOnce(OrdinalClient client, OrderId order) throws InterruptedException {
+  /** Replays the journal: each task is written once, and changed only if it was preempted. */
+  private void checkPlacedOnce(OrdinalClient client, OrderId order, Set<PendingTask> preempted)
+      throws InterruptedException {
     Map<Key, Integer> writes = new TreeMap<>();
     CompletableFuture<Void> all = new CompletableFuture<>();
     Subscription.Handler count =
@@ -125,6 +132,9 @@ final class Verification {
       faults.add("the journal could not be replayed through order ID %s: %s".formatted(order, e));
       return;
     }
+    // A victim is told to stop, and then ends.
+    preempted.forEach(task ->
+        writes.merge(Key.of(StoreCheck.TASKS.text() + EcsRecords.id(task)), -2, Integer::sum));
     writes.forEach((key, times) -> {
       if (times != 1) {
         faults.add("%s was written %,d times".formatted(key, times));

@@ -111,6 +111,7 @@ class StoryTest {
         2.5,
         latency,
         List.of(scheduler, scheduler),
+        List.of(),
         List.of());
   }
 }

@@ -14,19 +14,19 @@ public final class Concurrently {
   private Concurrently() {}
 
   /**
-   * Returns their reports, in their order.
+   * Returns their results, in their order.
    *
    * @throws ExecutionException as soon as one fails; the others are interrupted
    */
-  public static List<SchedulerReport> run(List<Callable<SchedulerReport>> schedulers)
+  public static <T> List<T> run(List<Callable<T>> schedulers)
       throws InterruptedException, ExecutionException {
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().name("scheduler-", 1).factory())) {
-      CompletionService<SchedulerReport> ended = new ExecutorCompletionService<>(threads);
-      List<Future<SchedulerReport>> running = schedulers.stream().map(ended::submit).toList();
+      CompletionService<T> ended = new ExecutorCompletionService<>(threads);
+      List<Future<T>> running = schedulers.stream().map(ended::submit).toList();
       try {
         for (int left = running.size(); left > 0; left--) {
-          SchedulerReport _ = ended.take().get();
+          T _ = ended.take().get();
         }
       } finally {
         threads.shutdownNow();

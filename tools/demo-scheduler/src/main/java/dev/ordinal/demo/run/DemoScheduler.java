@@ -2,6 +2,7 @@ package dev.ordinal.demo.run;
 
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.demo.model.PendingTask;
@@ -15,19 +16,26 @@ import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.NoPlace;
+import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.RoomRequest;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.preemption.Means;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,7 +45,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Gives tasks to the engine, and counts what becomes of them. It runs once, on one thread. */
+/** Gives tasks to the engine, and counts what becomes of them. For one thread at a time. */
 final class DemoScheduler implements RoundListener {
   /** So many rounds in a row may fail without placing a task. */
   private static final int OUTAGES_MAX = 10;
@@ -45,8 +53,9 @@ final class DemoScheduler implements RoundListener {
   private final ClusterStore store;
   private final EcsRecords records;
   private final SchedulerSettings settings;
+  private final Engine engine;
   private final Tally tally;
-  private final Map<ResourceRequest, TaskTemplate> templates = new HashMap<>();
+  private final Map<Kind, TaskTemplate> templates = new HashMap<>();
 
   /** The tasks that are neither placed nor given up. */
   private final Set<PendingTask> open = new LinkedHashSet<>();
@@ -57,27 +66,37 @@ final class DemoScheduler implements RoundListener {
   private boolean hasSent;
   private int outages;
 
+  /** What equal tasks have in common. */
+  private record Kind(ResourceRequest request, int precedence) {
+    static Kind of(PendingTask task) {
+      return new Kind(
+          task.request(), task.qos() == null ? Precedence.TASK : task.qos().precedence());
+    }
+  }
+
   DemoScheduler(
       ClusterStore store,
       EcsRecords records,
       SchedulerSettings settings,
-      SchedulerListener listener) {
+      SchedulerListener listener,
+      List<PendingTask> tasks) {
     this.store = store;
     this.records = records;
     this.settings = settings;
     this.tally = new Tally(listener);
-  }
-
-  /**
-   * Returns when every task is placed or given up.
-   *
-   * @throws EcsException if the store stays unavailable
-   */
-  SchedulerReport run(List<PendingTask> tasks) {
-    Engine engine =
+    this.engine =
         new Engine(
             store, EcsRecords.REALM, InstantSource.system(), new SplittableRandom(settings.seed()));
     open.addAll(tasks);
+  }
+
+  /**
+   * Places all tasks that fit, and returns whether fewer wait now.
+   *
+   * @throws EcsException if the store stays unavailable
+   */
+  boolean place() {
+    int before = open.size();
     // A launch in flight may hold room that it does not get. So the last round must send nothing.
     do {
       hasSent = false;
@@ -91,6 +110,39 @@ final class DemoScheduler implements RoundListener {
         }
       }
     } while (hasSent && !open.isEmpty());
+    return open.size() < before;
+  }
+
+  /** Preempts for the waiting tasks, the highest first. Returns whether that changed anything. */
+  boolean preempt() {
+    Catalog _ = store.currentAtStart();
+    RoomMaker maker = new RoomMaker(engine, EcsRecords.CLUSTER);
+    Multiset<Kind> waiting =
+        LinkedHashMultiset.create(
+            open.stream()
+                .map(Kind::of)
+                .sorted(Comparator.comparingInt(Kind::precedence).reversed())
+                .toList());
+    boolean hasChanged = false;
+    for (Kind kind : waiting.elementSet()) {
+      RoomRequest request =
+          new RoomRequest(
+              owner(kind), template(kind), waiting.count(kind), false, Where.BEST, _ -> true);
+      hasChanged |= maker.claim(request, new Means(Means.Reach.ALL, false));
+    }
+    return hasChanged;
+  }
+
+  private String owner(Kind kind) {
+    return settings.name()
+        + "/"
+        + records.definition(kind.request()).family()
+        + "/"
+        + kind.precedence();
+  }
+
+  /** Gives up the waiting tasks. */
+  SchedulerReport finish() {
     for (PendingTask task : open) {
       tally.unplaced(
           task, () -> WaitWords.line(Objects.requireNonNull(blocked.get(task)).reason()));
@@ -110,17 +162,22 @@ final class DemoScheduler implements RoundListener {
     List<PendingTask> tasks = List.copyOf(open);
     round.expect(needs(tasks));
     for (PendingTask task : tasks) {
-      TaskTemplate template = templates.computeIfAbsent(task.request(), this::template);
-      var _ = round.offer(WorkItem.of(new NewTask(template, EcsRecords.id(task))));
+      Kind kind = Kind.of(task);
+      WorkItem item =
+          WorkItem.of(
+              new NewTask(templates.computeIfAbsent(kind, this::template), EcsRecords.id(task)));
+      var _ = round.offer(task.qos() == null ? item : item.usingReservation(owner(kind)));
     }
     var _ = round.finish();
   }
 
-  private TaskTemplate template(ResourceRequest request) {
-    TaskDefinition definition = records.definition(request);
+  private TaskTemplate template(Kind kind) {
+    TaskDefinition definition = records.definition(kind.request());
     Strategy strategy = settings.policy().strategy(records.workload().cluster());
     Rules rules = new Rules("family:" + definition.family(), List.of(), false, List.of(strategy));
-    return TaskTemplate.of(EcsRecords.CLUSTER, definition, rules, settings.name());
+    return TaskTemplate.of(EcsRecords.CLUSTER, definition, rules, settings.name())
+        .with(
+            new Entitlement(kind.precedence(), 0, Entitlement.DEFAULT_SHARE, Entitlement.RUN_TASK));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.SharingControl;
 import dev.ordinal.manager.model.EcsException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Competing schedulers. Each has its own thread and engine, and all read one mirror. */
@@ -87,15 +89,43 @@ public final class SchedulerGroup implements AutoCloseable {
    */
   public List<SchedulerReport> work(SchedulerListener listener)
       throws InterruptedException, ExecutionException {
-    List<Callable<SchedulerReport>> schedulers = new ArrayList<>();
+    List<DemoScheduler> schedulers = new ArrayList<>();
     for (Member member : members) {
-      List<PendingTask> share = share(schedulers.size());
-      DemoScheduler scheduler =
-          new DemoScheduler(member.store(), records, member.settings(), listener);
-      schedulers.add(() -> scheduler.run(share));
+      schedulers.add(
+          new DemoScheduler(
+              member.store(), records, member.settings(), listener, share(schedulers.size())));
     }
+    boolean _ = any(schedulers, DemoScheduler::place);
+    if (records.workload().hasQos()) {
+      preempt(schedulers, listener);
+    }
+    return schedulers.stream().map(DemoScheduler::finish).toList();
+  }
+
+  /** It ends, because each victim makes way for a higher class, and does not return. */
+  private void preempt(List<DemoScheduler> schedulers, SchedulerListener listener)
+      throws InterruptedException, ExecutionException {
     try {
-      return Concurrently.run(schedulers);
+      new SharingControl(store, EcsRecords.CLUSTER).setPreemption(true);
+      boolean hasChanged;
+      do {
+        hasChanged = any(schedulers, DemoScheduler::preempt);
+        SimulatedNodes.endStoppingTasks(store)
+            .forEach(id -> listener.onPreempted(records.task(id)));
+        hasChanged |= any(schedulers, DemoScheduler::place);
+      } while (hasChanged);
+    } catch (EcsException failure) {
+      throw new StoreFailure(failure);
+    }
+  }
+
+  /** Runs a step of all schedulers at the same time, and returns whether it was true for one. */
+  private static boolean any(List<DemoScheduler> schedulers, Predicate<DemoScheduler> step)
+      throws InterruptedException, ExecutionException {
+    try {
+      return Concurrently.run(
+              schedulers.stream().<Callable<Boolean>>map(each -> () -> step.test(each)).toList())
+          .contains(true);
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof EcsException cause) {
         throw new StoreFailure(cause);

@@ -11,6 +11,9 @@ public interface SchedulerListener {
   /** The placement is in the store, committed at {@code order}. */
   default void onPlaced(Placement placement, OrderId order) {}
 
+  /** A placed task has stopped for one of a higher class. */
+  default void onPreempted(PendingTask victim) {}
+
   /** The task is given up. */
   default void onUnplaced(PendingTask unplaced) {}
 

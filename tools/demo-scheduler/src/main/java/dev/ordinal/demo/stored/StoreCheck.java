@@ -13,11 +13,15 @@ import dev.ordinal.demo.model.DeviceSet;
 import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodeResource;
 import dev.ordinal.demo.model.NodeShape;
+import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.model.QosAudit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
@@ -35,6 +39,7 @@ public final class StoreCheck {
   private final EcsRecords records;
   private final Map<Key, Content> contents = new HashMap<>();
   private final List<Placement> placements = new ArrayList<>();
+  private final Set<String> stored = new HashSet<>();
   private final List<String> faults = new ArrayList<>();
 
   private StoreCheck(EcsRecords records) {
@@ -43,9 +48,11 @@ public final class StoreCheck {
 
   /**
    * Describes what is wrong. The result is empty if the store has exactly the acknowledged
-   * placements, no node is overbooked, and every counter matches the tasks.
+   * placements, no node is overbooked, every counter matches the tasks, and no task waits for the
+   * room of a lower class.
    *
    * @param rows all rows at one order ID
+   * @param acknowledged without those that were preempted
    */
   public static List<String> faults(
       EcsRecords records, List<Row> rows, List<Placement> acknowledged) {
@@ -54,7 +61,15 @@ public final class StoreCheck {
     check.compareCounters();
     Audit.violations(check.placements).forEach(violation -> check.faults.add(violation.toString()));
     check.faults.addAll(Audit.differences(check.placements, acknowledged));
+    check.faults.addAll(
+        QosAudit.faults(records.workload().cluster(), check.placements, check.neverPlaced()));
     return check.faults;
+  }
+
+  private List<PendingTask> neverPlaced() {
+    return records.workload().tasks().stream()
+        .filter(task -> !stored.contains(EcsRecords.id(task)))
+        .toList();
   }
 
   private void read(Row row) {
@@ -62,8 +77,12 @@ public final class StoreCheck {
       contents.put(row.key(), row.content());
       return;
     }
+    stored.add(lastPart(row.key().text()));
     try {
       JsonNode task = JsonMapper.shared().readTree(row.value().toBytes());
+      if (task.required("lastStatus").asString().equals("STOPPED")) {
+        return;
+      }
       String instance = lastPart(task.required("containerInstanceArn").asString());
       List<String> gpus = task.findPath("gpuIds").valueStream().map(JsonNode::asString).toList();
       placements.add(records.placement(lastPart(row.key().text()), instance, gpus));

@@ -4,6 +4,7 @@ import com.google.common.io.Resources;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Qos;
 import dev.ordinal.demo.model.ResourceRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,17 +29,32 @@ public final class BuiltInWorkload {
 
   private BuiltInWorkload() {}
 
+  private record Request(ResourceRequest size, Qos qos) {}
+
   /** Nodes n0000, n0001, …, tasks t0000, t0001, …. */
   public static PlacementWorkload load() {
+    return load(false);
+  }
+
+  /** The same with the class of each task. */
+  public static PlacementWorkload loadWithQos() {
+    return load(true);
+  }
+
+  private static PlacementWorkload load(boolean withQos) {
     SplittableRandom random = new SplittableRandom(SEED);
     List<NodeShape> shapes = repeated(NODE_SHAPES, WorkloadReader::nodeShape);
-    List<ResourceRequest> requests = repeated(REQUESTS, WorkloadReader::request);
+    List<Request> requests =
+        repeated(
+            REQUESTS, row -> new Request(WorkloadReader.request(row), WorkloadReader.qos(row)));
     // The specifications of both the generator and the shuffle fix their algorithms.
     Collections.shuffle(shapes, random);
     Collections.shuffle(requests, random);
     List<PendingTask> tasks = new ArrayList<>(requests.size());
-    for (ResourceRequest request : requests) {
-      tasks.add(new PendingTask("t%04d".formatted(tasks.size()), request));
+    for (Request request : requests) {
+      tasks.add(
+          new PendingTask(
+              "t%04d".formatted(tasks.size()), request.size(), withQos ? request.qos() : null));
     }
     return new PlacementWorkload(NodePool.of("n%04d", shapes), tasks);
   }

@@ -25,4 +25,9 @@ public record PlacementWorkload(NodePool cluster, List<PendingTask> tasks) {
     checkArgument(tasksMax >= 0, "tasks must be at least 0, was %s", tasksMax);
     return new PlacementWorkload(cluster, tasks.subList(0, Math.min(tasksMax, tasks.size())));
   }
+
+  /** Whether the tasks have classes. */
+  public boolean hasQos() {
+    return !tasks.isEmpty() && tasks.getFirst().qos() != null;
+  }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Qos;
 import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.manager.placement.GpuRequirements;
 import java.io.IOException;
@@ -42,6 +43,20 @@ public final class WorkloadReader {
    */
   public static PlacementWorkload read(Path nodes, Path tasks) throws IOException {
     return new PlacementWorkload(readNodes(nodes), readTasks(tasks, (task, _) -> task));
+  }
+
+  /** The same with the class of each task, from the column {@code qos}. */
+  public static PlacementWorkload readWithQos(Path nodes, Path tasks) throws IOException {
+    return new PlacementWorkload(
+        readNodes(nodes),
+        readTasks(tasks, (task, row) -> new PendingTask(task.name(), task.request(), qos(row))));
+  }
+
+  static Qos qos(CsvRow row) throws MalformedCsvException {
+    String allowed =
+        "BE, Burstable, LS or Guaranteed"
+            + (row.has("qos") ? "" : ", but the file has no such column");
+    return Qos.named(row.text("qos")).orElseThrow(() -> row.malformed("qos", allowed));
   }
 
   /** Reads only the nodes. */

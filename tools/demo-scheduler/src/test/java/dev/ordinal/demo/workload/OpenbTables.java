@@ -3,6 +3,7 @@ package dev.ordinal.demo.workload;
 import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Qos;
 import dev.ordinal.demo.model.ResourceRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -44,7 +46,7 @@ final class OpenbTables {
   }
 
   static PlacementWorkload read(Path folder) throws IOException {
-    return WorkloadReader.read(
+    return WorkloadReader.readWithQos(
         folder.resolve("openb_node_list_all_node.csv"),
         folder.resolve("openb_pod_list_default.csv"));
   }
@@ -71,7 +73,7 @@ final class OpenbTables {
   }
 
   static String requests(PlacementWorkload trace) {
-    Map<ResourceRequest, Integer> counts =
+    Map<ResourceRequest, Map<Qos, Integer>> counts =
         new TreeMap<>(
             Comparator.comparingLong(ResourceRequest::cpuMilli)
                 .thenComparingLong(ResourceRequest::memoryMib)
@@ -79,21 +81,25 @@ final class OpenbTables {
                 .thenComparingInt(ResourceRequest::gpuMilli)
                 .thenComparing(request -> String.join("|", request.models())));
     for (PendingTask task : trace.tasks()) {
-      counts.merge(task.request(), 1, Integer::sum);
+      counts
+          .computeIfAbsent(task.request(), _ -> new TreeMap<>())
+          .merge(Objects.requireNonNull(task.qos()), 1, Integer::sum);
     }
     StringBuilder table =
         new StringBuilder(HEADER.formatted("Requests", "tasks", "openb_pod_list_default.csv"));
-    table.append("count,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec\n");
-    counts.forEach((request, count) ->
-        table.append(
-            "%d,%d,%d,%d,%d,%s\n"
-                .formatted(
-                    count,
-                    request.cpuMilli(),
-                    request.memoryMib(),
-                    request.gpus(),
-                    request.gpuMilli(),
-                    String.join("|", request.models()))));
+    table.append("count,cpu_milli,memory_mib,num_gpu,gpu_milli,gpu_spec,qos\n");
+    counts.forEach((request, classes) ->
+        classes.forEach((qos, count) ->
+            table.append(
+                "%d,%d,%d,%d,%d,%s,%s\n"
+                    .formatted(
+                        count,
+                        request.cpuMilli(),
+                        request.memoryMib(),
+                        request.gpus(),
+                        request.gpuMilli(),
+                        String.join("|", request.models()),
+                        qos.label()))));
     return table.toString();
   }
 }
