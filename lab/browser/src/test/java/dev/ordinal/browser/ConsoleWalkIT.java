@@ -7,6 +7,10 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.local.Leaders;
+import dev.ordinal.manager.catalog.SharingControl;
+import dev.ordinal.manager.model.Preemptor;
+import dev.ordinal.manager.share.Quota;
+import dev.ordinal.manager.share.Resources;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -161,7 +165,7 @@ class ConsoleWalkIT {
             .call("RunTask", Map.of("taskDefinition", "web", "group", MARKUP))
             .at("/tasks/0/taskArn")
             .asString();
-    browser.open("/tasks?text=script", MARKUP);
+    browser.open("/tasks?state=RUNNING&text=script", MARKUP);
     browser.clickFirst("tbody a");
     browser.see(
         "Task " + arn.substring(arn.lastIndexOf('/') + 1).substring(0, 8), "Running", MARKUP);
@@ -182,6 +186,28 @@ class ConsoleWalkIT {
     assertThat(browser.text()).doesNotContain("No job scheduler");
     browser.click("Schedulers");
     check("services", "jobs", "2 placed");
+  }
+
+  @Test
+  void sharesShowTheirQuotasAndWhoPreemptedWhom() throws Exception {
+    long before = cloud.client().snapshot().order().value();
+    new SharingControl(cloud.clusters(), "default")
+        .setQuota("research", new Quota(new Resources(1_234, 0, 0), Resources.UNLIMITED));
+    String arn =
+        cloud
+            .ecs()
+            .call("RunTask", Map.of("taskDefinition", "web"))
+            .at("/tasks/0/taskArn")
+            .asString();
+    String reason = new Preemptor(MARKUP, "research", 500).reason();
+    cloud
+        .clusters()
+        .update(draft -> draft.stop("default", arn.substring(arn.lastIndexOf('/') + 1), reason));
+
+    browser.open("/shares");
+    check("1,234", "family:web", MARKUP, "share research, precedence 500");
+    browser.open("/shares?at=" + before, "No task was preempted");
+    assertThat(browser.text()).doesNotContain("research");
   }
 
   @Test

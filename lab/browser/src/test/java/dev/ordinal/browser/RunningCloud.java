@@ -77,6 +77,10 @@ final class RunningCloud implements AutoCloseable {
     return client;
   }
 
+  ClusterStore clusters() {
+    return clusters;
+  }
+
   Ecs ecs() {
     return new Ecs(http, manager);
   }

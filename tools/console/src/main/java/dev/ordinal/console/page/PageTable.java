@@ -29,6 +29,7 @@ public final class PageTable {
     pages.put("task", work::task);
     pages.put("jobs", work::jobs);
     pages.put("job", work::job);
+    pages.put("shares", work::shares);
     pages.put("diagnosis", work::diagnosis);
     pages.put("consequences", actions::consequences);
     DataPages data = new DataPages(sources);

@@ -14,11 +14,12 @@ import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
+import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Moment;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Services, tasks and jobs. */
+/** Services, tasks, jobs and shares. */
 record WorkPages(Sources sources) {
   /** Why a service or a task is as it is. */
   record Why(String cause, boolean problem, List<String> sentences) {}
@@ -87,6 +88,11 @@ record WorkPages(Sources sources) {
         .filter(job -> job.job().wish().cluster().equals(cluster))
         .map(job -> JobLine.Detail.of(catalog, job))
         .orElseThrow(() -> Denied.missing("job", name));
+  }
+
+  ShareReport shares(PageRequest request) {
+    String cluster = request.readableCluster();
+    return scene(request).shares(cluster);
   }
 
   /** Only of the present. */

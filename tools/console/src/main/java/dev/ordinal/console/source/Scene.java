@@ -14,6 +14,7 @@ import dev.ordinal.console.view.TaskIndex;
 import dev.ordinal.console.view.Tile;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.inspect.ShareReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,8 @@ public final class Scene {
   private final Map<String, List<JobState>> jobs = new ConcurrentHashMap<>();
 
   /** Makes the task index of a cluster that has inherited none. */
+  private final Map<String, ShareReport> shares = new ConcurrentHashMap<>();
+
   private final Function<String, TaskIndex> taskReader;
 
   Scene(Catalog catalog) {
@@ -118,6 +121,12 @@ public final class Scene {
     TaskIndex index = tasks.computeIfAbsent(cluster, this::readTasks);
     inheritedTasks.remove(cluster);
     return index;
+  }
+
+  public ShareReport shares(String cluster) {
+    return exists(cluster)
+        ? shares.computeIfAbsent(cluster, _ -> ShareReport.of(catalog, cluster))
+        : ShareReport.of(catalog, cluster);
   }
 
   private TaskIndex readTasks(String cluster) {

@@ -17,6 +17,7 @@ import { OverviewPage } from './pages/overview.js';
 import { SchedulersPage } from './pages/schedulers.js';
 import { ServicePage } from './pages/service.js';
 import { ServicesPage } from './pages/services.js';
+import { SharesPage } from './pages/shares.js';
 import { TaskPage, TasksPage } from './pages/tasks.js';
 
 const always = () => true;
@@ -29,6 +30,7 @@ const SECTIONS = [
   { name: 'Services', applies: managed, pages: { '/services': ServicesPage, '/service': ServicePage } },
   { name: 'Tasks', applies: managed, pages: { '/tasks': TasksPage, '/task': TaskPage } },
   { name: 'Jobs', applies: managed, pages: { '/jobs': JobsPage, '/job': JobPage } },
+  { name: 'Shares', applies: managed, pages: { '/shares': SharesPage } },
   { name: 'Schedulers', applies: managed, pages: { '/schedulers': SchedulersPage } },
   { name: 'Data', applies: always, pages: { '/data': DataPage, '/key': KeyPage, '/leases': LeasesPage } },
   { name: 'Journal', applies: always, pages: { '/journal': JournalPage, '/transaction': TransactionPage } },
