@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -18,21 +19,32 @@ class ClusterSweepIT {
 
   @Test
   void someSeedsBreakNoRule() {
-    sweep(Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 20));
+    sweep(SeededRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 20));
   }
 
   @Test
   @Tag("long")
   void aThousandSeedsBreakNoRule() {
-    sweep(1, 1_000);
+    sweep(SeededRun::run, 1, 1_000);
   }
 
-  private static void sweep(long first, int seeds) {
+  @Test
+  void someContestsBreakNoRule() {
+    sweep(ContestRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 8));
+  }
+
+  @Test
+  @Tag("long")
+  void aThousandContestsBreakNoRule() {
+    sweep(ContestRun::run, 1, 1_000);
+  }
+
+  private static void sweep(LongFunction<SeededRun.Summary> run, long first, int seeds) {
     List<SeededRun.Summary> passed = new ArrayList<>();
     List<Long> failed = new ArrayList<>();
     for (long seed = first; seed < first + seeds && failed.size() < FAILURES_MAX; seed++) {
       try {
-        passed.add(SeededRun.run(seed));
+        passed.add(run.apply(seed));
       } catch (AssertionError | RuntimeException failure) {
         failed.add(seed);
         System.out.printf("seed %s fails: %s%n", seed, Throwables.getStackTraceAsString(failure));

@@ -92,7 +92,7 @@ class ConvergenceIT {
   }
 
   private static void step(SimulatedCluster cluster, Work work, RandomGenerator random) {
-    SeededRun.request(work);
+    SeededRun.request(work::step);
     cluster.advance(Duration.ofMillis(random.nextInt(5_000)));
   }
 

@@ -17,7 +17,7 @@ import java.util.List;
 final class QueueWork implements Work {
 
   private static final String SCHEDULER = "packer";
-  private static final Policy POLICY =
+  static final Policy POLICY =
       Policy.ofWaiting((_, waiting) ->
           waiting.stream()
               .map(task -> task.run(Choice.by(new Strategy.Binpack(Strategy.Amount.CPU))))

@@ -71,6 +71,8 @@ class SameJournalIT {
   }
 
   private static List<String> summaries(List<Long> seeds) {
-    return seeds.stream().map(seed -> "seed " + seed + ": " + SeededRun.run(seed)).toList();
+    return seeds.stream()
+        .map(seed -> "seed " + seed + ": " + SeededRun.run(seed) + ContestRun.run(seed))
+        .toList();
   }
 }

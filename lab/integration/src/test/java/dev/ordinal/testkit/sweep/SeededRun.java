@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -36,11 +37,15 @@ public final class SeededRun implements LongFunction<String> {
   /** What a seed has done. */
   record Summary(String digest, long transactions, int tasks, int faults, Duration time) {}
 
-  /** The broken rule, a colon and the report; empty if the seed breaks none. */
   @Override
   public String apply(long seed) {
+    return verdict(() -> run(seed));
+  }
+
+  /** The broken rule, a colon and the report; empty if the run breaks none. */
+  static String verdict(Supplier<Summary> run) {
     try {
-      Summary _ = run(seed);
+      Summary _ = run.get();
       return "";
     } catch (BrokenRule broken) {
       return broken.rule() + ": " + broken.getMessage();
@@ -49,6 +54,37 @@ public final class SeededRun implements LongFunction<String> {
 
   static Summary run(long seed) {
     RandomGenerator random = new SplittableRandom(~seed);
+    return simulate(seed, random, cluster -> work(cluster, random));
+  }
+
+  private static void work(SimulatedCluster cluster, RandomGenerator random) {
+    cluster.addInstances(INSTANCES_MIN + random.nextInt(2), INSTANCE);
+
+    cluster.taskBehavior(task ->
+        random.nextInt(10) == 0
+            ? behavior(task, random).unhealthyAfter(upTo(30, random))
+            : behavior(task, random));
+    List<Work> works = chooseWork(cluster, random);
+    cluster.startFaults();
+    for (int step = 0; step < STEPS; step++) {
+      request(works.get(random.nextInt(works.size()))::step);
+      cluster.advance(
+          Duration.ofMillis(random.nextInt(random.nextBoolean() ? PAUSE_MILLIS_MAX : 10)));
+    }
+    cluster.taskBehavior(task -> behavior(task, random));
+    if (random.nextInt(4) == 0) {
+      deregister(cluster, some(cluster.instances(), 1, random).getFirst().id());
+    }
+    cluster.recover();
+    registerAgain(cluster);
+    cluster.instances().forEach(SimulatedInstance::activate);
+    works.forEach(work -> cluster.eventually(work.rule(), RECOVERY_MAX, work::assertDone));
+    cluster.recover();
+    cluster.settle();
+  }
+
+  /** Runs a scenario on a cluster without instances and schedulers. */
+  static Summary simulate(long seed, RandomGenerator random, Consumer<SimulatedCluster> scenario) {
     try (SimulatedCluster cluster =
         SimulatedCluster.builder()
             .seed(seed)
@@ -59,29 +95,7 @@ public final class SeededRun implements LongFunction<String> {
       Instant start = cluster.now();
       List<String> faults = new ArrayList<>();
       cluster.loop().onAnnouncement(faults::add);
-      cluster.addInstances(INSTANCES_MIN + random.nextInt(2), INSTANCE);
-
-      cluster.taskBehavior(task ->
-          random.nextInt(10) == 0
-              ? behavior(task, random).unhealthyAfter(upTo(30, random))
-              : behavior(task, random));
-      List<Work> works = chooseWork(cluster, random);
-      cluster.startFaults();
-      for (int step = 0; step < STEPS; step++) {
-        request(works.get(random.nextInt(works.size())));
-        cluster.advance(
-            Duration.ofMillis(random.nextInt(random.nextBoolean() ? PAUSE_MILLIS_MAX : 10)));
-      }
-      cluster.taskBehavior(task -> behavior(task, random));
-      if (random.nextInt(4) == 0) {
-        deregister(cluster, some(cluster.instances(), 1, random).getFirst().id());
-      }
-      cluster.recover();
-      registerAgain(cluster);
-      cluster.instances().forEach(SimulatedInstance::activate);
-      works.forEach(work -> cluster.eventually(work.rule(), RECOVERY_MAX, work::assertDone));
-      cluster.recover();
-      cluster.settle();
+      scenario.accept(cluster);
       return new Summary(
           cluster.journalDigest(),
           cluster.catalog().order(),
@@ -142,9 +156,9 @@ public final class SeededRun implements LongFunction<String> {
   }
 
   /** A request fails while the store has no leader. It may have taken effect or not. */
-  static void request(Work work) {
+  static void request(Runnable step) {
     try {
-      work.step();
+      step.run();
     } catch (EcsException failure) {
       if (!failure.isOfTheService()) {
         throw failure;
@@ -160,7 +174,7 @@ public final class SeededRun implements LongFunction<String> {
   }
 
   /** Often zero, so that events meet. */
-  private static Duration upTo(int seconds, RandomGenerator random) {
+  static Duration upTo(int seconds, RandomGenerator random) {
     return Duration.ofMillis(random.nextInt(4) == 0 ? 0 : random.nextInt(seconds * 1_000));
   }
 }
