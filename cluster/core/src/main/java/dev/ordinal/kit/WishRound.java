@@ -61,6 +61,7 @@ final class WishRound {
   private final Map<Shape, Boolean> mayFit = new HashMap<>();
 
   private int offered;
+  private boolean hasLeftToOthers;
 
   /** What decides where the tasks of a wish fit. */
   private record Shape(
@@ -110,7 +111,8 @@ final class WishRound {
       }
     }
     var _ = round.finish();
-    return rooms.claim(this::request) || offered > 0;
+    // A claim would find the room still free that another copy is about to use.
+    return (!hasLeftToOthers && rooms.claim(this::request)) || offered > 0;
   }
 
   /** It is void if a task has started since the policy's catalog. The next pass asks again. */
@@ -211,6 +213,7 @@ final class WishRound {
         return;
       } else if (result == null) {
         reasons.clear();
+        hasLeftToOthers |= !isOwn;
         mayFit.values().removeIf(fits -> fits);
         offered += isOwn ? item.tasks().size() : 0;
       }

@@ -15,7 +15,7 @@ class SimulatedManagerTest {
       cluster.addInstances(1, 100, 100);
       cluster.define("app", 100, 100);
       cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(1)));
-      cluster.managers().getFirst().freeze(Duration.ofMinutes(1));
+      cluster.managers().getFirst().freeze(Duration.ofSeconds(90));
 
       JsonNode answer = cluster.call("RunTask", Map.of("taskDefinition", "app", "count", 2));
       cluster.settle();

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
@@ -40,7 +41,9 @@ public final class ManagerClient {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** A request that preempts waits for its victims. */
-  private static final Duration ANSWER_PATIENCE = Duration.ofSeconds(60);
+  private static final Duration LAUNCH_PATIENCE = Duration.ofSeconds(60);
+
+  private static final Set<String> LAUNCHES = Set.of("RunTask", "StartTask");
 
   private static final Duration PAUSE_MIN = Duration.ofMillis(100);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
@@ -259,7 +262,7 @@ public final class ManagerClient {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(manager)
             .version(HttpClient.Version.HTTP_1_1)
-            .timeout(ANSWER_PATIENCE)
+            .timeout(LAUNCHES.contains(operation) ? LAUNCH_PATIENCE : PATIENCE)
             .header("Content-Type", "application/x-amz-json-1.1")
             .header("X-Amz-Target", "AmazonEC2ContainerServiceV20141113." + operation)
             .POST(HttpRequest.BodyPublishers.ofString(content));

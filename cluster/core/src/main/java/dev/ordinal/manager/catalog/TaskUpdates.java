@@ -62,6 +62,11 @@ public final class TaskUpdates {
     /** Whether a counter has refused it before. */
     boolean wasRefused;
 
+    /** Whether its last attempt has reserved the task's room, which takes a lease. */
+    boolean keepsRoom;
+
+    boolean mayKeepRoom = true;
+
     Update(Name task, BiFunction<Task, Catalog, Task.Progress> next) {
       this.task = task;
       this.next = next;
@@ -172,9 +177,11 @@ public final class TaskUpdates {
           .ifPresent(task -> {
             Task.Progress next = update.next.apply(task, draft);
             draft.update(task, next);
-            if (!update.wasRefused) { // A task must stop even if the store has no lease left.
+            int plain = writes.operations();
+            if (update.mayKeepRoom && !update.wasRefused) {
               new KeptRoom(seen, draft).afterUpdate(task, next);
             }
+            update.keepsRoom = writes.operations() > plain;
           });
     } catch (RuntimeException failure) {
       if (isCurrent) {
@@ -189,6 +196,13 @@ public final class TaskUpdates {
   }
 
   private void settle(List<Update> sent, Outcome outcome) {
+    boolean isRejected =
+        outcome instanceof Outcome.NotAccepted || outcome instanceof Outcome.Invalid;
+    if (isRejected && sent.stream().anyMatch(update -> update.keepsRoom)) {
+      // A task must stop even if the store has no lease left.
+      sent.forEach(update -> update.mayKeepRoom = false);
+      return;
+    }
     List<GroupOutcome> groups =
         switch (outcome) {
           case Outcome.Committed committed -> committed.groups();

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.preemption;
 
 import com.google.common.collect.Lists;
+import com.google.common.hash.Hashing;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.preemption.Reservation.Purpose;
@@ -9,7 +10,6 @@ import dev.ordinal.manager.preemption.RoomSearch.Mode;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Instance;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -20,7 +20,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -313,7 +312,7 @@ public final class RoomPlanner {
             .min(Comparator.comparingLong(Moment::millis))
             .orElse(facts.now());
     return new Reservation(
-        UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8)).toString(),
+        Hashing.murmur3_128().hashUnencodedChars(origin).toString(),
         claim.owner(),
         claim.entitlement(),
         purpose,

@@ -45,6 +45,9 @@ final class RoomSearch {
   /** The number of new slots, by instance. */
   private final Map<String, Integer> placed = new TreeMap<>();
 
+  /** While occupants are spared: the {@link #capacity} of each instance that is concerned. */
+  private final Map<String, Integer> capacities = new TreeMap<>();
+
   private final PriorityQueue<Option> options =
       new PriorityQueue<>(
           Comparator.comparingLong(Option::rank)
@@ -123,7 +126,9 @@ final class RoomSearch {
         take(options.remove());
       }
     }
-    return tasks < claim.least() ? Optional.empty() : Optional.of(result());
+    return tasks < claim.least()
+        ? Optional.empty()
+        : Optional.of(result()).filter(found -> found.slots.size() == tasks);
   }
 
   private boolean waits() {
@@ -318,27 +323,49 @@ final class RoomSearch {
   }
 
   private Found result() {
+    Stream.concat(
+            placed.keySet().stream(), allLeaving().stream().map(each -> each.slot().instance()))
+        .distinct()
+        .forEach(id -> capacities.put(id, capacity(id)));
     leaving.values().stream()
         .sorted(Comparator.comparing(List::getFirst, Occupant.WEAKEST_FIRST.reversed()))
         .toList()
         .forEach(this::trySparing);
     List<Slot> slots = new ArrayList<>();
-    placed.forEach((id, count) -> slots.addAll(claim.slotsOn(spaceOn(id).instance(), count)));
+    capacities.values().removeIf(count -> count == 0);
+    capacities.forEach((id, count) ->
+        slots.addAll(claim.slotsOn(spaceOn(id).instance(), Math.min(count, tasks - slots.size()))));
     return new Found(slots, allLeaving());
   }
 
-  /** A later victim may have made an earlier one needless. */
+  /** A later victim may have made an earlier one needless, also by freeing room elsewhere. */
   private void trySparing(List<Occupant> unit) {
     leaving.remove(unit(unit.getFirst()));
-    boolean isNeeded =
-        unit.stream()
-            .map(each -> each.slot().instance())
-            .distinct()
-            .filter(placed::containsKey)
-            .anyMatch(id -> !holds(spaceOn(id), placed.getOrDefault(id, 0)));
-    if (isNeeded) {
+    Map<String, Integer> without = new TreeMap<>(capacities);
+    unit.stream()
+        .map(each -> each.slot().instance())
+        .distinct()
+        .forEach(id -> without.put(id, capacity(id)));
+    if (without.values().stream().mapToInt(Integer::intValue).sum() < tasks) {
       leaving.put(unit(unit.getFirst()), unit);
+    } else {
+      capacities.putAll(without);
     }
+  }
+
+  /** How many of the tasks an instance takes once the chosen occupants have left. */
+  private int capacity(String id) {
+    Instance left = facts.instance(id).map(host -> space(host).instance()).orElse(null);
+    int count = 0;
+    while (left != null
+        && count < tasks
+        && isAllowed(id, count + 1)
+        && claim.fits(left)
+        && accepts.test(left)) {
+      left = left.with(claim.need(), claim.rules().group());
+      count++;
+    }
+    return count;
   }
 
   private Space spaceOn(String instance) {

@@ -75,7 +75,9 @@ final class VictimRule {
     boolean isLower = claim.entitlement().outranks(victim.entitlement());
     if (share.equals(claim.entitlement().share())) {
       return isLower;
-    } else if (!isLower && (victim.kind() == Occupant.Kind.DAEMON || !reclaims(tasks))) {
+    }
+    boolean isReclaimed = (isLower || victim.kind() != Occupant.Kind.DAEMON) && reclaims(tasks);
+    if (!isLower && !isReclaimed) {
       return false;
     }
     Resources amount = sum(unit.stream());
@@ -88,7 +90,9 @@ final class VictimRule {
     // A waiting reservation is not among the reserved amounts.
     Resources coming =
         victim.isTask() ? Resources.NONE : amount.plus(reserved(share).above(amount));
-    return !isGuaranteed(share, amount, coming.minus(lost));
+    // A share may reclaim a task that is partly borrowed. A borrower needs all of it to be.
+    Resources ignored = isReclaimed ? Resources.NONE : amount.above(new Resources(1, 1, 1));
+    return !isGuaranteed(share, amount, coming.minus(lost).minus(ignored));
   }
 
   /**

@@ -29,8 +29,8 @@ public final class QueuePlanner {
   /** The first jobs of so many lanes claim room, not counting hopeless ones. */
   private static final int CLAIMS_MAX = 100;
 
-  /** The same for each share that is at its ceiling. */
-  private static final int QUOTA_CLAIMS_MAX = 10;
+  /** So many of each share may claim besides: at its ceiling, or to take back its guarantee. */
+  private static final int SHARE_CLAIMS = 10;
 
   private final Queue queue;
   private final Backlog backlog;
@@ -43,6 +43,7 @@ public final class QueuePlanner {
 
   private final Set<Lane> claims = new HashSet<>();
   private final Map<String, Integer> quotaClaims = new HashMap<>();
+  private final Map<ShareQueue, Integer> roomClaims = new HashMap<>();
   private boolean hasWaitingHolder;
 
   /** The first job of each share that its ceiling refuses. It blocks no other share. */
@@ -122,7 +123,7 @@ public final class QueuePlanner {
     boolean needsTurn =
         switch (state) {
           case READY -> true;
-          case BLOCKED -> !queue.backfill() || takesClaims();
+          case BLOCKED -> !queue.backfill() || takesClaims(share);
           case HOPELESS -> !queue.backfill();
         };
     LaneTree lanes = share.lanes(state);
@@ -130,8 +131,11 @@ public final class QueuePlanner {
   }
 
   /** Without preemption, the jobs behind one that waits for its reservation can get none. */
-  private boolean takesClaims() {
-    return claims.size() < CLAIMS_MAX && (room.preempts() || !hasWaitingHolder);
+  private boolean takesClaims(ShareQueue share) {
+    boolean areFew = claims.size() < CLAIMS_MAX;
+    return room.preempts()
+        ? areFew || roomClaims.getOrDefault(share, 0) < SHARE_CLAIMS
+        : areFew && !hasWaitingHolder;
   }
 
   private void step(PriorityQueue<ShareCursor> shares, boolean visitsAll) {
@@ -169,7 +173,7 @@ public final class QueuePlanner {
       share.mark(Lane.State.READY); // It may start although no instance has changed.
       atCeiling.putIfAbsent(job.share(), job.name());
       if (room.holders().contains(job.name())
-          || quotaClaims.merge(job.share(), 1, Integer::sum) <= QUOTA_CLAIMS_MAX) {
+          || quotaClaims.merge(job.share(), 1, Integer::sum) <= SHARE_CLAIMS) {
         next.claim = Turn.Claim.QUOTA;
       }
     } else if (allocation.place(next)) {
@@ -184,9 +188,10 @@ public final class QueuePlanner {
     if (room.holders().contains(next.job.name())) {
       next.claim = Turn.Claim.ROOM;
       hasWaitingHolder = true;
-    } else if (takesClaims() && room.neverFits(next.job)) {
+    } else if (takesClaims(share.queue()) && room.neverFits(next.job)) {
       share.mark(Lane.State.HOPELESS);
-    } else if (takesClaims() && claims.add(next.lane)) {
+    } else if (takesClaims(share.queue()) && claims.add(next.lane)) {
+      roomClaims.merge(share.queue(), 1, Integer::sum);
       next.claim = Turn.Claim.ROOM;
     }
   }

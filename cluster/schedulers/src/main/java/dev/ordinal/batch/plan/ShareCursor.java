@@ -46,6 +46,10 @@ final class ShareCursor {
     }
   }
 
+  ShareQueue queue() {
+    return share;
+  }
+
   boolean isDone() {
     return ahead.isEmpty();
   }

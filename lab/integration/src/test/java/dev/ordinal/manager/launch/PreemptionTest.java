@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
@@ -15,6 +16,7 @@ import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,5 +221,38 @@ class PreemptionTest {
     all.submit("broken", new JobRequest("default", "c1024", List.of(), 1, false, 9, "x", 100, 0));
     all.pass(60);
     assertThat(all.victims()).hasSizeBetween(1, 7);
+  }
+
+  @Test
+  void aBorrowerTakesNoTaskThatIsPartlyGuaranteed() {
+    all.control().setQuota("red", new Quota(new Resources(600, 0, 0), Resources.UNLIMITED));
+    all.job("red", "c512", 2, 0);
+    assertThat(all.run("c256", URGENT)).isEmpty();
+  }
+
+  @Test
+  void besideAnOldManagerOnlyJobsPreemptEachOther() {
+    all.queue(60, true);
+    cluster
+        .store()
+        .update(draft ->
+            draft.put(
+                new Shelf<>("managers", Object.class),
+                "old",
+                Map.of("id", "old", "url", "http://127.0.0.1:1")));
+    all.job("low", "c1024", 1, 0);
+    assertThat(all.run("c256", URGENT)).isEmpty();
+    all.job("urgent", "c1024", 1, 1);
+    assertThat(all.live("job:urgent")).hasSize(1);
+  }
+
+  @Test
+  void aGangGetsItsRoomFromHundredsOfVictims() {
+    cluster.addInstances(9, 1_024, 1_000);
+    cluster.define("tiny", 16, 8);
+    all.job("low", "tiny", 640, 0);
+    all.gang("urgent", "c1024", 10, 1);
+    cluster.advanceUntil(() -> all.live("job:urgent").size() == 10);
+    assertThat(all.victims()).hasSize(640);
   }
 }

@@ -16,6 +16,7 @@ import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
@@ -175,5 +176,36 @@ class ReservationTest {
         TaskBehavior.exitsAfter(
             Duration.ofMillis(8_000 + Math.floorMod(task.id().hashCode(), 8_000))));
     all.job(share, "c256", 500, 0);
+  }
+
+  @Test
+  void othersGetOnlyThePartOfAGpuThatIsNotReserved() {
+    all.run("c1024", "");
+    cluster.addInstance(InstanceSpec.of(1_024, 1_000).withGpus(1));
+    all.define("large", "'cpu': 1024, 'resourceRequirements': [{'type': 'GPU', 'value': '0.5'}]");
+    all.define("small", "'resourceRequirements': [{'type': 'GPU', 'value': '0.2'}]");
+    all.queue(0, false);
+    String blocker = all.run("c256", "").getFirst();
+    all.job("large", "large", 1, 0);
+    assertThat(all.run("small", ", 'count': 5")).hasSize(2);
+    all.call("StopTask", "{'task': '%s'}".formatted(blocker));
+    all.pass(2);
+    assertThat(all.live("job:large")).hasSize(1);
+  }
+
+  @Test
+  void aReservationMovesAwayFromATaskThatNeverEnds() {
+    all.queue(0, false);
+    all.run("c256", "");
+    all.gang("gang", "c1024", 1, 0);
+    cluster.schedulers().forEach(SimulatedScheduler::stop);
+    cluster.addInstances(1, 1_024, 1_000);
+    all.run("c256", "");
+    cluster.batchScheduler();
+    Reservation first = all.reservations().getFirst();
+    all.pass(700);
+    assertThat(all.reservations().getFirst().instances())
+        .containsExactly(cluster.instances().getLast().id());
+    assertThat(all.reservations().getFirst().since()).isEqualTo(first.since());
   }
 }
