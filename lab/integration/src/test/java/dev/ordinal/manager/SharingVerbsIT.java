@@ -7,8 +7,12 @@ import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -104,6 +108,35 @@ class SharingVerbsIT {
                   .filter(text -> text.contains("corrected")))
           .hasSize(1);
       assertThat(run(0, "audit")).contains("0 problems");
+    }
+  }
+
+  @Test
+  void aDryRunNamesVictimsAndCeilingsAndStopsNothing() {
+    assertThat(run(0, "dry-run part --count 2")).contains("2 of 2 tasks would start, and 0 tasks");
+    assertThat(run(0, "dry-run part --count 100")).contains("and 0 tasks", "cannot make more room");
+    assertThat(run(0, "dry-run part --count 100 --precedence service"))
+        .contains("and 1 task would be preempted", "family:part a 200", "Preemption is off");
+    run(0, "quota a --ceiling cpu=500");
+    assertThat(run(0, "dry-run part --count 2 --share a"))
+        .contains("1 of 2 tasks", "ceiling of 500");
+    assertThat(run(0, "dry-run part --count 2 --share a --gang")).contains("0 of 2 tasks");
+    assertThat(run(0, "shares")).contains("a 1 cpu").doesNotContain("preempted");
+  }
+
+  @Test
+  void metricsShowQuotasAndPauses() throws IOException {
+    run(0, "quota a --guarantee gpu=0.5 --ceiling cpu=500");
+    run(0, "pause mine");
+    run(0, "shares"); // The manager has seen both changes now.
+    try (InputStream page =
+        URI.create("http://127.0.0.1:" + manager.port() + "/metrics").toURL().openStream()) {
+      assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8).replace("\"", ""))
+          .contains(
+              "ordinal_share_used{cluster=default,resource=cpu,share=a} 250",
+                  "ordinal_share_guarantee{cluster=default,resource=gpu,share=a} 0.5",
+              "ordinal_share_ceiling{cluster=default,resource=cpu,share=a} 500",
+                  "ordinal_scheduler_paused{cluster=default,scheduler=mine} 1");
     }
   }
 }

@@ -2,12 +2,15 @@ package dev.ordinal.manager.metrics;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CounterRepair;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
+import java.util.Collection;
 
-/** The metrics of a cluster's quotas, pauses and repairs. They parse no task. */
+/** The metrics of a cluster's quotas, reservations, pauses and repairs. They parse no task. */
 final class ShareMetrics {
   private ShareMetrics() {}
 
@@ -17,6 +20,15 @@ final class ShareMetrics {
         "cluster_repairs",
         CounterRepair.count(seen, cluster),
         "Transactions that corrected wrong counters.");
+    Collection<Reservation> reservations = ReservationRows.in(seen, cluster).all();
+    page.gauge(
+        "cluster_reservations",
+        reservations.size(),
+        "Reservations of room, each for one task or gang.");
+    page.gauge(
+        "cluster_preempted_tasks",
+        reservations.stream().flatMap(each -> each.victims().stream()).distinct().count(),
+        "Preempted tasks whose successors have not started yet.");
     policy
         .paused()
         .forEach(name ->

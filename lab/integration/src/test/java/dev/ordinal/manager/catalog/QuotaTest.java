@@ -3,6 +3,8 @@ package dev.ordinal.manager.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Value;
 import dev.ordinal.kit.Wish;
@@ -159,6 +161,19 @@ class QuotaTest {
       assertThatThrownBy(() -> shared.control().setPreemption(true))
           .hasMessageContaining("Upgrade");
       shared.control().setPreemption(false);
+    }
+  }
+
+  @Test
+  void aJobWaitsAtTheCeilingUntilItIsRaised() {
+    try (SharedCluster shared = SharedCluster.start(4_000)) {
+      shared.limit("a", 500);
+      new Jobs(shared.cluster().store(), shared.cluster()::now)
+          .submit("work", new JobRequest("default", "part", List.of(), 3, false, 0, "a", 0, 0));
+      assertThat(shared.running()).hasSize(2);
+      assertThat(shared.why("work")).contains("Share a would exceed its ceiling");
+      shared.limit("a", 750);
+      assertThat(shared.running()).hasSize(3);
     }
   }
 }

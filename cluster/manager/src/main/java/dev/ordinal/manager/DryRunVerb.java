@@ -1,0 +1,117 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.ShareLimits;
+import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.preemption.Occupant;
+import dev.ordinal.manager.preemption.RoomPlan;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Within;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster dry-run}. */
+@Command(
+    name = "dry-run",
+    description = "Says which tasks a request would preempt if preemption is on. Changes nothing.")
+final class DryRunVerb extends StoreVerb {
+  @Parameters(paramLabel = "DEFINITION", description = "FAMILY, FAMILY:REVISION or an ARN.")
+  private String definition = "";
+
+  @Within(min = 1, max = 100)
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description = "The number of tasks (default: ${DEFAULT-VALUE}).")
+  private int count = 1;
+
+  @Option(names = "--gang", description = "They start all together, or none.")
+  private boolean gang;
+
+  @Option(
+      names = "--precedence",
+      paramLabel = "LEVEL",
+      description = "0 to 1000, or job, task, service or daemon (default: ${DEFAULT-VALUE}).")
+  private String precedence = "task";
+
+  @Option(
+      names = "--share",
+      paramLabel = "NAME",
+      description = "The share that they count towards (default: ${DEFAULT-VALUE}).")
+  private String share = Entitlement.DEFAULT_SHARE;
+
+  @Override
+  int run(ClusterStore store, String cluster) {
+    Catalog seen = store.latest();
+    // The request is of no scheduler, so no pause applies.
+    Entitlement who =
+        new Entitlement(Precedence.parse(precedence), 0, Entitlement.checkedName(share), "");
+    TaskDefinition known = seen.usableDefinition(definition);
+    TaskTemplate tasks =
+        TaskTemplate.of(cluster, known, PlacementRules.of("family:" + known.family(), known), null)
+            .with(who);
+    ShareLimits limits = new ShareLimits(seen, cluster, ReservationRows.in(seen, cluster));
+    Resources each = Resources.of(Needs.of(known));
+    IntFunction<Optional<WaitReason>> refusal =
+        number -> limits.refusal(who, null, each.times(number), Resources.NONE);
+    int allowed =
+        IntStream.rangeClosed(gang ? count : 1, count)
+            .filter(number -> refusal.apply(number).isEmpty())
+            .max()
+            .orElse(0);
+    RoomPlan plan =
+        allowed == 0
+            ? RoomPlan.NONE
+            : RoomMaker.dryRun(
+                seen, tasks, allowed, gang, new Moment(store.host().clock().millis()));
+    out()
+        .printf(
+            "At order ID %d, %d of %s would start, and %s would be preempted.%n",
+            seen.order(),
+            plan.slots().size(),
+            Phrases.count(count, "task"),
+            Phrases.count(plan.victims().size(), "task"));
+    refusal.apply(count).map(WaitWords::line).ifPresent(out()::println);
+    if (plan.slots().size() < allowed) {
+      out().println("Preemption cannot make more room; see 'ordinal cluster explain'.");
+    }
+    if (!plan.victims().isEmpty()) {
+      out().println(table(plan.victims()).text());
+      if (!Sharing.policy(seen, cluster).preemption()) {
+        out().println("Preemption is off. Switch it on with 'ordinal cluster preemption on'.");
+      }
+    }
+    return 0;
+  }
+
+  private static Table table(List<Occupant> victims) {
+    Table table = new Table("task", "group", "share", "precedence", "instance");
+    victims.forEach(each ->
+        table.row(
+            Phrases.shortId(each.id()),
+            each.group(),
+            each.entitlement().share(),
+            each.entitlement().precedence(),
+            Phrases.shortId(each.slot().instance())));
+    return table;
+  }
+}
