@@ -7,6 +7,7 @@ import dev.ordinal.simulation.mutants.MutantHunt;
 import dev.ordinal.simulation.mutants.Mutants;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,18 +32,29 @@ class ClusterMutantsIT {
   @ParameterizedTest
   @MethodSource("first")
   void aBugOfEachProgramIsFound(Mutant mutant) {
-    hunt(mutant);
+    hunt(mutant, SeededRun.class);
   }
 
   @ParameterizedTest
   @MethodSource("others")
   @Tag("long")
   void everyOtherBugIsFound(Mutant mutant) {
-    hunt(mutant);
+    hunt(mutant, SeededRun.class);
   }
 
-  private static void hunt(Mutant mutant) {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), SeededRun.class);
+  static List<Mutant> ofSharing() {
+    return Mutants.read(ContestRun.class, "contest.diff");
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofSharing")
+  @Tag("long")
+  void eachInvariantOfSharingFindsItsBug(Mutant mutant) {
+    hunt(mutant, ContestRun.class);
+  }
+
+  private static void hunt(Mutant mutant, Class<? extends LongFunction<String>> run) {
+    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), run);
     System.out.println(hunt + "\n" + hunt.violation());
     assertThat(hunt.survived()).as("%s", hunt).isFalse();
   }

@@ -118,6 +118,8 @@ public final class Contest {
   /** All have one rank, so only a reservation helps the gang. */
   private void gangAgainstStream() {
     control.setPreemption(random.nextBoolean());
+    // Three schedulers race to this ceiling.
+    control.setQuota("stream", new Quota(Resources.NONE, SLOT.times(SLOTS - random.nextInt(3))));
     Job stream = submit(job(BRIEF, 2_000, false, "stream"));
     stream();
     Job gang = submit(job("whole", random.nextInt(2, INSTANCES + 1), true, "large"));
