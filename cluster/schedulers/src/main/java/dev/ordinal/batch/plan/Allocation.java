@@ -91,6 +91,11 @@ final class Allocation {
     if (known != null && known.placeable < wanted) {
       return refuse(next, known, reserved.size());
     }
+    if (job.together() == 1
+        && next.lane.state() != Lane.State.READY
+        && openings().stream().noneMatch(job.shape()::fits)) {
+      return refuse(next, shortage(job, 0, fleet()), 0); // It has its turn only to claim room.
+    }
     tellQueue(job);
     Planner trial = planner.copy();
     List<String> places = placeTogether(job, wanted, trial);

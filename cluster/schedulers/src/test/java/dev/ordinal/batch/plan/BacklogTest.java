@@ -103,9 +103,11 @@ class BacklogTest {
     }
     reserveForFirst(cluster.planner(cluster.backlog).plan(1_000));
     cluster.end(7, JobTask.State.SUCCEEDED);
+    cluster.searches = 0;
 
     List<Turn> turns = cluster.planner(cluster.backlog).plan(1_000).turns();
     assertThat(turns).hasSizeLessThan(110).filteredOn(turn -> !turn.places().isEmpty()).hasSize(1);
+    assertThat(cluster.searches).as("the other turns only claim room").isLessThan(6);
   }
 
   @Test

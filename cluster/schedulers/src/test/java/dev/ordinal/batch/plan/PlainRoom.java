@@ -13,9 +13,15 @@ import java.util.Set;
  *
  * @param ready the reserved slots that each holder can use
  * @param cpuMax of the largest instance
+ * @param onSearch runs before each search of all instances
  */
-record PlainRoom(Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax)
+record PlainRoom(
+    Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax, Runnable onSearch)
     implements Room {
+  PlainRoom(Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax) {
+    this(instances, all, ready, cpuMax, () -> {});
+  }
+
   @Override
   public Set<String> holders() {
     return ready.keySet();
@@ -48,6 +54,7 @@ record PlainRoom(Fleet instances, Resources all, Map<String, List<String>> ready
 
   @Override
   public Map<String, Integer> failures(String definition) {
+    onSearch.run();
     return Map.of();
   }
 }

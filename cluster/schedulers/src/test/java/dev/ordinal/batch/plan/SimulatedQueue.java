@@ -28,6 +28,7 @@ final class SimulatedQueue {
   final Map<String, List<String>> holders = new TreeMap<>();
   Queue settings = Queue.USUAL;
   long nowMillis;
+  int searches;
 
   private final List<Instance> empty = new ArrayList<>();
   private Fleet fleet = Fleet.of(List.of());
@@ -67,7 +68,7 @@ final class SimulatedQueue {
     return new QueuePlanner(
         settings,
         of,
-        new PlainRoom(fleet, new Resources(100, 100_000, 0), holders, cpuMax),
+        new PlainRoom(fleet, new Resources(100, 100_000, 0), holders, cpuMax, () -> searches++),
         new Random(1));
   }
 
