@@ -87,17 +87,27 @@ final class AssumedFleet {
 
   void follow(Catalog later) {
     Fleet before = stored;
+    Catalog earlier = seen;
     seen = later;
     stored = later.fleet(cluster);
     readReservations();
-    if (assumed.isEmpty()) {
+    if (assumed.isEmpty() && reservations.of(owner).isEmpty()) {
       fleet = stored;
       owner = null;
       return;
     }
     Set<String> changed = instancesOf(reservations.of(owner));
+    changed.removeIf(id -> isAsIn(earlier, id));
     before.compare(stored, old -> changed.add(old.id()), now -> changed.add(now.id()));
     changed.forEach(this::rebuild);
+  }
+
+  /** A mirror's catalogs share the objects that have not changed. */
+  @SuppressWarnings("ReferenceEquality")
+  private boolean isAsIn(Catalog earlier, String id) {
+    return earlier.instanceState(cluster, id).orElse(null)
+            == seen.instanceState(cluster, id).orElse(null)
+        && ReservationRows.in(earlier, cluster).on(id) == ReservationRows.in(seen, cluster).on(id);
   }
 
   private void readReservations() {

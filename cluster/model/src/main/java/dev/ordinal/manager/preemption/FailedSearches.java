@@ -11,21 +11,32 @@ import java.util.Set;
 public final class FailedSearches {
   private static final long REMEMBERED_MILLIS = 500;
 
+  private static final long REMEMBERED_MILLIS_MAX = 10_000;
+
+  /** Searches of many instances are remembered longer, or they would take all of the time. */
+  private static final int INSTANCES_PER_MILLI = 200;
+
   private final Set<Search> failed = new HashSet<>();
   private long sinceMillis;
+  private long searchedInstances;
 
   private record Search(RoomClaim claim, RoomSearch.Mode mode) {}
 
   boolean has(RoomClaim claim, RoomSearch.Mode mode, Moment now) {
-    if (failed.isEmpty() || Math.abs(now.millis() - sinceMillis) >= REMEMBERED_MILLIS) {
+    long remembered =
+        Math.clamp(
+            searchedInstances / INSTANCES_PER_MILLI, REMEMBERED_MILLIS, REMEMBERED_MILLIS_MAX);
+    if (failed.isEmpty() || Math.abs(now.millis() - sinceMillis) >= remembered) {
       failed.clear();
+      searchedInstances = 0;
       sinceMillis = now.millis();
     }
     return failed.contains(new Search(claim, mode))
         || failed.contains(new Search(claim.anonymous(), mode));
   }
 
-  void add(RoomClaim claim, RoomSearch.Mode mode) {
+  void add(RoomClaim claim, RoomSearch.Mode mode, int instances) {
+    searchedInstances += instances;
     failed.add(new Search(claim, mode));
   }
 }

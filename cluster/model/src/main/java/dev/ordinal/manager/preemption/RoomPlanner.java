@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Decides what is reserved and who is preempted for one claim. It keeps the owner's reservations
@@ -30,8 +31,11 @@ import java.util.stream.IntStream;
  * waits.
  */
 public final class RoomPlanner {
-  /** Independent tasks get their room in steps of so many. */
+  /** Independent tasks get and renew their room in steps of so many. */
   private static final int SLOTS_MAX = 100;
+
+  /** A plan must fit into a transaction. With more to drop, it leaves all else to the next. */
+  private static final int DROPPED_MAX = 500;
 
   /** A waiting reservation tries other instances at this age, and whenever its age has doubled. */
   private static final long MOVE_MILLIS = 600_000;
@@ -128,7 +132,7 @@ public final class RoomPlanner {
       if (facts.policy().quota(share).exceededBy(lasting, claim.amount(claim.least())).isEmpty()) {
         held.add(known.orElseGet(() -> reservation(Purpose.WAITING, List.of(), List.of())));
       } else {
-        failed.add(claim.withCount(claim.least()), Mode.WAIT);
+        failed.add(claim.withCount(claim.least()), Mode.WAIT, facts.instances().size());
       }
     }
   }
@@ -149,8 +153,9 @@ public final class RoomPlanner {
     if (lower.isEmpty()) {
       return Optional.empty();
     }
-    return new RoomSearch(rest, facts, staying(), Mode.PASS, accepts)
-        .among(rest.least() > 1 ? facts.instances() : hosts(lower));
+    return rest.least() > 1
+        ? search(rest, Mode.PASS)
+        : new RoomSearch(rest, facts, staying(), Mode.PASS, accepts).among(hosts(lower));
   }
 
   /** Tasks that may go anywhere wait one at a time, so that little room stands idle. */
@@ -193,13 +198,14 @@ public final class RoomPlanner {
       return Optional.empty();
     }
     RoomSearch search = new RoomSearch(wanted, facts, staying(), mode, accepts);
-    Optional<Found> found =
-        search.among(
-            wanted.instances().isEmpty()
-                ? facts.instances()
-                : hosts(wanted.instances().elementSet()));
+    List<Occupancy> hosts =
+        wanted.instances().isEmpty() ? facts.instances() : hosts(wanted.instances().elementSet());
+    Optional<Found> found = search.among(hosts);
     if (found.isEmpty()) {
-      failed.add(search.isSpecific() || !before.isEmpty() ? wanted : wanted.anonymous(), mode);
+      failed.add(
+          search.isSpecific() || !before.isEmpty() ? wanted : wanted.anonymous(),
+          mode,
+          hosts.size());
     }
     return found;
   }
@@ -336,6 +342,13 @@ public final class RoomPlanner {
                 && Collections.disjoint(cleared, each.instances()))
         .forEach(held::add);
     List<Reservation> dropped = new ArrayList<>(unheld());
+    if (dropped.size() > DROPPED_MAX) {
+      return new RoomPlan(
+          held.stream().filter(before::contains).toList(),
+          List.of(),
+          dropped.subList(0, DROPPED_MAX),
+          List.of());
+    }
     victims.stream()
         .filter(each -> !each.isTask())
         .flatMap(taken ->
@@ -344,8 +357,9 @@ public final class RoomPlanner {
         .distinct()
         .forEach(dropped::add);
     List<Reservation> written =
-        held.stream()
-            .filter(each -> !before.contains(each) || each.needsRenewal(facts.now()))
+        Stream.concat(
+                held.stream().filter(each -> !before.contains(each)),
+                held.stream().filter(each -> each.needsRenewal(facts.now())).limit(SLOTS_MAX))
             .map(each -> each.renewed(facts.now()))
             .toList();
     return new RoomPlan(held, written, dropped, victims.stream().filter(Occupant::isTask).toList());

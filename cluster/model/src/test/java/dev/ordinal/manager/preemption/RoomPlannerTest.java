@@ -31,7 +31,9 @@ class RoomPlannerTest {
     for (int seed = 0; seed < 1_000; seed++) {
       Random random = new Random(seed);
       Facts facts =
-          new Facts(IntStream.range(0, 5).mapToObj(id -> filled("i" + id, random)).toList());
+          new Facts(
+              IntStream.range(0, 5).mapToObj(id -> filled("i" + id, random)).toList(),
+              Reservations.NONE);
       Need need = need(random, 10);
       int count = 1 + random.nextInt(5);
       RoomClaim claim =
@@ -50,6 +52,57 @@ class RoomPlannerTest {
           claim,
           RoomPlanner.plan(claim, facts, _ -> true, new FailedSearches()));
     }
+  }
+
+  @Test
+  void thousandsOfReservationsAreRenewedAndDroppedInSteps() {
+    RoomClaim claim = smallTasks(5_000);
+    Reservations due = Reservations.NONE;
+    List<Occupancy> hosts = new ArrayList<>();
+    for (int index = 0; index < claim.count(); index++) {
+      String id = "i" + index;
+      hosts.add(new Occupancy(filled(id, new Random(0)).empty(), List.of()));
+      due =
+          due.with(
+              new Reservation(
+                  id,
+                  claim.owner(),
+                  claim.entitlement(),
+                  Reservation.Purpose.PREEMPTION,
+                  new Moment(0),
+                  new Moment(1_000),
+                  claim.amount(1),
+                  List.of(Slot.of(id, claim.need(), List.of())),
+                  List.of()));
+    }
+    Facts facts = new Facts(hosts, due);
+    assertThat(RoomPlanner.plan(claim, facts, _ -> true, new FailedSearches()).written())
+        .hasSize(100);
+    assertThat(RoomPlanner.plan(smallTasks(1), facts, _ -> true, new FailedSearches()).dropped())
+        .hasSize(500);
+  }
+
+  @Test
+  void failedSearchesOfManyInstancesAreRememberedLonger() {
+    FailedSearches failed = new FailedSearches();
+    RoomSearch.Mode mode = RoomSearch.Mode.WAIT;
+    IntStream.rangeClosed(1, 100).forEach(count -> failed.add(smallTasks(count), mode, 15_000));
+    assertThat(failed.has(smallTasks(1), mode, new Moment(5_000))).isTrue();
+    assertThat(failed.has(smallTasks(1), mode, new Moment(10_000))).isFalse();
+    failed.add(smallTasks(1), mode, 15_000);
+    assertThat(failed.has(smallTasks(1), mode, new Moment(10_500))).isFalse();
+  }
+
+  private static RoomClaim smallTasks(int count) {
+    return new RoomClaim(
+        "new",
+        rank(PRECEDENCE),
+        new Need(1, 1, List.of(), List.of()),
+        new Rules("new", List.of(), false, List.of()),
+        count,
+        false,
+        ImmutableMultiset.of(),
+        new Means(Means.Reach.ALL, false));
   }
 
   private static void check(String seed, Facts facts, RoomClaim claim, RoomPlan plan) {
@@ -127,8 +180,9 @@ class RoomPlannerTest {
     return new Entitlement(precedence, 0, "default", "any");
   }
 
-  /** A cluster without services, quotas and reservations. */
-  private record Facts(List<Occupancy> instances) implements ClusterFacts {
+  /** A cluster without services and quotas. */
+  private record Facts(List<Occupancy> instances, Reservations reservations)
+      implements ClusterFacts {
     @Override
     public Moment now() {
       return new Moment(100);
@@ -142,11 +196,6 @@ class RoomPlannerTest {
     @Override
     public SharingPolicy policy() {
       return SharingPolicy.DEFAULT;
-    }
-
-    @Override
-    public Reservations reservations() {
-      return Reservations.NONE;
     }
 
     @Override
