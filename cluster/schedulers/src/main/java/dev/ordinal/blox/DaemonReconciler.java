@@ -205,14 +205,10 @@ public final class DaemonReconciler implements Reconciler {
   private void claimRoom(Catalog seen, Environment environment, DaemonPlan plan) {
     List<String> lacking = new ArrayList<>(plan.crowded());
     plan.starts().values().forEach(places -> lacking.addAll(places.keySet()));
-    rooms.trimDaemon(
-        seen, new Name(environment.clusterName(), environment.group()), !lacking.isEmpty());
+    TaskTemplate daemon = template(seen, environment, environment.present().orElseThrow());
+    rooms.trimDaemon(seen, daemon.cluster(), daemon.rules(), !lacking.isEmpty());
     if (!plan.crowded().isEmpty()) {
-      boolean _ =
-          rooms.claimOn(
-              template(seen, environment, environment.present().orElseThrow()),
-              lacking,
-              now -> isAsSeen(now, environment));
+      boolean _ = rooms.claimOn(daemon, lacking, now -> isAsSeen(now, environment));
     }
   }
 

@@ -13,6 +13,7 @@ import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Choice;
@@ -20,6 +21,7 @@ import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.services.plan.ServicePlan;
 import dev.ordinal.services.plan.Starts;
@@ -116,7 +118,11 @@ public final class ServiceRooms {
     Name group = new Name(service.clusterName(), service.group());
     int starts = plan.starts().stream().mapToInt(Starts::count).sum();
     if (service.isActive() && service.isDaemon()) {
-      trimDaemon(seen, group, starts > 0);
+      trimDaemon(
+          seen,
+          group.cluster(),
+          ServiceDemand.ofAll(service, seen::definition).rules(),
+          starts > 0);
       return;
     }
     long staying =
@@ -130,17 +136,19 @@ public final class ServiceRooms {
     trim(seen, group, starts > 0, each -> counts.merge(each.purpose(), 1, Integer::sum) <= lacking);
   }
 
-  /** Releases a daemon's reservations on the instances that have it. */
-  public void trimDaemon(Catalog seen, Name group, boolean isStarting) {
-    Fleet fleet = seen.fleet(group.cluster());
+  /** Releases a daemon's reservations on the instances that have it, or that its rules exclude. */
+  public void trimDaemon(Catalog seen, String cluster, Rules rules, boolean isStarting) {
+    Fleet fleet = seen.fleet(cluster);
     trim(
         seen,
-        group,
+        new Name(cluster, rules.group()),
         isStarting,
         each ->
             each.instances().stream()
                 .flatMap(id -> fleet.instance(id).stream())
-                .noneMatch(instance -> instance.taskGroups().contains(group.name())));
+                .allMatch(instance ->
+                    !instance.taskGroups().contains(rules.group())
+                        && rules.queries().stream().allMatch(query -> query.matches(instance))));
   }
 
   /** Releases all reservations of a group that is gone. */

@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.KeptRoom;
+import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Cluster;
@@ -21,6 +22,7 @@ import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -102,14 +104,15 @@ record Registration(ApiContext site) {
       }
     }
     String id =
-        site.change(draft -> {
-          String stored = store(draft, asked, newId, fresh);
-          if (draft.registered(cluster, stored).isEmpty()) {
-            new KeptRoom(seen, draft).onNewInstance(cluster, stored, fresh);
-          }
-          AgentKeys.bind(request.rights(), draft, cluster, stored);
-          return stored;
-        });
+        changeKeepingRoom(keepsRoom ->
+            site.change(draft -> {
+              String stored = store(draft, asked, newId, fresh);
+              if (keepsRoom && draft.registered(cluster, stored).isEmpty()) {
+                new KeptRoom(seen, draft).onNewInstance(cluster, stored, fresh);
+              }
+              AgentKeys.bind(request.rights(), draft, cluster, stored);
+              return stored;
+            }));
     Catalog now = site.store().latest();
     return new InstanceCalls.One(
         DescribedInstance.of(now.instanceState(cluster, id).orElseThrow(), now, List.of("TAGS")));
@@ -124,6 +127,18 @@ record Registration(ApiContext site) {
     String id = TaskTemplate.id("instance/%s/%s".formatted(cluster, asked.clientToken()), 0);
     boolean isSpent = seen.instance(cluster, id).filter(each -> !each.isRegistered()).isPresent();
     return isSpent ? request.newId(0) : id;
+  }
+
+  /** Room for daemons takes a lease. An instance must register even if the store has none left. */
+  private static String changeKeepingRoom(Function<Boolean, String> change) {
+    try {
+      return change.apply(true);
+    } catch (EcsException failure) {
+      if (!StoreErrors.lacksLease(failure)) {
+        throw failure;
+      }
+      return change.apply(false);
+    }
   }
 
   /** Returns the ID of the instance. */

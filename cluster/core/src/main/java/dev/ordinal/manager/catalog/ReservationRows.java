@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.collect.Lists;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public final class ReservationRows {
   private static final Tenure TENURE = Tenure.limited(Reservation.LIFETIME);
+
+  /** In one transaction. */
+  private static final int DELETIONS_MAX = 500;
 
   private ReservationRows() {}
 
@@ -100,6 +104,13 @@ public final class ReservationRows {
   /** The transaction conflicts if the reservation has changed or ended. */
   public static void delete(Draft draft, String cluster, Reservation reservation) {
     draft.writes().delete(key(cluster, reservation));
+  }
+
+  /** Deletes any number of reservations. */
+  public static void deleteAll(ClusterStore store, String cluster, List<Reservation> unwanted) {
+    for (List<Reservation> some : Lists.partition(unwanted, DELETIONS_MAX)) {
+      store.update(draft -> some.forEach(each -> delete(draft, cluster, each)));
+    }
   }
 
   static void put(Draft draft, String cluster, Reservation reservation) {

@@ -46,10 +46,19 @@ public record SharingControl(ClusterStore store, String cluster) {
     change(policy -> policy.withPreemption(isOn));
   }
 
-  /** Keeps all copies of a scheduler from starting and stopping tasks in this cluster. */
+  /**
+   * Keeps all copies of a scheduler from starting and stopping tasks in this cluster, and releases
+   * its reservations.
+   */
   public void pause(String scheduler) {
     requireSupport();
     change(policy -> policy.withPause(Entitlement.checkedName(scheduler), true));
+    ReservationRows.deleteAll(
+        store,
+        cluster,
+        ReservationRows.in(store.latest(), cluster).all().stream()
+            .filter(each -> each.entitlement().scheduler().equals(scheduler))
+            .toList());
   }
 
   public void resume(String scheduler) {

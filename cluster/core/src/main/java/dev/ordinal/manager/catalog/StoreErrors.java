@@ -1,11 +1,34 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Refusal;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
+import java.util.regex.Pattern;
 
 /** Turns failures of the store into errors of the API. */
 public final class StoreErrors {
+  /** A full share of an identity has no kind of its own, only these names in its reason. */
+  private static final Pattern NO_LEASE =
+      Pattern.compile("LEASE_FULL|\\b(leases|leased-keys|lease-bytes)\\b");
+
   private StoreErrors() {}
+
+  /** Whether the store, or this identity's share of it, has no lease left. */
+  @Internal
+  public static boolean lacksLease(Outcome outcome) {
+    return outcome instanceof Outcome.Refused refused
+        ? refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.LEASE_FULL)
+        : outcome instanceof Outcome.NotAccepted(String why) && NO_LEASE.matcher(why).find();
+  }
+
+  /** The same for the error of a change. */
+  @Internal
+  public static boolean lacksLease(EcsException failure) {
+    return failure.isOfTheService()
+        && NO_LEASE.matcher(String.valueOf(failure.getMessage())).find();
+  }
 
   static EcsException failed(OrdinalException failure) {
     String why = String.valueOf(failure.getMessage());

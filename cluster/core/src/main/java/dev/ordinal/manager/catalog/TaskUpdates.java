@@ -233,7 +233,9 @@ public final class TaskUpdates {
       stored.increment();
       update.done.complete(null);
     } else if (outcome instanceof GroupOutcome.Refused(Refusal why) && !why.isConflict()) {
-      if (update.wasRefused) {
+      if (update.keepsRoom && why.kind() == Refusal.Kind.LEASE_FULL) {
+        update.mayKeepRoom = false;
+      } else if (update.wasRefused) {
         update.done.completeExceptionally(StoreErrors.refused(why.toString()));
       } else {
         update.wasRefused = true;

@@ -1,6 +1,5 @@
 package dev.ordinal.manager.launch;
 
-import com.google.common.collect.Lists;
 import dev.ordinal.client.Mode;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.common.Internal;
@@ -14,6 +13,7 @@ import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.RoomWrites;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.preemption.ClusterFacts;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Preempts and reserves for the tasks of one cluster that have found no room. A scheduler repeats
@@ -43,9 +44,6 @@ public final class RoomMaker {
 
   private static final int ATTEMPTS_MAX = 4;
 
-  /** In one transaction. */
-  private static final int DELETIONS_MAX = 500;
-
   /**
    * Each new reservation takes a lease, and the store limits leases. In a queue that moves faster
    * than this, nothing starves.
@@ -54,11 +52,15 @@ public final class RoomMaker {
 
   private static final int WAIT_BURST = 50;
 
+  /** When no lease is left, claims pause so that they do not hold up launches. */
+  private static final Duration NO_LEASE_PAUSE = Duration.ofSeconds(30);
+
   private final Engine engine;
   private final String cluster;
 
   private final FailedSearches failed = new FailedSearches();
   private long nextWaitMillis;
+  private @Nullable Long noLeaseNanos;
 
   public RoomMaker(Engine engine, String cluster) {
     this.engine = engine;
@@ -105,9 +107,24 @@ public final class RoomMaker {
   public boolean mayHelp(String owner, Entitlement who, Means means) {
     Reservations all = reservations();
     return means.reach() != Means.Reach.NONE
-        || means.waits()
+        || (means.waits() && mayBeginWait())
         || !all.of(owner).isEmpty()
         || all.waitingBelow(who).findAny().isPresent();
+  }
+
+  private boolean lacksLease() {
+    return noLeaseNanos != null
+        && engine.store().host().nanoTime() - noLeaseNanos < NO_LEASE_PAUSE.toNanos();
+  }
+
+  private boolean mayBeginWait() {
+    long millis = engine.clock().millis();
+    nextWaitMillis =
+        Math.clamp(
+            nextWaitMillis,
+            millis - WAIT_BURST * WAIT_INTERVAL_MILLIS,
+            millis + WAIT_INTERVAL_MILLIS);
+    return nextWaitMillis <= millis;
   }
 
   /** Carries out a request on the newest catalog, and returns whether that has changed anything. */
@@ -116,16 +133,11 @@ public final class RoomMaker {
       return false;
     }
     long millis = engine.clock().millis();
-    nextWaitMillis =
-        Math.clamp(
-            nextWaitMillis,
-            millis - WAIT_BURST * WAIT_INTERVAL_MILLIS,
-            millis + WAIT_INTERVAL_MILLIS);
+
     RoomClaim claim =
         request.claim(
-            new Means(
-                means.reach(), means.waits() && nextWaitMillis <= millis, means.stopMillisMax()));
-    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+            new Means(means.reach(), mayBeginWait() && means.waits(), means.stopMillisMax()));
+    for (int attempt = 1; attempt <= ATTEMPTS_MAX && !lacksLease(); attempt++) {
       Catalog seen = engine.store().latest();
       Premises premises = new Premises(seen);
       RoomPlan plan =
@@ -168,11 +180,7 @@ public final class RoomMaker {
 
   /** Deletes these reservations. */
   public void release(List<Reservation> unwanted) {
-    for (List<Reservation> some : Lists.partition(unwanted, DELETIONS_MAX)) {
-      engine
-          .store()
-          .update(draft -> some.forEach(each -> ReservationRows.delete(draft, cluster, each)));
-    }
+    ReservationRows.deleteAll(engine.store(), cluster, unwanted);
   }
 
   /** Returns once the catalog shows the commit, or the cause of its refusal. */
@@ -181,6 +189,10 @@ public final class RoomMaker {
     transaction.add(ItemWrites.of(premises, List.of(), (draft, _) -> changes.accept(draft)));
     LaunchSender sender = engine.store().launches();
     Outcome outcome = sender.send(transaction).join();
+    if (StoreErrors.lacksLease(outcome)) {
+      noLeaseNanos = engine.store().host().nanoTime();
+      return false;
+    }
     Catalog _ = sender.awaitCatalog(LaunchTransaction.judgedAt(outcome));
     return outcome.isCommitted();
   }

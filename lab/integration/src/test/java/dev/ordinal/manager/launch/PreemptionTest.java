@@ -255,4 +255,76 @@ class PreemptionTest {
     cluster.advanceUntil(() -> all.live("job:urgent").size() == 10);
     assertThat(all.victims()).hasSize(640);
   }
+
+  @Test
+  void aTaskWithAPendingHealthCheckDoesNotCountTowardsTheMinimum() {
+    // The auditor would refuse the report that this test makes up.
+    try (SimulatedCluster unaudited = SimulatedCluster.builder().audit(false).start()) {
+      start(unaudited);
+      all.define("checked", "'cpu': 512, 'healthCheck': {'command': ['CMD', 'true']}");
+      all.service(
+          "web",
+          "checked",
+          "'desiredCount': 1, 'deploymentConfiguration': {'minimumHealthyPercent': 50}");
+      cluster.taskBehavior(_ -> TaskBehavior.endless().startsIn(Duration.ofSeconds(50)));
+      Task healthy = all.live("service:web").getFirst();
+      all.call("UpdateService", "{'service': 'web', 'desiredCount': 2}");
+      all.pass(3);
+      Task pending =
+          all.live("service:web").stream()
+              .filter(task -> !task.equals(healthy))
+              .findAny()
+              .orElseThrow();
+      // A simulated container is healthy as soon as it runs.
+      all.call(
+          "SubmitTaskStateChange",
+          "{'cluster': 'default', 'task': '%s', 'status': 'RUNNING'}".formatted(pending.taskArn()));
+      assertThat(all.live("service:web")).allMatch(Task::isRunning);
+      all.call(
+          "UpdateTaskProtection",
+          "{'cluster': 'default', 'tasks': ['%s'], 'protectionEnabled': true}"
+              .formatted(pending.id()));
+      assertThat(all.run("c512", URGENT)).isEmpty();
+      all.pass(70);
+      assertThat(all.run("c512", URGENT)).hasSize(1);
+    }
+  }
+
+  @Test
+  void aReservationMovesWhenAConnectedAgentDoesNotStopItsVictim() {
+    all.define("quick", "'cpu': 1024, 'stopTimeout': 2");
+    all.job("low", "quick", 1, 0);
+    cluster.addInstances(1, 1_024, 1_000);
+    all.job("middle", "c1024", 1, 1);
+    cluster.instances().getFirst().stopEngine(Duration.ofSeconds(100));
+    all.job("urgent", "c1024", 1, 2);
+    assertThat(all.victims()).containsExactly("job:low");
+    all.pass(40);
+    assertThat(all.live("job:urgent"))
+        .map(Task::instanceId)
+        .containsExactly(cluster.instances().getLast().id());
+  }
+
+  @Test
+  void twoSharesDoNotTakeBackTheSameLoan() {
+    cluster.taskBehavior(_ -> TaskBehavior.endless().stopsIn(Duration.ofSeconds(10)));
+    cluster.addInstances(1, 1_024, 1_000);
+    for (String share : List.of("red", "blue", "green")) {
+      all.control().setQuota(share, new Quota(new Resources(1_024, 0, 0), Resources.UNLIMITED));
+    }
+    all.job("red", "c1024", 2, 0);
+    all.control().setPreemption(false);
+    for (String share : List.of("blue", "green")) {
+      Choice own =
+          fitting ->
+              fitting.stream()
+                  .filter(each -> (each.free().gpus() == 0) == share.equals("blue"))
+                  .findFirst();
+      cluster.schedule(share, (Policy) _ -> List.of(Wish.run("w", "c1024", own).withShare(share)));
+    }
+    all.pass(3);
+    all.control().setPreemption(true);
+    all.pass(30);
+    assertThat(all.victims()).containsExactly("job:red");
+  }
 }

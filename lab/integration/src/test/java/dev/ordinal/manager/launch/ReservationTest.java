@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.blox.model.Environment;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
+import dev.ordinal.client.Tenure;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.preemption.Reservation;
@@ -207,5 +213,76 @@ class ReservationTest {
     assertThat(all.reservations().getFirst().instances())
         .containsExactly(cluster.instances().getLast().id());
     assertThat(all.reservations().getFirst().since()).isEqualTo(first.since());
+  }
+
+  @Test
+  void aPauseReleasesTheRoomOfItsScheduler() {
+    all.queue(0, false);
+    all.run("c256", "");
+    all.gang("gang", "c256", 4, 0);
+    all.control().pause("services");
+    assertThat(all.run("c256", "")).isEmpty();
+    all.control().pause("jobs");
+    assertThat(all.run("c256", "")).hasSize(1);
+  }
+
+  @Test
+  void aDaemonKeepsNoRoomWhereItMayNoLongerRun() {
+    all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
+    all.call(
+        "UpdateService",
+        """
+        {'service': 'logs', 'forceNewDeployment': true,
+         'placementConstraints': [{'type': 'memberOf', 'expression': 'attribute:logs exists'}]}
+        """);
+    all.pass(5);
+    assertThat(all.run("c1024", "")).hasSize(1);
+  }
+
+  @Test
+  void tasksStartAndEndAndInstancesRegisterWhenNoLeaseIsLeft() {
+    all.queue(0, false);
+    all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
+    all.run("c256", "");
+    Task crashed = all.live("service:logs").getFirst();
+    takeAllLeases();
+
+    cluster.exit(crashed.id(), 1);
+    all.pass(10);
+    assertThat(all.live("service:logs")).map(Task::id).hasSize(1).doesNotContain(crashed.id());
+
+    all.gang("gang", "c256", 3, 1);
+    all.job("small", "c256", 1, 0);
+    assertThat(all.live("job:small")).hasSize(1);
+
+    all.call(
+        "RegisterContainerInstance",
+        """
+        {'totalResources': [{'name': 'CPU', 'type': 'INTEGER', 'integerValue': 256},
+                            {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': 1000}]}
+        """);
+    assertThat(cluster.catalog().forPlacement("default")).hasSize(2);
+    assertThat(all.reservations()).isEmpty();
+  }
+
+  /** Each time to live of a transaction takes one. */
+  private void takeAllLeases() {
+    int taken = 0;
+    for (int step = 2_048; step > 0 && taken < 200_000; ) {
+      Transaction.Builder puts = Transaction.blind();
+      for (int index = 0; index < step; index++) {
+        puts.operation(
+            Operation.put(
+                    Key.of("l" + (taken + index)),
+                    Value.of(""),
+                    Tenure.limited(Duration.ofHours(1).plusSeconds(index)))
+                .asBlind());
+      }
+      if (cluster.client().commit(puts.build()).isCommitted()) {
+        taken += step;
+      } else {
+        step /= 2;
+      }
+    }
   }
 }
