@@ -76,10 +76,12 @@ final class JobArrivals {
     return Job.nameIn(task.group()).map(open::get);
   }
 
-  /** Whether the task has stopped because the scheduler told it to, while its job goes on. */
+  /** Whether the task has stopped because a scheduler told it to, while its job goes on. */
   boolean wasPreempted(Task task) {
     return requestOf(task).isPresent()
-        && String.valueOf(task.progress().stoppedReason()).startsWith(JobRows.STOPPED_BY_SCHEDULER);
+        && (task.progress().wasPreempted()
+            || String.valueOf(task.progress().stoppedReason())
+                .startsWith(JobRows.STOPPED_BY_SCHEDULER));
   }
 
   static TaskLog.Place placeOf(Task task) {
