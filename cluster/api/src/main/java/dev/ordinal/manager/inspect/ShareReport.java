@@ -2,8 +2,8 @@ package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ShareTotals;
 import dev.ordinal.manager.catalog.Sharing;
-import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -12,7 +12,6 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -57,7 +56,6 @@ public record ShareReport(
    * @param ceiling has {@link Resources#NO_LIMIT} where there is none
    * @param used by the tasks that have not stopped
    * @param borrowed the part of that above the guarantee
-   * @param preempted how many of its stored tasks were preempted
    */
   public record Share(
       String name,
@@ -65,8 +63,7 @@ public record ShareReport(
       Resources ceiling,
       Resources used,
       Resources borrowed,
-      int tasks,
-      int preempted) {}
+      int tasks) {}
 
   /**
    * A victim, and who took its room.
@@ -77,28 +74,22 @@ public record ShareReport(
   public record Preemption(
       Moment at, String task, String group, String share, int precedence, Preemptor by) {}
 
-  /** It parses every stored task of the cluster once. */
+  /** See {@link ShareTotals#of} for its cost. */
   public static ShareReport of(Catalog seen, String cluster) {
     SharingPolicy policy = Sharing.policy(seen, cluster);
-    SortedMap<String, Totals> totals = new TreeMap<>();
-    policy.quotas().keySet().forEach(share -> totals.put(share, new Totals()));
-    List<Preemption> victims = new ArrayList<>();
-    seen.tasks(cluster)
-        .map(Versioned::value)
-        .filter(task -> !task.progress().isStopped() || task.progress().wasPreempted())
-        .forEach(task -> {
-          totals.computeIfAbsent(task.entitlement().share(), _ -> new Totals()).add(seen, task);
-          Preemptor.of(task).ifPresent(by -> victims.add(preemptionOf(task, by)));
-        });
+    ShareTotals found = ShareTotals.of(seen, cluster, PREEMPTIONS_MAX);
+    SortedMap<String, ShareTotals.Total> totals = new TreeMap<>(found.byShare());
+    policy.quotas().keySet().forEach(share -> totals.putIfAbsent(share, ShareTotals.Total.NONE));
     return new ShareReport(
         policy.preemption(),
         Sharing.isSupported(seen),
         List.copyOf(policy.paused()),
         capacity(seen, cluster),
         totals.entrySet().stream()
-            .map(each -> each.getValue().of(each.getKey(), policy.quota(each.getKey())))
+            .map(each -> shareOf(each.getKey(), each.getValue(), policy.quota(each.getKey())))
             .toList(),
-        victims.stream()
+        found.victims().stream()
+            .flatMap(task -> Preemptor.of(task).map(by -> preemptionOf(task, by)).stream())
             .sorted(Comparator.comparingLong(each -> -each.at().millis()))
             .limit(PREEMPTIONS_MAX)
             .toList());
@@ -120,28 +111,13 @@ public record ShareReport(
     return new Preemption(at, victim.id(), victim.group(), own.share(), own.precedence(), by);
   }
 
-  private static final class Totals {
-    private Resources used = Resources.NONE;
-    private int tasks;
-    private int preempted;
-
-    void add(Catalog seen, Task task) {
-      preempted += task.progress().wasPreempted() ? 1 : 0;
-      if (!task.progress().isStopped()) {
-        used = used.plus(Sharing.resources(seen, task));
-        tasks++;
-      }
-    }
-
-    Share of(String name, Quota quota) {
-      return new Share(
-          name,
-          quota.guarantee(),
-          quota.ceiling(),
-          used,
-          used.above(quota.guarantee()),
-          tasks,
-          preempted);
-    }
+  private static Share shareOf(String name, ShareTotals.Total total, Quota quota) {
+    return new Share(
+        name,
+        quota.guarantee(),
+        quota.ceiling(),
+        total.used(),
+        total.used().above(quota.guarantee()),
+        total.tasks());
   }
 }

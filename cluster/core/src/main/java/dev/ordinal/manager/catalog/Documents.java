@@ -44,9 +44,17 @@ final class Documents {
   private final Cache<InstanceState, Occupancy> occupancies =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
+  private final Cache<InstanceState, ShareTotals> totals =
+      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
   /** What {@link Census} has read of the tasks of each instance, until that changes. */
   Cache<InstanceState, Occupancy> occupancies() {
     return occupancies;
+  }
+
+  /** The totals of each instance, until it changes. */
+  Cache<InstanceState, ShareTotals> totals() {
+    return totals;
   }
 
   UnreadableRows unreadable() {

@@ -4,6 +4,7 @@ import com.google.common.collect.Iterators;
 import com.google.common.collect.Streams;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Preemptor;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -17,9 +18,12 @@ import org.pcollections.TreePSet;
  *
  * @param live those that have not stopped
  * @param stopped the others, with their end in milliseconds since 1970
+ * @param preempted those of the stopped ones that were preempted
  */
-record TaskGroup(TreePSet<String> live, TreePMap<String, Long> stopped) {
-  static final TaskGroup EMPTY = new TaskGroup(TreePSet.empty(), TreePMap.empty());
+record TaskGroup(
+    TreePSet<String> live, TreePMap<String, Long> stopped, TreePSet<String> preempted) {
+  static final TaskGroup EMPTY =
+      new TaskGroup(TreePSet.empty(), TreePMap.empty(), TreePSet.empty());
 
   /** Sorts the rows of tasks into groups, by name. */
   static NavigableMap<String, TaskGroup> of(Stream<Row> tasks, Documents documents) {
@@ -37,12 +41,17 @@ record TaskGroup(TreePSet<String> live, TreePMap<String, Long> stopped) {
   TaskGroup with(String id, TaskHead task) {
     Moment end = task.stoppedAt();
     return task.isStopped()
-        ? new TaskGroup(live.minus(id), stopped.plus(id, end == null ? 0 : end.millis()))
-        : new TaskGroup(live.plus(id), stopped.minus(id));
+        ? new TaskGroup(
+            live.minus(id),
+            stopped.plus(id, end == null ? 0 : end.millis()),
+            Preemptor.in(task.stoppedReason()).isPresent()
+                ? preempted.plus(id)
+                : preempted.minus(id))
+        : new TaskGroup(live.plus(id), stopped.minus(id), preempted.minus(id));
   }
 
   TaskGroup without(String id) {
-    return new TaskGroup(live.minus(id), stopped.minus(id));
+    return new TaskGroup(live.minus(id), stopped.minus(id), preempted.minus(id));
   }
 
   boolean isEmpty() {

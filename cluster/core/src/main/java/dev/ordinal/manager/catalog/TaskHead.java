@@ -14,6 +14,7 @@ record TaskHead(
     @Nullable Moment stoppedAt,
     @Nullable String taskDefinitionArn,
     Task.@Nullable StopCode stopCode,
+    @Nullable String stoppedReason,
     List<Exit> containers) {
   TaskHead {
     containers = containers == null ? List.of() : List.copyOf(containers);
@@ -33,6 +34,7 @@ record TaskHead(
         progress.stoppedAt(),
         task.taskDefinitionArn(),
         progress.stopCode(),
+        progress.stoppedReason(),
         exits);
   }
 

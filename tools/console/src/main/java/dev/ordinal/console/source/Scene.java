@@ -39,10 +39,9 @@ public final class Scene {
   private final Map<String, TaskIndex> tasks = new ConcurrentHashMap<>();
 
   private final Map<String, List<JobState>> jobs = new ConcurrentHashMap<>();
-
-  /** Makes the task index of a cluster that has inherited none. */
   private final Map<String, ShareReport> shares = new ConcurrentHashMap<>();
 
+  /** Makes the task index of a cluster that has inherited none. */
   private final Function<String, TaskIndex> taskReader;
 
   Scene(Catalog catalog) {
