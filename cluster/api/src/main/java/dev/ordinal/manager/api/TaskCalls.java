@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
@@ -45,6 +46,8 @@ record TaskCalls(ApiContext site) {
     String reason = asked.reason();
     if (reason != null && reason.length() > TEXT_MAX) {
       throw EcsException.invalid("A reason has at most %d characters.", TEXT_MAX);
+    } else if (Preemptor.in(reason).isPresent()) {
+      throw EcsException.invalid("A reason of this form marks a preempted task. Choose another.");
     }
     String cluster =
         site.change(draft -> {

@@ -15,6 +15,7 @@ import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
@@ -150,5 +151,39 @@ class EntitlementsTest {
           assertThat(victim.share()).isEqualTo("shop");
           assertThat(victim.by()).isEqualTo(new Preemptor("scheduler:rival", "rival", 200));
         });
+  }
+
+  @Test
+  void stopTaskCannotPassForAPreemption() {
+    shared.run("part", 1, "a");
+    Map<String, String> request =
+        Map.of(
+            "task",
+            shared.running().getFirst().id(),
+            "reason",
+            new Preemptor("service:web", "b", 300).reason());
+
+    assertThatThrownBy(() -> cluster.call("StopTask", request))
+        .hasMessageContaining("Choose another");
+  }
+
+  @Test
+  void theReportFromTheIndexesEqualsThatOfAScan() {
+    cluster.addInstance(InstanceSpec.of(4_000, 1_000));
+    cluster.always(
+        "equal",
+        seen ->
+            assertThat(ShareReport.of(seen, "default"))
+                .usingRecursiveComparison()
+                .ignoringCollectionOrder()
+                .isEqualTo(ShareReport.of(new Catalog(seen.view(), new Documents()), "default")));
+    shared.run("part", 3, "a");
+    shared.serve("part", 2, "b");
+    cluster.schedule(
+        "rival",
+        seen -> seen.liveTasks("default", "family:part").stream().<Wish>map(Wish::stop).toList());
+
+    assertThat(shared.running()).hasSize(2);
+    assertThat(ShareReport.of(cluster.catalog(), "default").preemptions()).hasSize(3);
   }
 }
