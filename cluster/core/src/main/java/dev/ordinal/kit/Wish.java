@@ -22,8 +22,9 @@ public sealed interface Wish {
   }
 
   /**
-   * Stops a task, whoever started it. The task of another scheduler counts as preempted by this
-   * one, so it is started again. A protected task keeps running until its protection ends.
+   * Stops a task, whoever started it, whatever its precedence. The task of another scheduler counts
+   * as preempted by this one, not as failed. A protected task keeps running until its protection
+   * ends.
    */
   static Stop stop(Task task) {
     return new Stop(task);

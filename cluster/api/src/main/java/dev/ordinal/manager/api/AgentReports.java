@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Container;
@@ -66,9 +67,8 @@ public record AgentReports(ApiContext site) {
   }
 
   private Task.Progress after(Task task, TaskReport report, Catalog catalog) {
-    // A task must be able to stop even if a faulty program has deleted its definition.
-    return catalog
-        .definition(task.taskDefinitionArn())
+    // A task must be able to stop even if a faulty program has damaged its definition.
+    return Charges.definition(catalog, task)
         .map(found -> new ReportReading(found).after(task.progress(), report, site.now()))
         .orElseGet(() -> task.progress().after(report, site.now()));
   }

@@ -16,7 +16,7 @@ import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Checks the new tasks of one instance before its agent gets them. A faulty or older scheduler may
@@ -28,11 +28,13 @@ public final class ChargeCheck {
 
   private final ClusterStore store;
   private final Catalog seen;
+  private final TakenRoom taken;
 
   /** Whether the instance's counters are known to include all its tasks. */
   private boolean isCovered;
 
-  public ChargeCheck(ClusterStore store, Catalog seen) {
+  public ChargeCheck(ClusterStore store, Catalog seen, TakenRoom taken) {
+    this.taken = taken;
     this.store = store;
     this.seen = seen;
   }
@@ -86,25 +88,36 @@ public final class ChargeCheck {
 
   private Optional<String> overbooking(Task task) {
     String cluster = task.clusterName();
-    Resources all = Resources.of(seen.instance(cluster, task.instanceId()).orElseThrow());
-    isCovered = isCovered || covers(task, all.minus(taken(seen, task, _ -> true)));
+    String instance = task.instanceId();
+    List<Key> wrong = isCovered ? List.of() : tooHigh(cluster, instance);
+    isCovered = wrong.isEmpty();
     if (isCovered) {
       return Optional.empty();
     }
-    boolean _ = new CounterRepair(store, cluster).repairAndLog();
-    Resources taken =
-        taken(
-            store.latest(),
-            task,
-            other -> other.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START);
-    return taken.fitsIn(all)
+    new CounterRepair(store, cluster).repairRoom(instance, wrong);
+    Catalog now = store.latest();
+    List<Task> staying =
+        now.tasksOn(cluster, instance).stream()
+            .map(Versioned::value)
+            .filter(other ->
+                !other.progress().isStopped()
+                    && other.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START)
+            .toList();
+    return InstanceAudit.taken(now, cluster, instance, staying)
+            .fitsIn(Resources.of(now.instance(cluster, instance).orElseThrow()))
         ? Optional.empty()
         : Optional.of("its instance has no room for it; the counters there were too high");
   }
 
-  private boolean covers(Task task, Resources free) {
-    return isAtMost(Keys.freeCpu(task.clusterName(), task.instanceId()), free.cpu())
-        && isAtMost(Keys.freeMemory(task.clusterName(), task.instanceId()), free.memory());
+  /** The counters that offer more room than the instance has. */
+  private List<Key> tooHigh(String cluster, String instance) {
+    Resources free =
+        Resources.of(seen.instance(cluster, instance).orElseThrow())
+            .minus(taken.on(seen, cluster, instance));
+    Key cpu = Keys.freeCpu(cluster, instance);
+    return Stream.of(cpu, Keys.freeMemory(cluster, instance))
+        .filter(key -> !isAtMost(key, key.equals(cpu) ? free.cpu() : free.memory()))
+        .toList();
   }
 
   private boolean isAtMost(Key key, long free) {
@@ -115,16 +128,6 @@ public final class ChargeCheck {
                 && counter.low() == 0
                 && counter.value() <= free)
         .isPresent();
-  }
-
-  private static Resources taken(Catalog catalog, Task beside, Predicate<Task> counts) {
-    String cluster = beside.clusterName();
-    List<Task> tasks =
-        catalog.tasksOn(cluster, beside.instanceId()).stream()
-            .map(Versioned::value)
-            .filter(counts)
-            .toList();
-    return InstanceAudit.taken(catalog, cluster, beside.instanceId(), tasks);
   }
 
   /** Applies pauses and ceilings to the launches of releases that do not know them. */

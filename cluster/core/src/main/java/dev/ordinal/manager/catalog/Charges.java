@@ -9,6 +9,7 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -34,7 +35,8 @@ import java.util.function.Consumer;
  *
  * <p>Invariant: a usage counter equals the sum of the stored charges of its share.
  */
-final class Charges {
+@Internal
+public final class Charges {
   private Charges() {}
 
   /** A usage counter has no bounds, so it never refuses a refund. */
@@ -159,7 +161,7 @@ final class Charges {
   }
 
   /** Empty if its row is missing or unreadable. */
-  static Optional<TaskDefinition> definition(Catalog seen, Task task) {
+  public static Optional<TaskDefinition> definition(Catalog seen, Task task) {
     try {
       return seen.definition(task.taskDefinitionArn());
     } catch (UnreadableRowException logged) {

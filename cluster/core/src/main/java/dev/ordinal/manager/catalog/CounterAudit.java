@@ -76,6 +76,18 @@ public record CounterAudit(Catalog seen, String cluster) {
     return found;
   }
 
+  /** Only those of one instance. It trusts the instance's list of tasks to be complete. */
+  List<Discrepancy> on(String id) {
+    List<Task> tasks =
+        seen.tasksOn(cluster, id).stream()
+            .map(Versioned::value)
+            .filter(task -> !task.progress().isStopped())
+            .toList();
+    return seen.registered(cluster, id)
+        .map(new InstanceAudit(seen, cluster, id, tasks)::discrepancies)
+        .orElse(List.of());
+  }
+
   /** A pending task is left to the {@link ChargeCheck}, which applies the ceiling. */
   private List<Discrepancy> uncharged() {
     return Sharing.liveTasks(seen, cluster)

@@ -2,6 +2,7 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Group;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
@@ -51,6 +52,16 @@ public record CounterRepair(ClusterStore store, String cluster) {
     return log(repair());
   }
 
+  /** Corrects these counters of one instance, and reads no task of another. */
+  void repairRoom(String instance, List<Key> counters) {
+    boolean _ =
+        log(
+            repair(audit ->
+                audit.on(instance).stream()
+                    .filter(each -> counters.contains(each.key()))
+                    .toList()));
+  }
+
   void repairUsage() {
     boolean _ = log(repair(CounterAudit::usage));
   }
@@ -62,15 +73,15 @@ public record CounterRepair(ClusterStore store, String cluster) {
    */
   public void maintain() {
     Catalog seen = store.latest();
-    boolean wasOverbooked =
-        seen.view()
-            .scan(Keys.FREE.under(cluster))
-            .anyMatch(row ->
-                row.content() instanceof Counter free && free.low() < Math.min(0, free.value()));
+    seen.view()
+        .scan(Keys.FREE.under(cluster))
+        .filter(
+            row -> row.content() instanceof Counter free && free.low() < Math.min(0, free.value()))
+        .forEach(row -> repairRoom(Keys.parts(row.key()).get(3), List.of(row.key())));
     boolean hasUsage =
         !Sharing.policy(seen, cluster).quotas().isEmpty()
             || seen.view().scan(Keys.USAGE.under(cluster)).findAny().isPresent();
-    if (wasOverbooked || (hasUsage && !new CounterAudit(seen, cluster).usage().isEmpty())) {
+    if (hasUsage && !new CounterAudit(seen, cluster).usage().isEmpty()) {
       boolean _ = repairAndLog();
     }
   }

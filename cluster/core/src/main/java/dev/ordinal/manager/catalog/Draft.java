@@ -127,8 +127,9 @@ public final class Draft extends Catalog {
         after.registered(Resource.MEMORY));
   }
 
+  /** The counter of an overbooked instance is negative. */
   private void resize(Key counter, long before, long after) {
-    view.operation(Operation.setBounds(counter, 0, Math.max(before, after)));
+    view.operation(Operation.setBounds(counter, Long.MIN_VALUE, Math.max(before, after)));
     view.add(counter, after - before);
     view.operation(Operation.setBounds(counter, 0, after));
   }

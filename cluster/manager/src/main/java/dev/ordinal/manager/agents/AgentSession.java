@@ -4,7 +4,9 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ChargeCheck;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.TakenRoom;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
@@ -44,6 +46,7 @@ public final class AgentSession {
 
   private final Host host;
   private final ClusterStore store;
+  private final TakenRoom taken = new TakenRoom();
   private final AgentRecords records;
   private final Supplier<SecretReader> secrets;
   private final Name name;
@@ -273,7 +276,8 @@ public final class AgentSession {
   /** Sends those of {@code candidates} whose desired status the agent does not know. */
   private void send(Catalog catalog, List<Task> candidates) {
     List<PayloadMessage.OfTask> tasks = new ArrayList<>();
-    TaskMessages messages = new TaskMessages(store, catalog, secrets.get());
+    TaskMessages messages =
+        new TaskMessages(store, catalog, secrets.get(), new ChargeCheck(store, catalog, taken));
     for (Task task : candidates) {
       String id = task.id();
       TaskStatus desired = task.progress().desiredStatus();

@@ -4,6 +4,7 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ChargeCheck;
+import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Capabilities;
@@ -31,10 +32,6 @@ record TaskMessages(
   private static final String NO_GPUS =
       "the task needs GPUs and was placed without any; upgrade the scheduler that started it";
 
-  TaskMessages(ClusterStore store, Catalog catalog, SecretReader secrets) {
-    this(store, catalog, secrets, new ChargeCheck(store, catalog));
-  }
-
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
    * its room, is stopped.
@@ -44,8 +41,9 @@ record TaskMessages(
    */
   Optional<PayloadMessage.OfTask> of(Task task) {
     TaskDefinition definition =
-        catalog
-            .definition(task.taskDefinitionArn())
+        (task.progress().isToStop()
+                ? Charges.definition(catalog, task)
+                : catalog.definition(task.taskDefinitionArn()))
             .map(found -> found.with(task.overrides()))
             .orElse(null);
     if (definition == null) {

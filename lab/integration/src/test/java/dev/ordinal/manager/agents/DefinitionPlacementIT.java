@@ -9,9 +9,11 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ChargeCheck;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.catalog.TakenRoom;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
@@ -259,7 +261,11 @@ class DefinitionPlacementIT {
     Launch old = new Launch(launch.places(), new Need(0, 8, List.of(), List.of()), false, false);
     assertThat(store.launch(store.current(), List.of(old), true)).isTrue();
     TaskMessages messages =
-        new TaskMessages(store, store.current(), new SecretReader(client, Optional.empty()));
+        new TaskMessages(
+            store,
+            store.current(),
+            new SecretReader(client, Optional.empty()),
+            new ChargeCheck(store, store.latest(), new TakenRoom()));
     assertThat(messages.of(launch.places().getFirst())).isEmpty();
     JsonNode task =
         ecs.call("DescribeTasks", "{'cluster': 'blind', 'tasks': ['t']}").at("/tasks/0");
@@ -413,7 +419,11 @@ class DefinitionPlacementIT {
     Catalog now = store.current();
     assertThat(now.instanceState("models", id).orElseThrow().free().gpuMilli()).isEqualTo(2_250);
     TaskMessages messages =
-        new TaskMessages(store, now, new SecretReader(client, Optional.empty()));
+        new TaskMessages(
+            store,
+            now,
+            new SecretReader(client, Optional.empty()),
+            new ChargeCheck(store, now, new TakenRoom()));
     assertThat(
             Payloads.frame(
                 "", messages.of(now.tasksOn("models", id).getFirst().value()).orElseThrow()))

@@ -42,7 +42,8 @@ class FaultySchedulerTest {
     GPU_HIGH,
     GPU_DELETED,
     PORT_DELETED,
-    DEFINITION_DELETED
+    DEFINITION_DELETED,
+    DEFINITION_TEXT
   }
 
   @AfterEach
@@ -74,6 +75,9 @@ class FaultySchedulerTest {
       case PORT_DELETED ->
           shared.write(
               Operation.delete(Keys.port(NAME, instance, new Port(Port.Protocol.TCP, 80))));
+      case DEFINITION_TEXT ->
+          shared.write(
+              Operation.put(Keys.definition("full", 1), Value.of("x")), Operation.add(cpu, 1));
       case DEFINITION_DELETED ->
           shared.write(Operation.delete(Keys.definition("full", 1)), Operation.add(cpu, 1));
     }
@@ -193,6 +197,57 @@ class FaultySchedulerTest {
         "counted", seen -> assertThat(Sharing.usage(seen, NAME, "default").cpu()).isEqualTo(250));
     shared.write(withoutCharge(task));
     cluster.advance(Duration.ofSeconds(15));
+    assertThat(shared.audit()).isEmpty();
+  }
+
+  @Test
+  void aNewTaskRepairsOnlyTheCountersThatAreTooHighOnItsInstance() {
+    Task model = started("part");
+    Key other = Keys.freeCpu(NAME, cluster.addInstance(InstanceSpec.of(600, 1_000)).id());
+    shared.write(Operation.add(other, -1));
+
+    launchAsOldRelease(model, "fits", 0);
+
+    assertThat(shared.running()).hasSize(2);
+    assertThat(shared.audit()).singleElement().asString().contains(other.text());
+  }
+
+  @Test
+  void anOverbookedInstanceCanRegisterWithAnotherSize() {
+    Task model = started("part");
+    cluster.instances().getFirst().powerOff();
+    cluster.advanceUntil(() -> !cluster.catalog().isConnected(NAME, instance));
+    launchAsOldRelease(model, "fits", 0);
+    launchAsOldRelease(model, "excess", 0);
+    assertThat(repair.repair()).isNotEmpty();
+    assertThat(free()).isEqualTo(-150);
+
+    shared.call(
+        "RegisterContainerInstance",
+        """
+        {'containerInstanceArn': '%s', 'totalResources': [
+          {'name': 'CPU', 'type': 'INTEGER', 'integerValue': 800},
+          {'name': 'MEMORY', 'type': 'INTEGER', 'integerValue': 1000}]}
+        """
+            .formatted(model.containerInstanceArn()));
+
+    assertThat(free()).isEqualTo(50);
+    assertThat(shared.audit()).isEmpty();
+  }
+
+  @Test
+  void aServiceReplacesATaskDespiteAWrongCounter() {
+    shared.serve("part", 1, "a");
+    String first = shared.running().getFirst().id();
+    shared.control().pause("services");
+    shared.write(Operation.add(cpu, 1));
+
+    shared.stopAll();
+    assertThat(cluster.tasks()).allMatch(task -> task.progress().isStopped());
+    shared.control().resume("services");
+
+    cluster.advanceUntil(
+        () -> cluster.running().stream().anyMatch(task -> !task.id().equals(first)));
     assertThat(shared.audit()).isEmpty();
   }
 
