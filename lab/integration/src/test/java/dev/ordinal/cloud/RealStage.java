@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -138,8 +139,8 @@ final class RealStage implements Contest.Stage, AutoCloseable {
   }
 
   @Override
-  public Duration quietTime() {
-    return Duration.ofSeconds(20);
+  public void waitFor(BooleanSupplier condition) {
+    await().until(condition::getAsBoolean);
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.ordinal.testkit.sweep;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
@@ -10,6 +12,8 @@ import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.CounterAudit;
+import dev.ordinal.manager.catalog.CounterRepair;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.SharingControl;
 import dev.ordinal.manager.catalog.Versioned;
@@ -24,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -46,6 +51,9 @@ public final class Contest {
   private static final int STEPS = 8;
   private static final int RETRIES = 1_000_000;
   private static final List<String> TEAMS = List.of("red", "blue");
+
+  /** Preemption has ended after so long without one. Schedulers pause for up to a minute. */
+  private static final Duration QUIET = Duration.ofSeconds(90);
 
   private final Stage stage;
   private final RandomGenerator random;
@@ -70,8 +78,7 @@ public final class Contest {
     /** Repeats a check until it finds nothing. Fails with its findings after a time limit. */
     void eventually(RuleViolation.Kind rule, Function<LivenessAudit, List<RuleViolation>> check);
 
-    /** Preemption has ended if there was none for so long. */
-    Duration quietTime();
+    void waitFor(BooleanSupplier condition);
 
     /** Families of tasks that need a slot and GPUs. */
     List<String> gpuFamilies();
@@ -97,6 +104,9 @@ public final class Contest {
     jobs.change(CLUSTER, usual -> new Queue(true, patience, false, usual.weights()));
     gangAgainstStream();
     teamsAgainstEachOther();
+    Catalog last = stage.store().current();
+    assertThat(new CounterAudit(last, CLUSTER).all()).isEmpty();
+    assertThat(CounterRepair.count(last, CLUSTER)).as("repairs by managers").isZero();
   }
 
   private void define(String family, int slots) {
@@ -122,6 +132,7 @@ public final class Contest {
     control.setQuota("stream", new Quota(Resources.NONE, SLOT.times(SLOTS - random.nextInt(3))));
     Job stream = submit(job(BRIEF, 2_000, false, "stream"));
     stream();
+    stage.waitFor(() -> stage.store().latest().liveTaskCount(CLUSTER, stream.group()) > SLOTS / 2);
     Job gang = submit(job("whole", random.nextInt(2, INSTANCES + 1), true, "large"));
     stage.underFaults(Collections.nCopies(STEPS / 2, this::stream));
     stage.eventually(
@@ -152,19 +163,30 @@ public final class Contest {
     }
     submit(job(SMALL, SLOTS, false, "guest").withPrecedence(precedence()));
     stage.call(
-        "CreateService", Map.of("serviceName", "web", "taskDefinition", SMALL, "desiredCount", 1));
+        "CreateService",
+        Map.of(
+            "serviceName",
+            "web",
+            "taskDefinition",
+            SMALL,
+            "desiredCount",
+            1,
+            "deploymentConfiguration",
+            Map.of("minimumHealthyPercent", 50 * random.nextInt(3))));
     submit(job(SMALL, SLOTS, false, TEAMS.getFirst()));
     stage.underFaults(Collections.nCopies(STEPS, this::request));
     stage.call("UpdateService", Map.of("service", "web", "desiredCount", 1));
     submit(job(SMALL, SLOTS, false, TEAMS.getLast()));
 
-    stage.eventually(RuleViolation.Kind.GUARANTEE, this::checkGuarantees);
-    stage.eventually(
-        RuleViolation.Kind.STABLE,
-        audit ->
-            audit.checkStable(
-                new Moment(stage.store().host().clock().millis() - stage.quietTime().toMillis())));
-    stage.eventually(RuleViolation.Kind.GUARANTEE, this::checkGuarantees);
+    // The first round may see the quiet before the last job.
+    for (int round = 0; round < 2; round++) {
+      stage.eventually(
+          RuleViolation.Kind.STABLE,
+          audit ->
+              audit.checkStable(
+                  new Moment(stage.store().host().clock().millis() - QUIET.toMillis())));
+      stage.eventually(RuleViolation.Kind.GUARANTEE, this::checkGuarantees);
+    }
   }
 
   private List<RuleViolation> checkGuarantees(LivenessAudit audit) {

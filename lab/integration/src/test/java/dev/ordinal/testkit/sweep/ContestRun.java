@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
@@ -104,8 +105,8 @@ public final class ContestRun implements LongFunction<String> {
     }
 
     @Override
-    public Duration quietTime() {
-      return Duration.ofSeconds(90);
+    public void waitFor(BooleanSupplier condition) {
+      cluster.advanceUntil(condition);
     }
 
     @Override
