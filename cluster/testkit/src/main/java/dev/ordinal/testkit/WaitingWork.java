@@ -1,6 +1,8 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Submissions;
+import dev.ordinal.manager.preemption.Reservation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,12 +23,22 @@ final class WaitingWork {
             .distinct();
     Stream<String> queued = Submissions.paths(cluster.store().latest());
     return section("Wishes that wait", wishes.toList())
-        + section("Tasks in queues, as CLUSTER/SCHEDULER/NAME", queued.toList());
+        + section("Tasks in queues, as CLUSTER/SCHEDULER/NAME", queued.toList())
+        + section(
+            "Reservations",
+            ReservationRows.in(cluster.store().latest(), cluster.name()).all().stream()
+                .map(WaitingWork::line)
+                .toList());
   }
 
   private static Stream<String> wishes(SimulatedScheduler scheduler) {
     return scheduler.waiting().entrySet().stream()
         .map(wish -> "%s of %s: %s".formatted(wish.getKey(), scheduler, wish.getValue()));
+  }
+
+  private static String line(Reservation each) {
+    return "%s of share %s: %s on %s"
+        .formatted(each.owner(), each.entitlement().share(), each.purpose(), each.instances());
   }
 
   private static String section(String title, List<String> lines) {

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -105,6 +106,17 @@ public record Reservation(
     List<Victim> others = victims.stream().filter(each -> !tasks.contains(each.task())).toList();
     return new Reservation(
         id, owner, entitlement, purpose, since, expiresAt, amount, slots, others);
+  }
+
+  /**
+   * Whether the guaranteed tasks of its share may pass it now. They may for one minute each time
+   * its age doubles. So endless tasks cannot keep the guarantee idle, and finite ones cannot starve
+   * the owner. These minutes coincide for all reservations.
+   */
+  boolean yieldsAt(Moment now) {
+    long period =
+        Long.highestOneBit(TimeUnit.MILLISECONDS.toMinutes(now.millis() - since.millis()));
+    return waits() && period > 1 && TimeUnit.MILLISECONDS.toMinutes(now.millis()) % period == 0;
   }
 
   long writtenMillis() {

@@ -72,7 +72,10 @@ public final class RoomPlanner {
   }
 
   private void reserve() {
-    int allowed = belowCeiling();
+    if (fillGuarantee()) {
+      return;
+    }
+    int allowed = belowCeiling(facts.reservations());
     if (allowed < claim.least()) {
       waitAtCeiling();
       return;
@@ -89,22 +92,61 @@ public final class RoomPlanner {
     Optional<Found> cleared =
         claim.means().reach() == Means.Reach.NONE ? Optional.empty() : search(rest, Mode.PREEMPT);
     if (cleared.isPresent()) {
-      victims = cleared.get().leaving();
-      hold(Purpose.PREEMPTION, cleared.get().slots());
+      preempt(cleared.get());
     } else {
       pass(rest)
           .ifPresentOrElse(found -> hold(Purpose.WAITING, found.slots()), () -> waitForRoom(rest));
     }
   }
 
+  /**
+   * Passes the yielding reservations of the share with the tasks that its guarantee covers. Returns
+   * whether they got room.
+   */
+  private boolean fillGuarantee() {
+    String share = claim.entitlement().share();
+    if (claim.means().reach() != Means.Reach.ALL
+        || !facts.policy().counts(share)
+        || !before.stream().allMatch(Reservation::waits)) {
+      return false;
+    }
+    Reservations others = staying();
+    List<Reservation> yielding =
+        others.all().stream()
+            .filter(each -> each.entitlement().share().equals(share) && each.yieldsAt(facts.now()))
+            .toList();
+    if (yielding.isEmpty()) {
+      return false;
+    }
+    for (Reservation each : yielding) {
+      others = others.without(each);
+    }
+    int most = Math.min(belowCeiling(others), Math.max(claim.least(), SLOTS_MAX));
+    int tasks =
+        (int)
+            IntStream.rangeClosed(1, most)
+                .takeWhile(new VictimRule(claim, facts, others)::reclaims)
+                .count();
+    Optional<Found> cleared =
+        tasks < claim.least()
+            ? Optional.empty()
+            : search(claim.withCount(tasks), Mode.PREEMPT, others);
+    cleared.ifPresent(this::preempt);
+    return cleared.isPresent();
+  }
+
+  private void preempt(Found cleared) {
+    victims = cleared.leaving();
+    hold(Purpose.PREEMPTION, cleared.slots());
+  }
+
   /** How many of the tasks the ceiling of their share admits. */
-  private int belowCeiling() {
+  private int belowCeiling(Reservations ahead) {
     Entitlement who = claim.entitlement();
     if (!facts.policy().counts(who.share())) {
       return claim.count();
     }
-    Resources used =
-        facts.usage(who.share()).plus(facts.reservations().promisedBefore(who, claim.owner()));
+    Resources used = facts.usage(who.share()).plus(ahead.promisedBefore(who, claim.owner()));
     Quota quota = facts.policy().quota(who.share());
     return (int)
         IntStream.rangeClosed(1, claim.count())
@@ -193,11 +235,15 @@ public final class RoomPlanner {
   }
 
   private Optional<Found> search(RoomClaim wanted, Mode mode) {
+    return search(wanted, mode, staying());
+  }
+
+  private Optional<Found> search(RoomClaim wanted, Mode mode, Reservations respected) {
     // The failure of another owner says nothing about the room that this one has reserved.
     if (failed.has(wanted, mode, facts.now()) && before.stream().allMatch(this::isSound)) {
       return Optional.empty();
     }
-    RoomSearch search = new RoomSearch(wanted, facts, staying(), mode, accepts);
+    RoomSearch search = new RoomSearch(wanted, facts, respected, mode, accepts);
     List<Occupancy> hosts =
         wanted.instances().isEmpty() ? facts.instances() : hosts(wanted.instances().elementSet());
     Optional<Found> found = search.among(hosts);

@@ -187,6 +187,21 @@ class PreemptionTest {
   }
 
   @Test
+  void aGangThatWaitsForAnEndlessTaskDoesNotKeepItsShareBelowTheGuarantee() {
+    all.queue(0, false);
+    all.control()
+        .setQuota("team", new Quota(new Resources(512, 0, 0), new Resources(512, 1_000, 0)));
+    all.submit("endless", new JobRequest("default", "c256", List.of(), 1, false, 0, "team", 0, 0));
+    all.submit("gang", new JobRequest("default", "c256", List.of(), 2, true, 0, "team", 0, 0));
+    all.submit("small", new JobRequest("default", "c256", List.of(), 2, false, 0, "team", 0, 0));
+    assertThat(all.live("job:small")).isEmpty();
+
+    all.pass(300);
+
+    assertThat(all.live("job:small")).hasSize(1);
+  }
+
+  @Test
   void nothingIsPreemptedAboveACeilingOrInADryRun() {
     all.control().setQuota("capped", new Quota(Resources.NONE, new Resources(256, 1_000, 0)));
     all.job("low", "c256", 4, 0);

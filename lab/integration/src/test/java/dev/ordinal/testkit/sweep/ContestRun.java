@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
 public final class ContestRun implements LongFunction<String> {
   private static final String SCHEDULER = "wishes";
 
-  /** The reservation of a crashed scheduler lasts two minutes. */
-  private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+  /** A share may have to wait until the age of one of its reservations has doubled. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(20);
 
   @Override
   public String apply(long seed) {
