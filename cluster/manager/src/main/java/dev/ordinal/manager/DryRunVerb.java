@@ -93,6 +93,7 @@ final class DryRunVerb extends StoreVerb {
     refusal.apply(count).map(WaitWords::line).ifPresent(out()::println);
     if (plan.slots().size() < allowed) {
       out().println("Preemption cannot make more room; see 'ordinal cluster explain'.");
+      WaitWords.PREEMPTION_LIMITS.forEach(out()::println);
     }
     if (!plan.victims().isEmpty()) {
       out().println(table(plan.victims()).text());

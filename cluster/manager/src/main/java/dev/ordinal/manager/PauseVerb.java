@@ -1,8 +1,11 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.SharingControl;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Entitlement;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -20,10 +23,17 @@ final class PauseVerb extends StoreVerb {
   int run(ClusterStore store, String cluster) {
     new SharingControl(store, cluster).pause(scheduler);
     out().printf("scheduler %s is paused%n", scheduler);
-    if (!scheduler.equals(Entitlement.RUN_TASK)
-        && store.latest().schedulers().stream()
-            .noneMatch(each -> each.scheduler().equals(scheduler))) {
+    List<String> running =
+        store.latest().schedulers().stream()
+            .map(each -> each.scheduler())
+            .distinct()
+            .sorted()
+            .toList();
+    if (!scheduler.equals(Entitlement.RUN_TASK) && !running.contains(scheduler)) {
       err().println("No scheduler of this name runs now; see 'ordinal cluster schedulers'.");
+      if (!running.isEmpty()) {
+        err().printf("Running: %s.%n", Printable.line(Phrases.some(running)));
+      }
     }
     return 0;
   }

@@ -10,6 +10,7 @@ import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,14 @@ final class QuotaVerb extends StoreVerb {
     if (remove && sets) {
       throw new IllegalArgumentException("--remove excludes --guarantee and --ceiling");
     } else if (remove) {
+      boolean hadQuota = Sharing.policy(store.latest(), cluster).counts(share);
       control.removeQuota(share);
+      out()
+          .println(
+              hadQuota
+                  ? "removed the quota of share " + share
+                  : "share %s has no quota, so nothing was removed".formatted(share));
+      return 0;
     } else if (sets) {
       control.setQuota(
           share,
@@ -94,17 +102,10 @@ final class QuotaVerb extends StoreVerb {
             words(quota.guarantee(), 0),
             words(quota.ceiling(), Resources.NO_LIMIT),
             words(used, 0));
-    Resources excess =
-        policy.quotas().values().stream()
-            .map(Quota::guarantee)
-            .reduce(Resources.NONE, Resources::plus)
-            .above(ShareReport.capacity(seen, cluster));
-    if (!excess.equals(Resources.NONE)) {
-      err()
-          .printf(
-              "The guarantees exceed the cluster by %s, so not all can be met.%n",
-              words(excess, 0));
-    }
+    excess(
+            policy.quotas().values().stream().map(Quota::guarantee),
+            ShareReport.capacity(seen, cluster))
+        .ifPresent(err()::println);
     if (!used.fitsIn(quota.ceiling())) {
       err().println("The share is above its ceiling. Its tasks keep running, and new ones wait.");
     }
@@ -113,7 +114,17 @@ final class QuotaVerb extends StoreVerb {
     }
   }
 
-  private static String words(Resources amounts, long none) {
+  /** A warning, if the guarantees exceed the capacity. */
+  static Optional<String> excess(Stream<Resources> guarantees, Resources capacity) {
+    return Optional.of(guarantees.reduce(Resources.NONE, Resources::plus).above(capacity))
+        .filter(excess -> !excess.equals(Resources.NONE))
+        .map(excess ->
+            "The guarantees exceed the cluster by %s, so not all can be met."
+                .formatted(words(excess, 0)));
+  }
+
+  /** Leaves out the amounts that equal {@code none}. */
+  static String words(Resources amounts, long none) {
     String text =
         Stream.of(Resources.Kind.values())
             .filter(kind -> amounts.get(kind) != none)

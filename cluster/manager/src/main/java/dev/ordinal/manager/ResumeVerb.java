@@ -4,6 +4,8 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.SharingControl;
+import dev.ordinal.manager.diagnosis.Phrases;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -15,12 +17,20 @@ final class ResumeVerb extends StoreVerb {
 
   @Override
   int run(ClusterStore store, String cluster) {
-    boolean wasPaused = Sharing.policy(store.latest(), cluster).isPaused(scheduler);
+    List<String> paused = List.copyOf(Sharing.policy(store.latest(), cluster).paused());
+    boolean wasPaused = paused.contains(scheduler);
     new SharingControl(store, cluster).resume(scheduler);
     out()
         .printf(
             "scheduler %s %s%n",
             Printable.of(scheduler), wasPaused ? "is resumed" : "was not paused");
+    if (!wasPaused) {
+      err()
+          .println(
+              paused.isEmpty()
+                  ? "No scheduler is paused."
+                  : "Paused: %s.".formatted(Printable.line(Phrases.some(paused))));
+    }
     return 0;
   }
 }

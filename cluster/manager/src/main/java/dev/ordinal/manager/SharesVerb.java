@@ -13,6 +13,8 @@ import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,6 +41,7 @@ final class SharesVerb extends Verb {
               ShareReport.OPERATION, new ShareReport.Query(cluster.name()), ShareReport.class);
       out().println(shares(report).text());
       out().printf("%nPreemption is %s.%n", report.preemption() ? "on" : "off");
+      printCapacity(report);
       if (!report.supported()) {
         out().println("A manager is of release 0.3.0. Upgrade it, so that all rules apply.");
       }
@@ -46,10 +49,40 @@ final class SharesVerb extends Verb {
           .paused()
           .forEach(
               name -> out().println(Printable.line(WaitWords.line(new WaitReason.Paused(name)))));
+      if (!report.reservations().isEmpty()) {
+        printReservations(report);
+      }
       if (limit > 0 && !report.preemptions().isEmpty()) {
         out().printf("%n%s%n", victims(report).text());
       }
       return 0;
+    }
+  }
+
+  private void printCapacity(ShareReport report) {
+    List<Resources> guarantees =
+        report.shares().stream().map(ShareReport.Share::guarantee).toList();
+    if (!guarantees.stream().allMatch(Resources.NONE::equals)) {
+      out().printf("Capacity of the cluster: %s.%n", QuotaVerb.words(report.capacity(), 0));
+      QuotaVerb.excess(guarantees.stream(), report.capacity()).ifPresent(out()::println);
+    }
+  }
+
+  private void printReservations(ShareReport report) {
+    Table table = new Table("reserved for", "purpose", "amount", "since");
+    for (ShareReport.Reserved each : report.reservations()) {
+      table.row(
+          each.owner(),
+          each.purpose().name().toLowerCase(Locale.ROOT),
+          QuotaVerb.words(each.amount(), 0),
+          Instant.ofEpochMilli(each.since().millis()).truncatedTo(ChronoUnit.SECONDS));
+    }
+    out().printf("%n%s%n", table.text());
+    if (report.reservationCount() > report.reservations().size()) {
+      out()
+          .printf(
+              "These are the first %d of %d reservations.%n",
+              report.reservations().size(), report.reservationCount());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.program.ClusterOptions;
 import dev.ordinal.terminal.Verb;
 import picocli.CommandLine.Mixin;
@@ -15,7 +16,7 @@ abstract class StoreVerb extends Verb {
   @Override
   public final Integer call() {
     try (ClusterStore store = ClusterStore.connect(options.addresses(), "ordinal")) {
-      return run(store, store.latest().activeCluster(options.cluster()));
+      return run(store, TaskSelection.activeCluster(store.latest(), options.cluster()));
     } finally {
       err().flush();
     }

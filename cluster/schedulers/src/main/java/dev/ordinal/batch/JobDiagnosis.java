@@ -10,6 +10,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
+import dev.ordinal.manager.inspect.RoomFindings;
 import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,10 @@ public final class JobDiagnosis implements JobWaits {
               Diagnosis.Cause.NO_SCHEDULER,
               "No job scheduler is running. Start one with 'ordinal batch run'."));
     }
-    Forecast.of(catalog, cluster, now).reason(job.name()).map(Diagnosis::of).ifPresent(found::add);
+    Forecast.of(catalog, cluster, now)
+        .reason(job.name())
+        .map(reason -> new RoomFindings(catalog, cluster).diagnose(job.group(), reason))
+        .ifPresent(found::add);
     ClusterEvidence evidence = new Inspector(catalog, now).evidence(cluster);
     catalog
         .groupFrom(cluster, job.group(), "")

@@ -3,6 +3,7 @@ package dev.ordinal.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.testing.EcsClient;
@@ -73,10 +74,44 @@ class SharingVerbsIT {
     assertThat(run(0, "pause mine")).contains("No scheduler of this name");
     assertThat(run(0, "shares"))
         .contains(
-            "a 1 cpu 100 500 250 150", "a 1 gpu 0.5 - 0 0", "Preemption is on", "mine is paused");
+            "a 1 cpu 100 500 250 150",
+            "a 1 gpu 0.5 - 0 0",
+            "Preemption is on",
+            "mine is paused",
+            "Capacity of the cluster: ",
+            "exceed the cluster by 0.5 GPUs");
+    assertThat(run(0, "resume mien")).contains("was not paused", "Paused: mine.");
     assertThat(run(0, "resume mine")).contains("is resumed");
-    assertThat(run(0, "quota a --remove")).contains("no quota");
-    assertThat(run(0, "shares")).contains("a 1 cpu 0 - 250 250").doesNotContain("paused");
+    assertThat(run(0, "quota a --remove")).contains("removed the quota");
+    assertThat(run(0, "quota a --remove")).contains("nothing was removed");
+    assertThat(run(0, "shares"))
+        .contains("a 1 cpu 0 - 250 250")
+        .doesNotContain("paused", "Capacity", "reserved");
+  }
+
+  @Test
+  void aWrongPauseNamesTheRunningSchedulers() {
+    try (BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
+      await().untilAsserted(() -> assertThat(run(0, "pause job")).contains("Running: jobs."));
+    }
+  }
+
+  @Test
+  void sharesListsTheFirstReservations() {
+    EcsClient ecs = new EcsClient(manager.port());
+    ecs.call(
+        "RegisterTaskDefinition",
+        "{'family': 'tiny', 'containerDefinitions': [{'name': 'c', 'image': 'c', 'memory': 10}]}");
+    for (int i = 0; i < 21; i++) {
+      ecs.call(
+          "CreateService",
+          "{'serviceName': 'd%d', 'taskDefinition': 'tiny', 'schedulingStrategy': 'DAEMON'}"
+              .formatted(i));
+    }
+    manager.addInstance("default", "m5.large", "b");
+    assertThat(run(0, "shares"))
+        .contains(
+            "reserved for purpose amount since", "service:d0 replacement 10 MiB", "first 20 of 21");
   }
 
   @Test
@@ -86,7 +121,8 @@ class SharingVerbsIT {
     assertThat(run(2, "quota a --ceiling cpu=1 --guarantee cpu=2")).contains("not 2 CPU units");
     assertThat(run(2, "quota a --remove --ceiling cpu=1")).contains("excludes");
     assertThat(run(2, "preemption maybe")).contains("on or off");
-    assertThat(run(1, "pause mine --cluster other")).contains("Cluster not found");
+    assertThat(run(1, "pause mine --cluster other")).contains("no cluster 'other'");
+    assertThat(run(2, "quota a --ceiling memory=4G")).contains("MiB", "not '4G'");
     assertThat(run(0, "quota a")).contains("no quota");
   }
 
@@ -114,7 +150,8 @@ class SharingVerbsIT {
   @Test
   void aDryRunNamesVictimsAndCeilingsAndStopsNothing() {
     assertThat(run(0, "dry-run part --count 2")).contains("2 of 2 tasks would start, and 0 tasks");
-    assertThat(run(0, "dry-run part --count 100")).contains("and 0 tasks", "cannot make more room");
+    assertThat(run(0, "dry-run part --count 100"))
+        .contains("and 0 tasks", "cannot make more room", "healthy minimum", "cluster shares");
     assertThat(run(0, "dry-run part --count 100 --precedence service"))
         .contains("and 1 task would be preempted", "family:part a 200", "Preemption is off");
     run(0, "quota a --ceiling cpu=500");

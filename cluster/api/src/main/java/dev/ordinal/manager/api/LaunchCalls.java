@@ -45,9 +45,6 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
   private static final int NETWORK_LENGTH_MAX = 4_096;
   private static final Pattern STARTED_BY = Pattern.compile("\\P{Cc}{0,128}");
 
-  /** With this tag, a request starts all of its tasks or none. */
-  private static final Tag TOGETHER = new Tag("ordinal:together", "true");
-
   /** A request to start tasks, on any instances or on the given ones. */
   record Run(
       @Nullable String cluster,
@@ -106,7 +103,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     Catalog seen = site.store().current();
     TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, seen);
-    boolean together = ApiRequest.orEmpty(asked.tags()).contains(TOGETHER);
+    boolean together = ApiRequest.orEmpty(asked.tags()).contains(Tags.TOGETHER);
     TaskRequests.Started started = requests.start(tasks, ids, together);
     if (started.tasks().isEmpty()
         && started.unplaced().stream()

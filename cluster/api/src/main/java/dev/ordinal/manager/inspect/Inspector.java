@@ -40,12 +40,12 @@ public record Inspector(Catalog catalog, Moment now) {
               .filter(each -> each.cause().isProblem())
               .findFirst()
               .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
-      case SERVICE ->
-          examine(
-                  catalog.service(found.cluster(), found.name()).orElseThrow(),
-                  found.tasks(),
-                  evidence)
-              .diagnose();
+      case SERVICE -> {
+        Service service = catalog.service(found.cluster(), found.name()).orElseThrow();
+        ServiceDiagnosis examined = examine(service, found.tasks(), evidence);
+        yield new RoomFindings(catalog, found.cluster())
+            .addTo(examined.diagnose(), service.group(), examined.standing().waitReason());
+      }
     };
   }
 

@@ -2,6 +2,7 @@ package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ShareTotals;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -9,12 +10,14 @@ import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * @param capacity of all registered instances
  * @param shares those with a quota or a task, by name
  * @param preemptions the last {@link #PREEMPTIONS_MAX}, the newest first
+ * @param reservations the first {@link #RESERVATIONS_MAX}, in the order in which they get room
+ * @param reservationCount the number of all reservations
  */
 public record ShareReport(
     boolean preemption,
@@ -35,16 +40,20 @@ public record ShareReport(
     List<String> paused,
     Resources capacity,
     List<Share> shares,
-    List<Preemption> preemptions) {
+    List<Preemption> preemptions,
+    List<Reserved> reservations,
+    int reservationCount) {
   /** The operation of a manager that returns this. */
   public static final String OPERATION = "GetShares";
 
   public static final int PREEMPTIONS_MAX = 100;
+  public static final int RESERVATIONS_MAX = 20;
 
   public ShareReport {
     paused = List.copyOf(paused);
     shares = List.copyOf(shares);
     preemptions = List.copyOf(preemptions);
+    reservations = List.copyOf(reservations);
   }
 
   /** The request of {@link #OPERATION}. */
@@ -74,12 +83,17 @@ public record ShareReport(
   public record Preemption(
       Moment at, String task, String group, String share, int precedence, Preemptor by) {}
 
+  /** A {@link Reservation} without its instances and victims. */
+  public record Reserved(
+      String owner, Reservation.Purpose purpose, Resources amount, Moment since) {}
+
   /** See {@link ShareTotals#of} for its cost. */
   public static ShareReport of(Catalog seen, String cluster) {
     SharingPolicy policy = Sharing.policy(seen, cluster);
     ShareTotals found = ShareTotals.of(seen, cluster, PREEMPTIONS_MAX);
     SortedMap<String, ShareTotals.Total> totals = new TreeMap<>(found.byShare());
     policy.quotas().keySet().forEach(share -> totals.putIfAbsent(share, ShareTotals.Total.NONE));
+    Set<Reservation> reserved = ReservationRows.in(seen, cluster).all();
     return new ShareReport(
         policy.preemption(),
         Sharing.isSupported(seen),
@@ -92,7 +106,12 @@ public record ShareReport(
             .flatMap(task -> Preemptor.of(task).map(by -> preemptionOf(task, by)).stream())
             .sorted(Comparator.comparingLong(each -> -each.at().millis()))
             .limit(PREEMPTIONS_MAX)
-            .toList());
+            .toList(),
+        reserved.stream()
+            .limit(RESERVATIONS_MAX)
+            .map(each -> new Reserved(each.owner(), each.purpose(), each.amount(), each.since()))
+            .toList(),
+        reserved.size());
   }
 
   /** All that the registered instances have. */

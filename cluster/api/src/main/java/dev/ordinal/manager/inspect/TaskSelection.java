@@ -79,7 +79,7 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
   }
 
   /** As {@link Catalog#activeCluster}, with an error that names the cluster. */
-  static String activeCluster(Catalog catalog, @Nullable String text) {
+  public static String activeCluster(Catalog catalog, @Nullable String text) {
     String name = Cluster.nameIn(text);
     return catalog
         .cluster(name)

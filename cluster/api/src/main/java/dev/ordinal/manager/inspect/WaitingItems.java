@@ -49,7 +49,7 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
   private Optional<Diagnosis> daemon(String name) {
     int tasks = catalog.liveTaskCount(cluster, "daemon:" + name);
     return WaitRecords.find(catalog, cluster, Waiting.Kind.DAEMON, name)
-        .map(found -> Diagnosis.of(found.reason()))
+        .map(found -> new RoomFindings(catalog, cluster).diagnose("daemon:" + name, found.reason()))
         .or(() ->
             Optional.of(Diagnosis.of(Diagnosis.Cause.OK, "No task waits.")).filter(_ -> tasks > 0))
         .map(found ->
@@ -64,7 +64,10 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
     List<Waiting> wishes = WaitRecords.of(catalog, cluster, Waiting.Kind.WISH, scheduler);
     Diagnosis all =
         wishes.stream()
-            .map(each -> Diagnosis.of(each.reason()).after("Wish %s waits.".formatted(each.name())))
+            .map(each ->
+                new RoomFindings(catalog, cluster)
+                    .diagnose("scheduler:" + each.name(), each.reason())
+                    .after("Wish %s waits.".formatted(each.name())))
             .reduce(Diagnosis::and)
             .orElse(Diagnosis.of(Diagnosis.Cause.OK, "No wish of %s waits.".formatted(scheduler)));
     return wishes.size() < WaitRecords.SET_MAX

@@ -3,11 +3,14 @@ package dev.ordinal.manager.diagnosis;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import java.time.Duration;
+import java.util.List;
 
 /** Short forms of IDs, times and counts, for sentences and tables. */
 public final class Phrases {
   /** How much of an ID is shown. */
   public static final int ID_LENGTH = 8;
+
+  private static final int NAMES_MAX = 5;
 
   private Phrases() {}
 
@@ -34,6 +37,13 @@ public final class Phrases {
   /** {@code 1 task}, {@code 2 tasks}. */
   public static String count(long number, String noun) {
     return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** The first few names, and the number of the others. */
+  public static String some(List<String> names) {
+    return names.size() <= NAMES_MAX
+        ? String.join(", ", names)
+        : "%s and %d more".formatted(some(names.subList(0, NAMES_MAX)), names.size() - NAMES_MAX);
   }
 
   /** The first {@code most} characters; the last one is an ellipsis if some are left out. */

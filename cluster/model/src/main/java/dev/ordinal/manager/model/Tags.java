@@ -12,11 +12,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules for the tags of a resource, with the limits of Amazon ECS. */
 public final class Tags {
+  /** With this tag, a request starts all of its tasks or none. */
+  public static final Tag TOGETHER = new Tag("ordinal:together", "true");
+
   private static final int COUNT_MAX = 50;
   private static final int KEY_LENGTH_MAX = 128;
   private static final int VALUE_LENGTH_MAX = 256;
   private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*");
   private static final String RESERVED = "aws:";
+  private static final String OWN = "ordinal:";
+  private static final List<String> OWN_KEYS =
+      List.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG, TOGETHER.key());
 
   private Tags() {}
 
@@ -38,6 +44,7 @@ public final class Tags {
     Set<String> keys = new HashSet<>();
     for (Tag tag : tags) {
       checkKey(tag.key());
+      checkKnown(tag.key());
       checkText("value", tag.value(), VALUE_LENGTH_MAX);
       if (!keys.add(tag.key())) {
         throw EcsException.invalid("The tag key '%s' is given twice.", tag.key());
@@ -90,6 +97,15 @@ public final class Tags {
       throw EcsException.invalid("A tag key should not be null or empty.");
     } else if (isReserved(key)) {
       throw EcsException.invalid("The tag key '%s' has the reserved prefix '%s'.", key, RESERVED);
+    }
+  }
+
+  /** Only for new tags, so that a stored one can still be removed. */
+  private static void checkKnown(String key) {
+    if (key.toLowerCase(Locale.ROOT).startsWith(OWN) && !OWN_KEYS.contains(key)) {
+      throw EcsException.invalid(
+          "The tag key '%s' is unknown. The keys with the prefix '%s' are %s.",
+          key, OWN, String.join(", ", OWN_KEYS));
     }
   }
 

@@ -48,8 +48,15 @@ public record Resources(long cpu, long memory, long gpuMilli) {
     public long parse(String text) {
       if (!text.matches(this == GPU ? "[0-9]{1,12}(\\.[0-9]{1,3})?" : "[0-9]{1,12}")) {
         throw new IllegalArgumentException(
-            "%s takes a number such as %s, not '%s'"
-                .formatted(word, this == GPU ? "2 or 0.25" : "4096", text));
+            "%s takes a number of %s, not '%s'"
+                .formatted(
+                    word,
+                    switch (this) {
+                      case CPU -> "units, such as 4096";
+                      case MEMORY -> "MiB, such as 4096";
+                      case GPU -> "GPUs, such as 2 or 0.25";
+                    },
+                    text));
       }
       return new BigDecimal(text).movePointRight(this == GPU ? GPU_DIGITS : 0).longValueExact();
     }

@@ -17,6 +17,13 @@ import java.util.Optional;
  * escape it before you show it.
  */
 public final class WaitWords {
+  /** Follows a sentence which says that preemption makes no room. */
+  public static final List<String> PREEMPTION_LIMITS =
+      List.of(
+          "It spares other shares' guarantees, protected tasks and a service's healthy minimum.",
+          "Tasks of equal or higher precedence and priority give way only to a guarantee.",
+          "See 'ordinal cluster shares'.");
+
   private static final int GPU_DIGITS = 3;
 
   private WaitWords() {}

@@ -14,6 +14,8 @@ import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Preemptor;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
@@ -70,6 +72,18 @@ class EntitlementsTest {
     assertThat(shared.running())
         .extracting(task -> task.entitlement().share())
         .containsExactlyInAnyOrder("a", "b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ordinal:precedance", "Ordinal:Share"})
+  void anUnknownKeyIsRefusedUnlessItIsStored(String key) {
+    assertThatThrownBy(() ->
+            shared.call(
+                "RunTask", "{'taskDefinition': 'part', 'tags': [{'key': '%s'}]}".formatted(key)))
+        .hasMessageContainingAll(key, "ordinal:precedence, ordinal:share");
+    List<Tag> stored = List.of(new Tag(key, "1"));
+    assertThat(Tags.with(stored, List.of(Tags.TOGETHER))).containsAll(stored);
+    assertThat(Tags.without(stored, List.of(key))).isEmpty();
   }
 
   private void tag(String arn, String share) {

@@ -49,14 +49,15 @@ public final class WorkloadReader {
   public static PlacementWorkload readWithQos(Path nodes, Path tasks) throws IOException {
     return new PlacementWorkload(
         readNodes(nodes),
-        readTasks(tasks, (task, row) -> new PendingTask(task.name(), task.request(), qos(row))));
+        readTasks(
+            tasks,
+            Stream.concat(TASK_COLUMNS.stream(), Stream.of("qos")).toList(),
+            (task, row) -> new PendingTask(task.name(), task.request(), qos(row))));
   }
 
   static Qos qos(CsvRow row) throws MalformedCsvException {
-    String allowed =
-        "BE, Burstable, LS or Guaranteed"
-            + (row.has("qos") ? "" : ", but the file has no such column");
-    return Qos.named(row.text("qos")).orElseThrow(() -> row.malformed("qos", allowed));
+    return Qos.named(row.text("qos"))
+        .orElseThrow(() -> row.malformed("qos", "BE, Burstable, LS or Guaranteed"));
   }
 
   /** Reads only the nodes. */
@@ -77,12 +78,17 @@ public final class WorkloadReader {
 
   /** Reads only the tasks. */
   public static <T> List<T> readTasks(Path file, TaskColumns<T> more) throws IOException {
+    return readTasks(file, TASK_COLUMNS, more);
+  }
+
+  private static <T> List<T> readTasks(Path file, List<String> required, TaskColumns<T> more)
+      throws IOException {
     RowNames names = new RowNames("name");
     // The same few requests come again and again; one object for each.
     Map<ResourceRequest, ResourceRequest> requests = new HashMap<>();
     return CsvTable.read(
         file,
-        TASK_COLUMNS,
+        required,
         row -> {
           String name = names.next(row);
           ResourceRequest request = request(row);

@@ -36,6 +36,14 @@ class WorkloadReaderTest {
   }
 
   @Test
+  void classesNeedTheirColumn() throws IOException {
+    Path nodes = Files.writeString(directory.resolve("nodes.csv"), NODES);
+    Path tasks = Files.writeString(directory.resolve("tasks.csv"), TASKS);
+    assertThatThrownBy(() -> WorkloadReader.readWithQos(nodes, tasks))
+        .hasMessageContaining("tasks.csv line 1: no column qos");
+  }
+
+  @Test
   void theFirstFiveColumnsAreEnough() throws IOException {
     assertThat(read(NODES, TASKS).tasks().getFirst().request())
         .isEqualTo(new ResourceRequest(1, 2, 0, 0, List.of()));

@@ -1,0 +1,78 @@
+package dev.ordinal.manager.inspect;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Says what reservations and preemption mean for something that lacks room. */
+public record RoomFindings(Catalog catalog, String cluster) {
+  /** The diagnosis of a reason, with these findings. */
+  public Diagnosis diagnose(String owner, WaitReason reason) {
+    return addTo(Diagnosis.of(reason), owner, reason);
+  }
+
+  /** Adds nothing unless the reason is a lack of room. */
+  Diagnosis addTo(Diagnosis found, String owner, @Nullable WaitReason reason) {
+    if (!(reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Stopping)
+        || Diagnosis.of(reason).cause() != Diagnosis.Cause.NO_ROOM) {
+      return found;
+    }
+    List<Reservation> all =
+        ReservationRows.in(catalog, cluster).all().stream()
+            .filter(each -> !each.slots().isEmpty())
+            .toList();
+    List<Reservation> own = all.stream().filter(each -> each.owner().equals(owner)).toList();
+    List<String> sentences = new ArrayList<>(found.sentences());
+    long victims = stoppingVictims(own);
+    if (victims > 0) {
+      if (reason instanceof WaitReason.Stopping) {
+        sentences.removeAll(WaitWords.sentences(reason));
+      }
+      sentences.add("It waits for %s to stop.".formatted(Phrases.count(victims, "preempted task")));
+    } else if (reason instanceof WaitReason.NoPlace) {
+      sentences.addAll(withoutVictims(own));
+    }
+    List<String> others =
+        all.stream()
+            .map(Reservation::owner)
+            .filter(each -> !each.equals(owner))
+            .distinct()
+            .toList();
+    if (!others.isEmpty()) {
+      sentences.add("Room is reserved for %s.".formatted(Phrases.some(others)));
+    }
+    return new Diagnosis(found.cause(), sentences, found.output());
+  }
+
+  private long stoppingVictims(List<Reservation> own) {
+    return own.stream()
+        .flatMap(each -> each.victims().stream())
+        .distinct()
+        .flatMap(victim -> catalog.task(cluster, victim.task()).stream())
+        .filter(task -> !task.value().progress().isStopped())
+        .count();
+  }
+
+  private List<String> withoutVictims(List<Reservation> own) {
+    if (own.stream().anyMatch(each -> each.purpose() == Reservation.Purpose.PREEMPTION)) {
+      return List.of("It has reserved the room of tasks that are stopping.");
+    }
+    List<String> sentences = new ArrayList<>();
+    if (own.stream().anyMatch(Reservation::waits)) {
+      sentences.add("It has reserved room, and waits for running tasks to end.");
+    }
+    if (Sharing.policy(catalog, cluster).preemption()) {
+      sentences.add("Preemption is on, but has made no room.");
+      sentences.addAll(WaitWords.PREEMPTION_LIMITS);
+    }
+    return sentences;
+  }
+}
