@@ -20,9 +20,15 @@ public final class Tags {
   private static final int VALUE_LENGTH_MAX = 256;
   private static final Pattern TEXT = Pattern.compile("[\\p{L}\\p{Z}\\p{N}_.:/=+\\-@]*");
   private static final String RESERVED = "aws:";
-  private static final String OWN = "ordinal:";
+
+  /**
+   * Release 0.3.0 takes any key with the prefix {@code ordinal:}, so only likely typos are refused.
+   */
+  private static final Pattern LIKE_OWN =
+      Pattern.compile("(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?)");
+
   private static final List<String> OWN_KEYS =
-      List.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG, TOGETHER.key());
+      List.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG);
 
   private Tags() {}
 
@@ -102,10 +108,10 @@ public final class Tags {
 
   /** Only for new tags, so that a stored one can still be removed. */
   private static void checkKnown(String key) {
-    if (key.toLowerCase(Locale.ROOT).startsWith(OWN) && !OWN_KEYS.contains(key)) {
+    if (LIKE_OWN.matcher(key).matches() && !OWN_KEYS.contains(key)) {
       throw EcsException.invalid(
-          "The tag key '%s' is unknown. The keys with the prefix '%s' are %s.",
-          key, OWN, String.join(", ", OWN_KEYS));
+          "The tag key '%s' would have no effect. Use one of %s.",
+          key, String.join(", ", OWN_KEYS));
     }
   }
 

@@ -76,13 +76,13 @@ class EntitlementsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ordinal:precedance", "Ordinal:Share"})
-  void anUnknownKeyIsRefusedUnlessItIsStored(String key) {
+  void aMisspeltKeyIsRefusedUnlessItIsStored(String key) {
     assertThatThrownBy(() ->
             shared.call(
                 "RunTask", "{'taskDefinition': 'part', 'tags': [{'key': '%s'}]}".formatted(key)))
         .hasMessageContainingAll(key, "ordinal:precedence, ordinal:share");
     List<Tag> stored = List.of(new Tag(key, "1"));
-    assertThat(Tags.with(stored, List.of(Tags.TOGETHER))).containsAll(stored);
+    assertThat(Tags.with(stored, List.of(new Tag("ordinal:team", "a")))).containsAll(stored);
     assertThat(Tags.without(stored, List.of(key))).isEmpty();
   }
 
