@@ -1,6 +1,7 @@
 package dev.ordinal.cloud.together;
 
 import dev.ordinal.agent.SimulatedFleet;
+import dev.ordinal.batch.JobRows;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -179,6 +180,8 @@ public final class Together {
 
   private static boolean wasStopped(Task task) {
     String reason = task.progress().stoppedReason();
-    return reason != null && reason.startsWith("Stopped by the batch scheduler");
+    // The second is the reason of releases up to 0.3.0, which --launcher can name.
+    return task.progress().wasPreempted()
+        || (reason != null && reason.startsWith(JobRows.STOPPED_BY_SCHEDULER));
   }
 }
