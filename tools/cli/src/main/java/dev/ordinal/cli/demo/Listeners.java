@@ -39,4 +39,9 @@ record Listeners(List<SchedulerListener> all) implements SchedulerListener {
   public void onPreempted(PendingTask victim) {
     all.forEach(each -> each.onPreempted(victim));
   }
+
+  @Override
+  public void onPreempting() {
+    all.forEach(SchedulerListener::onPreempting);
+  }
 }

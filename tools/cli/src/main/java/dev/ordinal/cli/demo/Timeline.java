@@ -52,6 +52,12 @@ final class Timeline implements SchedulerListener {
     }
   }
 
+  /** Later pauses are no election. */
+  @Override
+  public synchronized void onPreempting() {
+    isLeaderKilled = false;
+  }
+
   synchronized void committed() {
     long now = clock.getAsLong();
     if (isLeaderKilled) {

@@ -28,7 +28,7 @@ class StoryTest {
 
   @Test
   void theLongestPauseAfterTheKillIsTheElectionAndNoPartOfPlacing() {
-    Iterator<Long> seconds = List.of(10L, 13L, 18L, 19L, 21L, 22L, 23L).iterator();
+    Iterator<Long> seconds = List.of(10L, 13L, 18L, 19L, 21L, 22L, 32L, 33L).iterator();
     Timeline timeline = new Timeline(() -> TimeUnit.SECONDS.toNanos(seconds.next()));
 
     timeline.beginPlacing();
@@ -37,9 +37,11 @@ class StoryTest {
     timeline.committed();
     timeline.committed();
     timeline.committed();
+    timeline.onPreempting();
+    timeline.committed();
     timeline.endPlacing();
 
-    assertThat(timeline.parts()).isEqualTo(new Timeline.Parts(3, 2, 8));
+    assertThat(timeline.parts()).isEqualTo(new Timeline.Parts(3, 2, 18));
   }
 
   @ParameterizedTest

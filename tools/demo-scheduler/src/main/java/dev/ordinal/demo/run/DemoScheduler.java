@@ -123,7 +123,11 @@ final class DemoScheduler implements RoundListener {
                 .map(Kind::of)
                 .sorted(Comparator.comparingInt(Kind::precedence).reversed())
                 .toList());
-    boolean hasChanged = false;
+    // A task may have found other room than that which was reserved for it.
+    Set<String> served = new LinkedHashSet<>(maker.reservations().owners(settings.name() + "/"));
+    waiting.elementSet().forEach(kind -> served.remove(owner(kind)));
+    served.forEach(maker::release);
+    boolean hasChanged = !served.isEmpty();
     for (Kind kind : waiting.elementSet()) {
       RoomRequest request =
           new RoomRequest(

@@ -109,6 +109,7 @@ public final class SchedulerGroup implements AutoCloseable {
       new SharingControl(store, EcsRecords.CLUSTER).setPreemption(true);
       boolean hasChanged;
       do {
+        listener.onPreempting();
         hasChanged = any(schedulers, DemoScheduler::preempt);
         SimulatedNodes.endStoppingTasks(store)
             .forEach(id -> listener.onPreempted(records.task(id)));

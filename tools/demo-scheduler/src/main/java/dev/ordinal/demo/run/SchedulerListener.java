@@ -11,6 +11,9 @@ public interface SchedulerListener {
   /** The placement is in the store, committed at {@code order}. */
   default void onPlaced(Placement placement, OrderId order) {}
 
+  /** The schedulers begin a round of preemption, in which they place nothing. */
+  default void onPreempting() {}
+
   /** A placed task has stopped for one of a higher class. */
   default void onPreempted(PendingTask victim) {}
 
