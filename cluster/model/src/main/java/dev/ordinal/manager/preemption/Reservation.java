@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -114,9 +113,8 @@ public record Reservation(
    * the owner. These minutes coincide for all reservations.
    */
   boolean yieldsAt(Moment now) {
-    long period =
-        Long.highestOneBit(TimeUnit.MILLISECONDS.toMinutes(now.millis() - since.millis()));
-    return waits() && period > 1 && TimeUnit.MILLISECONDS.toMinutes(now.millis()) % period == 0;
+    long period = Long.highestOneBit(Duration.ofMillis(now.millis() - since.millis()).toMinutes());
+    return waits() && period > 1 && Duration.ofMillis(now.millis()).toMinutes() % period == 0;
   }
 
   long writtenMillis() {
