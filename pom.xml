@@ -29,7 +29,7 @@
     <module>store-server</module>
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
-    <module>cluster/core</module>
+    <module>cluster/engine</module>
     <module>cluster/api</module>
     <module>cluster/manager</module>
     <module>cluster/agent</module>

@@ -104,7 +104,7 @@
     <publish module="cluster-manager" folder="cluster/manager"/>
     <publish module="agent" folder="cluster/agent"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
-    <publish module="cluster-engine" folder="cluster/core"/>
+    <publish module="cluster-engine" folder="cluster/engine"/>
     <publish module="cluster-model" folder="cluster/model"/>
     <publish module="cluster" folder="cluster/api"/>
     <publish module="http" folder="base/http"/>

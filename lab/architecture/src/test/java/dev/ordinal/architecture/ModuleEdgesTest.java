@@ -70,7 +70,7 @@ class ModuleEdgesTest {
   @Test
   void aUsersSchedulerNeedsNoHttpServerAndNoApi() {
     assertThat(builtWith("packaging/scheduler-kit"))
-        .contains("cluster/core", "cluster/model")
+        .contains("cluster/engine", "cluster/model")
         .doesNotContain("base/http", "cluster/api", "cluster/schedulers");
   }
 
@@ -87,8 +87,8 @@ class ModuleEdgesTest {
   @Test
   void theDemoBuildsOnlyWhatItRuns() {
     assertThat(builtWith("tools/cli"))
-        .contains("consensus", "cluster/core")
-        .filteredOn(to -> !to.matches("cluster/(core|model)"))
+        .contains("consensus", "cluster/engine")
+        .filteredOn(to -> !to.matches("cluster/(engine|model)"))
         .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/(console|backup)"));
   }
 
