@@ -39,7 +39,7 @@ final class PolicyReconciler implements Reconciler {
   private final Scheduler.Identity self;
   private final Policy policy;
   private final Engine engine;
-  private final WishRooms rooms;
+  private final WishPreemption preemption;
   private final Name group;
   private final QueueReader queue;
   private volatile Map<String, WaitReason> waiting = Map.of();
@@ -59,7 +59,7 @@ final class PolicyReconciler implements Reconciler {
     this.policy = policy;
     this.queue = new QueueReader(new TaskQueue(self.cluster(), self.name()));
     this.engine = new Engine(store, self.realm());
-    this.rooms = new WishRooms(engine, self);
+    this.preemption = new WishPreemption(engine, self);
     this.group = new Name(self.cluster(), self.group());
   }
 
@@ -111,7 +111,8 @@ final class PolicyReconciler implements Reconciler {
     }
     fulfilled = done;
     WishRound round =
-        new WishRound(engine, seen, self, shares, rooms, !(policy instanceof UnexplainedPolicy));
+        new WishRound(
+            engine, seen, self, shares, preemption, !(policy instanceof UnexplainedPolicy));
     boolean hasActed = round.start(open);
     hasActed |= stop(seen, unwanted, reasons);
     reasons.putAll(round.waiting());

@@ -7,7 +7,7 @@ import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.ItemTooLargeException;
 import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.NoPlace;
-import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.launch.PreemptionRequest;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
@@ -41,7 +41,7 @@ final class WishRound {
   private final Catalog seen;
   private final Scheduler.Identity self;
   private final Shares shares;
-  private final WishRooms rooms;
+  private final WishPreemption preemption;
   private final Round round;
   private final Templates templates;
   private final Map<String, WaitReason> waiting = new LinkedHashMap<>();
@@ -81,13 +81,13 @@ final class WishRound {
       Catalog seen,
       Scheduler.Identity self,
       Shares shares,
-      WishRooms rooms,
+      WishPreemption preemption,
       boolean explains) {
     this.explains = explains;
     this.seen = seen;
     this.self = self;
     this.shares = shares;
-    this.rooms = rooms;
+    this.preemption = preemption;
     this.templates = new Templates(seen, self.cluster(), self.name());
     // A choice may depend on the policy's catalog, so the policy is asked again after a refusal.
     this.round = engine.round(self.cluster(), EngineSettings.ONE_ATTEMPT, RoundListener.NONE);
@@ -100,7 +100,7 @@ final class WishRound {
 
   /** Starts the wishes in this order, and returns whether there was anything to commit. */
   boolean start(List<Wish.Run> wishes) {
-    rooms.begin(wishes, shares);
+    preemption.begin(wishes, shares);
     round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))));
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
       Wish.Run wish = wishes.get(index);
@@ -112,11 +112,11 @@ final class WishRound {
     }
     var _ = round.finish();
     // A claim would find the room still free that another copy is about to use.
-    return (!hasLeftToOthers && rooms.claim(this::request)) || offered > 0;
+    return (!hasLeftToOthers && preemption.reserve(this::request)) || offered > 0;
   }
 
   /** It is void if a task has started since the policy's catalog. The next pass asks again. */
-  private Optional<RoomRequest> request(Wish.Run wish) {
+  private Optional<PreemptionRequest> request(Wish.Run wish) {
     if (!(resolve(wish) instanceof Templates.Valid(TaskTemplate template, _))) {
       return Optional.empty();
     }
@@ -125,8 +125,8 @@ final class WishRound {
       return Optional.empty();
     }
     return Optional.of(
-        new RoomRequest(
-            rooms.owner(wish.name()),
+        new PreemptionRequest(
+            preemption.owner(wish.name()),
             template,
             tasks.size(),
             wish.together(),
@@ -145,16 +145,16 @@ final class WishRound {
   }
 
   private void start(Wish.Run wish) {
-    boolean holds = rooms.holds(wish);
+    boolean holds = preemption.holds(wish);
     if (!explains && !holds && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
-      rooms.lacksRoom(wish);
+      preemption.lacksRoom(wish);
       return;
     }
     WaitReason known =
         holds || (wish.together() && wish.count() > 1) ? null : withoutRoom.get(Shape.of(wish));
     if (known != null) {
       waiting.put(wish.name(), known);
-      rooms.lacksRoom(wish);
+      preemption.lacksRoom(wish);
       return;
     }
     switch (resolve(wish)) {
@@ -193,11 +193,11 @@ final class WishRound {
     List<WorkItem> items =
         wish.together() ? List.of(whole(wish, tasks)) : tasks.stream().map(WorkItem::of).toList();
     for (WorkItem plain : items) {
-      WorkItem item = plain.usingReservation(rooms.owner(wish.name()));
+      WorkItem item = plain.usingReservation(preemption.owner(wish.name()));
       boolean isOwn = shares.has(item.name());
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
       if (result instanceof ItemResult.Blocked) {
-        rooms.lacksRoom(wish);
+        preemption.lacksRoom(wish);
       }
       if (!explains && result instanceof ItemResult.Blocked) {
         return;

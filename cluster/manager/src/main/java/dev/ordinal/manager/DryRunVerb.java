@@ -5,8 +5,8 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.launch.RoomMaker;
-import dev.ordinal.manager.launch.ShareLimits;
+import dev.ordinal.manager.launch.Preemption;
+import dev.ordinal.manager.launch.QuotaCheck;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -14,8 +14,8 @@ import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
-import dev.ordinal.manager.preemption.Occupant;
-import dev.ordinal.manager.preemption.RoomPlan;
+import dev.ordinal.manager.preemption.Allocation;
+import dev.ordinal.manager.preemption.PreemptionPlan;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -69,7 +69,7 @@ final class DryRunVerb extends StoreVerb {
     TaskTemplate tasks =
         TaskTemplate.of(cluster, known, PlacementRules.of("family:" + known.family(), known), null)
             .with(who);
-    ShareLimits limits = new ShareLimits(seen, cluster, ReservationRows.in(seen, cluster));
+    QuotaCheck limits = new QuotaCheck(seen, cluster, ReservationRows.in(seen, cluster));
     Resources each = Resources.of(Needs.of(known));
     IntFunction<Optional<WaitReason>> refusal =
         number -> limits.refusal(who, null, each.times(number), Resources.NONE);
@@ -78,10 +78,10 @@ final class DryRunVerb extends StoreVerb {
             .filter(number -> refusal.apply(number).isEmpty())
             .max()
             .orElse(0);
-    RoomPlan plan =
+    PreemptionPlan plan =
         allowed == 0
-            ? RoomPlan.NONE
-            : RoomMaker.dryRun(
+            ? PreemptionPlan.NONE
+            : Preemption.dryRun(
                 seen, tasks, allowed, gang, new Moment(store.host().clock().millis()));
     out()
         .printf(
@@ -104,7 +104,7 @@ final class DryRunVerb extends StoreVerb {
     return 0;
   }
 
-  private static Table table(List<Occupant> victims) {
+  private static Table table(List<Allocation> victims) {
     Table table = new Table("task", "group", "share", "precedence", "instance");
     victims.forEach(each ->
         table.row(

@@ -7,10 +7,10 @@ import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Census;
-import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.catalog.CatalogSnapshot;
+import dev.ordinal.manager.launch.Preemption;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -37,18 +37,19 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     jobs.filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
     EmptyCluster empty = new EmptyCluster(seen, cluster);
-    CatalogRoom room = new CatalogRoom(seen, cluster, empty, now);
+    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, now);
     SequencedMap<String, Turn> turns = new LinkedHashMap<>();
     boolean isFirst = true;
     for (Turn turn :
-        new QueuePlanner(room.queue(), backlog, room, new Random(0)).forecast().turns()) {
+        new QueuePlanner(view.queue(), backlog, view, new Random(0)).forecast().turns()) {
       Candidate job = turn.candidate();
       Turn explained = turn.preferring(() -> empty.whyNot(job));
       if (turn.claim() == Turn.Claim.ROOM) {
-        Means means = new Means(room.reach(), isFirst && room.isOld(job));
+        PreemptionOptions options = new PreemptionOptions(view.scope(), isFirst && view.isOld(job));
         explained =
             explained.withRoom(() ->
-                RoomMaker.dryRun(new Census(seen, cluster, now), JobClaims.request(job), means));
+                Preemption.dryRun(
+                    new CatalogSnapshot(seen, cluster, now), JobPreemption.request(job), options));
         isFirst = false;
       }
       turns.put(job.name(), explained);

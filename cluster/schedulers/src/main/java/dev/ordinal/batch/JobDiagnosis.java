@@ -10,7 +10,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
-import dev.ordinal.manager.inspect.RoomFindings;
+import dev.ordinal.manager.inspect.ReservationFindings;
 import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +62,7 @@ public final class JobDiagnosis implements JobWaits {
     }
     Forecast.of(catalog, cluster, now)
         .reason(job.name())
-        .map(reason -> new RoomFindings(catalog, cluster).diagnose(job.group(), reason))
+        .map(reason -> new ReservationFindings(catalog, cluster).diagnose(job.group(), reason))
         .ifPresent(found::add);
     ClusterEvidence evidence = new Inspector(catalog, now).evidence(cluster);
     catalog

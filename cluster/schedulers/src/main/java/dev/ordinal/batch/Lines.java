@@ -6,7 +6,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.preemption.RoomPlan;
+import dev.ordinal.manager.preemption.PreemptionPlan;
 import dev.ordinal.manager.preemption.Slot;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -62,7 +62,7 @@ final class Lines {
       words.add("It starts %s.".formatted(Phrases.count(turn.places().size(), "task")));
     }
     turn.reason().map(wording).ifPresent(words::addAll);
-    RoomPlan room = turn.room().get();
+    PreemptionPlan room = turn.room().get();
     if (room.slots().size() > turn.places().size()) {
       words.add(
           "Instances reserved for it: %d."

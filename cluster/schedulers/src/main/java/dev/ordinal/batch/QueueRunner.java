@@ -16,11 +16,11 @@ import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemTooLargeException;
-import dev.ordinal.manager.launch.RoomMaker;
+import dev.ordinal.manager.launch.Preemption;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +42,7 @@ final class QueueRunner {
   private final String cluster;
   private final JobIndex index;
   private final Duty duty;
-  private final JobClaims claims;
+  private final JobPreemption preemption;
 
   /** Null after a change of the instances. */
   private @Nullable EmptyCluster empty;
@@ -53,7 +53,7 @@ final class QueueRunner {
     this.cluster = cluster;
     this.index = new JobIndex(cluster);
     this.duty = new Duty(cluster);
-    this.claims = new JobClaims(new RoomMaker(engine, cluster));
+    this.preemption = new JobPreemption(new Preemption(engine, cluster));
   }
 
   JobIndex index() {
@@ -74,7 +74,7 @@ final class QueueRunner {
   }
 
   Revisit run(Shares shares) {
-    if (index.backlog().jobs().isEmpty() && !claims.hasReservations()) {
+    if (index.backlog().jobs().isEmpty() && !preemption.hasReservations()) {
       return Revisit.NEVER;
     } else if (!duty.isServing(shares)) {
       return Revisit.SOON;
@@ -140,20 +140,20 @@ final class QueueRunner {
       empty = new EmptyCluster(seen, cluster);
       index.backlog().reconsider(empty::instances);
     }
-    CatalogRoom room = new CatalogRoom(seen, cluster, empty, now);
+    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, now);
     QueuePlanner.Pass pass =
-        new QueuePlanner(room.queue(), index.backlog(), room, engine.chance()).plan(STARTS_MAX);
-    claims.begin(pass, index.backlog(), room);
-    return carryOut(pass.turns(), room);
+        new QueuePlanner(view.queue(), index.backlog(), view, engine.chance()).plan(STARTS_MAX);
+    preemption.begin(pass, index.backlog(), view);
+    return carryOut(pass.turns(), view);
   }
 
   /** A claim comes after the starts of its own rank or a higher one, and before all others. */
-  private boolean carryOut(List<Turn> turns, CatalogRoom room) {
+  private boolean carryOut(List<Turn> turns, CatalogClusterView view) {
     boolean hasActed = turns.stream().anyMatch(turn -> !turn.places().isEmpty());
     int started = 0;
     for (Turn turn : turns) {
-      Optional<Means> means = claims.means(turn, room);
-      if (means.isPresent()) {
+      Optional<PreemptionOptions> options = preemption.options(turn, view);
+      if (options.isPresent()) {
         int from = started;
         while (started < turns.size()
             && !turn.candidate()
@@ -166,7 +166,7 @@ final class QueueRunner {
             index
                 .backlog()
                 .job(turn.candidate().name())
-                .map(job -> claims.claim(turn, job, means.get()))
+                .map(job -> preemption.reserve(turn, job, options.get()))
                 .orElse(false);
       }
     }

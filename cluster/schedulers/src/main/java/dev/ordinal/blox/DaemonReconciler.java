@@ -29,7 +29,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.Waiting;
 import dev.ordinal.scheduler.chain.Instance;
-import dev.ordinal.services.ServiceRooms;
+import dev.ordinal.services.ServicePreemption;
 import dev.ordinal.services.TaskFacts;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.ServicePlan;
@@ -58,14 +58,14 @@ public final class DaemonReconciler implements Reconciler {
 
   private final Engine engine;
   private final ClusterStore store;
-  private final ServiceRooms rooms;
+  private final ServicePreemption preemption;
   private final Duration healthyAfter;
 
   /** Uses the store and the clock of {@code engine}. */
   public DaemonReconciler(Engine engine, Duration healthyAfter) {
     this.engine = engine;
     this.store = engine.store();
-    this.rooms = new ServiceRooms(engine);
+    this.preemption = new ServicePreemption(engine);
     this.healthyAfter = healthyAfter;
   }
 
@@ -109,7 +109,8 @@ public final class DaemonReconciler implements Reconciler {
         .map(environment -> reconcile(seen, environment, shares))
         .orElseGet(() -> {
           record(item, null);
-          rooms.release(seen, new Name(item.cluster(), Situation.ENVIRONMENT_GROUP + item.name()));
+          preemption.release(
+              seen, new Name(item.cluster(), Situation.ENVIRONMENT_GROUP + item.name()));
           return Revisit.NEVER;
         });
   }
@@ -206,9 +207,9 @@ public final class DaemonReconciler implements Reconciler {
     List<String> lacking = new ArrayList<>(plan.crowded());
     plan.starts().values().forEach(places -> lacking.addAll(places.keySet()));
     TaskTemplate daemon = template(seen, environment, environment.present().orElseThrow());
-    rooms.trimDaemon(seen, daemon.cluster(), daemon.rules(), !lacking.isEmpty());
+    preemption.trimDaemon(seen, daemon.cluster(), daemon.rules(), !lacking.isEmpty());
     if (!plan.crowded().isEmpty()) {
-      boolean _ = rooms.claimOn(daemon, lacking, now -> isAsSeen(now, environment));
+      boolean _ = preemption.reserveOn(daemon, lacking, now -> isAsSeen(now, environment));
     }
   }
 

@@ -53,7 +53,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
   private final ClusterStore store;
   private final InstantSource clock;
   private final ServiceTasks tasks;
-  private final ServiceRooms rooms;
+  private final ServicePreemption preemption;
   private final ServiceScheduler.Pace pace;
   private final LostInstances lost = new LostInstances();
   private final PortCheck ports;
@@ -70,7 +70,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     this.store = engine.store();
     this.clock = engine.clock();
     this.tasks = new ServiceTasks(engine, clock);
-    this.rooms = new ServiceRooms(engine);
+    this.preemption = new ServicePreemption(engine);
     this.pace = pace;
   }
 
@@ -264,7 +264,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
 
     private Revisit carryOut(ServicePlan plan, TargetPlan targets, Shares shares) {
 
-      rooms.trim(seen, managed.service(), plan, own);
+      preemption.trim(seen, managed.service(), plan, own);
       int others = 0;
       boolean isWorkLeft =
           plan.stops().size() == ServicePlan.STOPS_MAX && !targets.stops().isEmpty();
@@ -277,7 +277,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       List<TargetPlan.Stop> stops = new ArrayList<>(targets.stops());
       stops.addAll(traffic.failed(new TargetChanges(events, ports).apply(targets)));
       steps.stop(stops, facts::isProtected);
-      tasks.claim(seen, managed, plan.starts(), rooms);
+      tasks.claim(seen, managed, plan.starts(), preemption);
       if (isWorkLeft) {
         return Revisit.NEXT;
       } else if (!isSettled(plan, targets)) {

@@ -106,7 +106,7 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
    * Claims room for the first of these starts that lacks it. The claim is void once one of its
    * tasks has started.
    */
-  void claim(Catalog seen, ManagedService managed, List<Starts> all, ServiceRooms rooms) {
+  void claim(Catalog seen, ManagedService managed, List<Starts> all, ServicePreemption preemption) {
     Service service = managed.service();
     int count = Math.min(STARTS_MAX, all.stream().mapToInt(Starts::count).sum());
     for (Starts starts : all) {
@@ -115,7 +115,7 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
       boolean isBlocked =
           switch (starts) {
             case Starts.Anywhere _ ->
-                rooms.claim(
+                preemption.reserve(
                     tasks,
                     starts.count(),
                     isWanted.and(now ->
@@ -123,7 +123,7 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
                             .limit(count)
                             .noneMatch(id -> now.hasTask(service.clusterName(), id))));
             case Starts.OneOnEach(_, List<String> instances) ->
-                rooms.claimOn(tasks, instances, isWanted);
+                preemption.reserveOn(tasks, instances, isWanted);
           };
       if (isBlocked) {
         return;

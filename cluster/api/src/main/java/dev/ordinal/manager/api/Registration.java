@@ -4,7 +4,7 @@ import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.KeptRoom;
+import dev.ordinal.manager.catalog.ReplacementReservations;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
@@ -108,7 +108,7 @@ record Registration(ApiContext site) {
             site.change(draft -> {
               String stored = store(draft, asked, newId, fresh);
               if (keepsRoom && draft.registered(cluster, stored).isEmpty()) {
-                new KeptRoom(seen, draft).onNewInstance(cluster, stored, fresh);
+                new ReplacementReservations(seen, draft).onNewInstance(cluster, stored, fresh);
               }
               AgentKeys.bind(request.rights(), draft, cluster, stored);
               return stored;

@@ -43,7 +43,7 @@ public record Inspector(Catalog catalog, Moment now) {
       case SERVICE -> {
         Service service = catalog.service(found.cluster(), found.name()).orElseThrow();
         ServiceDiagnosis examined = examine(service, found.tasks(), evidence);
-        yield new RoomFindings(catalog, found.cluster())
+        yield new ReservationFindings(catalog, found.cluster())
             .addTo(examined.diagnose(), service.group(), examined.standing().waitReason());
       }
     };

@@ -49,7 +49,8 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
   private Optional<Diagnosis> daemon(String name) {
     int tasks = catalog.liveTaskCount(cluster, "daemon:" + name);
     return WaitRecords.find(catalog, cluster, Waiting.Kind.DAEMON, name)
-        .map(found -> new RoomFindings(catalog, cluster).diagnose("daemon:" + name, found.reason()))
+        .map(found ->
+            new ReservationFindings(catalog, cluster).diagnose("daemon:" + name, found.reason()))
         .or(() ->
             Optional.of(Diagnosis.of(Diagnosis.Cause.OK, "No task waits.")).filter(_ -> tasks > 0))
         .map(found ->
@@ -65,7 +66,7 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
     Diagnosis all =
         wishes.stream()
             .map(each ->
-                new RoomFindings(catalog, cluster)
+                new ReservationFindings(catalog, cluster)
                     .diagnose("scheduler:" + each.name(), each.reason())
                     .after("Wish %s waits.".formatted(each.name())))
             .reduce(Diagnosis::and)

@@ -28,12 +28,12 @@ public final class ChargeCheck {
 
   private final ClusterStore store;
   private final Catalog seen;
-  private final TakenRoom taken;
+  private final AllocatedResources taken;
 
   /** Whether the instance's counters are known to include all its tasks. */
   private boolean isCovered;
 
-  public ChargeCheck(ClusterStore store, Catalog seen, TakenRoom taken) {
+  public ChargeCheck(ClusterStore store, Catalog seen, AllocatedResources taken) {
     this.taken = taken;
     this.store = store;
     this.seen = seen;

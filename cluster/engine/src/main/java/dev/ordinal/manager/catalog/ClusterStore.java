@@ -421,12 +421,12 @@ public final class ClusterStore implements AutoCloseable {
    */
   public boolean hold(
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
-    return new RoomHolds(this, client).hold(seen, who, wanted, time);
+    return new CapacityHolds(this, client).hold(seen, who, wanted, time);
   }
 
   /** Gives back the room held for {@code group}, unless it has changed. */
   public void giveBack(Catalog seen, String cluster, String group) {
-    new RoomHolds(this, client).giveBack(seen, cluster, group);
+    new CapacityHolds(this, client).giveBack(seen, cluster, group);
   }
 
   @Internal

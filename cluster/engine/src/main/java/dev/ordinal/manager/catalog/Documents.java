@@ -8,7 +8,7 @@ import dev.ordinal.client.Value;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.preemption.Occupancy;
+import dev.ordinal.manager.preemption.InstanceAllocations;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,14 +41,14 @@ final class Documents {
 
   private final UnreadableRows unreadable = new UnreadableRows();
 
-  private final Cache<InstanceState, Occupancy> occupancies =
+  private final Cache<InstanceState, InstanceAllocations> occupancies =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
   private final Cache<InstanceState, ShareTotals> totals =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
-  /** What {@link Census} has read of the tasks of each instance, until that changes. */
-  Cache<InstanceState, Occupancy> occupancies() {
+  /** What {@link CatalogSnapshot} has read of the tasks of each instance, until that changes. */
+  Cache<InstanceState, InstanceAllocations> occupancies() {
     return occupancies;
   }
 

@@ -257,7 +257,7 @@ public final class Draft extends Catalog {
   /** Gives back the room that {@code holder} has in {@code seen}. Later writes can use it. */
   @Internal
   public void giveBack(Catalog seen, String cluster, String holder) {
-    RoomReservation.of(seen, cluster, holder)
+    CapacityHold.of(seen, cluster, holder)
         .end()
         .alternatives()
         .getFirst()

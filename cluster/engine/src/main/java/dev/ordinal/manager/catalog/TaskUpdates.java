@@ -179,7 +179,7 @@ public final class TaskUpdates {
             draft.update(task, next);
             int plain = writes.operations();
             if (update.mayKeepRoom && !update.wasRefused) {
-              new KeptRoom(seen, draft).afterUpdate(task, next);
+              new ReplacementReservations(seen, draft).afterUpdate(task, next);
             }
             update.keepsRoom = writes.operations() > plain;
           });

@@ -179,7 +179,7 @@ public final class ItemPlanner {
 
   /** Why a pause or a ceiling refuses the item. */
   private Optional<NoPlace> refusal(WorkItem item, AssumedFleet assumed) {
-    ShareLimits limits = new ShareLimits(assumed.seen(), cluster, assumed.reservations());
+    QuotaCheck limits = new QuotaCheck(assumed.seen(), cluster, assumed.reservations());
     Map<String, Resources> wanted = new HashMap<>();
     for (NewTask task : item.tasks()) {
       Entitlement who = task.template().entitlement();

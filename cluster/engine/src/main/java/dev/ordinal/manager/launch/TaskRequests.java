@@ -10,7 +10,7 @@ import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRequest;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -93,21 +93,24 @@ public record TaskRequests(Engine engine) {
   private Started run(TaskTemplate template, List<NewTask> wanted, boolean together) {
     Started started = place(template, wanted, together);
     if (started.unplaced().stream().allMatch(each -> each.refusal() != null)
-        || RoomMaker.reach(engine.store().latest(), template.cluster()) == Means.Reach.NONE) {
+        || Preemption.scope(engine.store().latest(), template.cluster())
+            == PreemptionOptions.Scope.NONE) {
       return started;
     }
-    RoomMaker maker = new RoomMaker(engine, template.cluster());
+    Preemption preemption = new Preemption(engine, template.cluster());
     Host host = engine.store().host();
     long end = host.nanoTime() + WAIT_MAX.toNanos();
     try {
       while (!started.unplaced().isEmpty() && end - host.nanoTime() > 0) {
         if (end - host.nanoTime() > STOP_MAX.plus(POLL).toNanos()) {
-          Means.Reach reach = RoomMaker.reach(engine.store().latest(), template.cluster());
+          PreemptionOptions.Scope scope =
+              Preemption.scope(engine.store().latest(), template.cluster());
           boolean _ =
-              maker.claim(
-                  request(wanted, started, together), new Means(reach, false, STOP_MAX.toMillis()));
+              preemption.reserve(
+                  request(wanted, started, together),
+                  new PreemptionOptions(scope, false, STOP_MAX.toMillis()));
         }
-        if (maker.reservations().of(owner(wanted)).isEmpty()) {
+        if (preemption.reservations().of(owner(wanted)).isEmpty()) {
           return place(template, wanted, together);
         }
         host.sleep(POLL);
@@ -117,7 +120,7 @@ public record TaskRequests(Engine engine) {
     } catch (InterruptedException closing) {
       throw Round.shuttingDown();
     } finally {
-      maker.release(owner(wanted));
+      preemption.release(owner(wanted));
     }
   }
 
@@ -126,7 +129,8 @@ public record TaskRequests(Engine engine) {
     return "request:" + wanted.getFirst().id();
   }
 
-  private static RoomRequest request(List<NewTask> wanted, Started started, boolean together) {
+  private static PreemptionRequest request(
+      List<NewTask> wanted, Started started, boolean together) {
     List<NewTask> open =
         wanted.stream().filter(task -> !started.tasks().contains(task.id())).toList();
     TaskTemplate template = open.getFirst().template();
@@ -135,7 +139,7 @@ public record TaskRequests(Engine engine) {
             .flatMap(task ->
                 task.where() instanceof Where.On(List<String> ids) ? ids.stream() : Stream.empty())
             .toList();
-    return new RoomRequest(
+    return new PreemptionRequest(
         owner(wanted),
         template,
         open.size(),

@@ -3,10 +3,10 @@ package dev.ordinal.manager.agents;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
+import dev.ordinal.manager.catalog.AllocatedResources;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ChargeCheck;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.TakenRoom;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
@@ -46,7 +46,7 @@ public final class AgentSession {
 
   private final Host host;
   private final ClusterStore store;
-  private final TakenRoom taken = new TakenRoom();
+  private final AllocatedResources taken = new AllocatedResources();
   private final AgentRecords records;
   private final Supplier<SecretReader> secrets;
   private final Name name;

@@ -20,9 +20,9 @@ public final class FailedSearches {
   private long sinceMillis;
   private long searchedInstances;
 
-  private record Search(RoomClaim claim, RoomSearch.Mode mode) {}
+  private record Search(PendingTasks pending, VictimSearch.Mode mode) {}
 
-  boolean has(RoomClaim claim, RoomSearch.Mode mode, Moment now) {
+  boolean has(PendingTasks pending, VictimSearch.Mode mode, Moment now) {
     long remembered =
         Math.clamp(
             searchedInstances / INSTANCES_PER_MILLI, REMEMBERED_MILLIS, REMEMBERED_MILLIS_MAX);
@@ -31,12 +31,12 @@ public final class FailedSearches {
       searchedInstances = 0;
       sinceMillis = now.millis();
     }
-    return failed.contains(new Search(claim, mode))
-        || failed.contains(new Search(claim.anonymous(), mode));
+    return failed.contains(new Search(pending, mode))
+        || failed.contains(new Search(pending.anonymous(), mode));
   }
 
-  void add(RoomClaim claim, RoomSearch.Mode mode, int instances) {
+  void add(PendingTasks pending, VictimSearch.Mode mode, int instances) {
     searchedInstances += instances;
-    failed.add(new Search(claim, mode));
+    failed.add(new Search(pending, mode));
   }
 }

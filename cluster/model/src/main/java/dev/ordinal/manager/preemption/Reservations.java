@@ -97,8 +97,8 @@ public final class Reservations {
    * The instance without the free room that goes to other reservations than the {@code own} ones.
    */
   public Instance leftFor(Instance instance, Predicate<Reservation> own) {
-    Space left = new Space(instance);
-    Space usable = new Space(instance);
+    FreeResources left = new FreeResources(instance);
+    FreeResources usable = new FreeResources(instance);
     for (Reservation each : on(instance.id())) {
       for (Slot slot : each.slotsOn(instance.id())) {
         List<Slot> granted = left.freePartsOf(slot);

@@ -15,17 +15,17 @@ import java.util.stream.Stream;
  * back.
  */
 final class VictimRule {
-  private final RoomClaim claim;
-  private final ClusterFacts facts;
+  private final PendingTasks pending;
+  private final ClusterSnapshot snapshot;
   private final Map<String, Resources> running = new HashMap<>();
   private final Map<String, Resources> reserved = new HashMap<>();
 
   /**
    * @param reservations those that stay, unless they are victims
    */
-  VictimRule(RoomClaim claim, ClusterFacts facts, Reservations reservations) {
-    this.claim = claim;
-    this.facts = facts;
+  VictimRule(PendingTasks pending, ClusterSnapshot snapshot, Reservations reservations) {
+    this.pending = pending;
+    this.snapshot = snapshot;
     reservations.all().stream()
         .filter(each -> !each.waits())
         .forEach(
@@ -34,9 +34,9 @@ final class VictimRule {
 
   /** Whether so many tasks keep the claim's share within its guarantee. */
   boolean reclaims(int tasks) {
-    String share = claim.entitlement().share();
-    Resources wanted = claim.amount(claim.together() ? claim.count() : tasks);
-    return claim.means().reach() == Means.Reach.ALL
+    String share = pending.entitlement().share();
+    Resources wanted = pending.amount(pending.together() ? pending.count() : tasks);
+    return pending.options().scope() == PreemptionOptions.Scope.ALL
         && isGuaranteed(share, wanted, wanted.plus(reserved(share)));
   }
 
@@ -46,37 +46,38 @@ final class VictimRule {
    * @param earlier the victims that were chosen before it
    * @param tasks how many tasks of the claim have room then
    */
-  boolean allows(List<Occupant> unit, List<Occupant> earlier, int tasks) {
-    Occupant first = unit.getFirst();
-    return isInReach(first)
+  boolean allows(List<Allocation> unit, List<Allocation> earlier, int tasks) {
+    Allocation first = unit.getFirst();
+    return isInScope(first)
         && yields(unit, earlier, tasks)
         && unit.stream().allMatch(this::canStop)
         && keepsMinimum(first, earlier);
   }
 
-  private boolean isInReach(Occupant victim) {
-    return victim.kind() != Occupant.Kind.KEPT
-        && !victim.group().equals(claim.owner())
-        && switch (claim.means().reach()) {
+  private boolean isInScope(Allocation victim) {
+    return victim.kind() != Allocation.Kind.REPLACEMENT
+        && !victim.group().equals(pending.owner())
+        && switch (pending.options().scope()) {
           case NONE -> false;
           case JOBS -> victim.entitlement().scheduler().equals(Entitlement.OF_JOB.scheduler());
           case ALL -> true;
         };
   }
 
-  private boolean canStop(Occupant victim) {
+  private boolean canStop(Allocation victim) {
     return !victim.isTask()
-        || (victim.stopMillis() <= claim.means().stopMillisMax() && !facts.isProtected(victim));
+        || (victim.stopMillis() <= pending.options().stopMillisMax()
+            && !snapshot.isProtected(victim));
   }
 
-  private boolean yields(List<Occupant> unit, List<Occupant> earlier, int tasks) {
-    Occupant victim = unit.getFirst();
+  private boolean yields(List<Allocation> unit, List<Allocation> earlier, int tasks) {
+    Allocation victim = unit.getFirst();
     String share = victim.entitlement().share();
-    boolean isLower = claim.entitlement().outranks(victim.entitlement());
-    if (share.equals(claim.entitlement().share())) {
+    boolean isLower = pending.entitlement().outranks(victim.entitlement());
+    if (share.equals(pending.entitlement().share())) {
       return isLower;
     }
-    boolean isReclaimed = (isLower || victim.kind() != Occupant.Kind.DAEMON) && reclaims(tasks);
+    boolean isReclaimed = (isLower || victim.kind() != Allocation.Kind.DAEMON) && reclaims(tasks);
     if (!isLower && !isReclaimed) {
       return false;
     }
@@ -100,7 +101,7 @@ final class VictimRule {
    * now. Only the resources count that the task uses and that have a guarantee.
    */
   private boolean isGuaranteed(String share, Resources size, Resources more) {
-    Resources guarantee = facts.policy().quota(share).guarantee();
+    Resources guarantee = snapshot.policy().quota(share).guarantee();
     List<Resources.Kind> kinds =
         Stream.of(Resources.Kind.values())
             .filter(kind -> size.get(kind) > 0 && guarantee.get(kind) > 0)
@@ -110,13 +111,15 @@ final class VictimRule {
             .allMatch(kind -> running(share).get(kind) + more.get(kind) <= guarantee.get(kind));
   }
 
-  private boolean keepsMinimum(Occupant victim, List<Occupant> earlier) {
-    return !victim.isLasting()
+  private boolean keepsMinimum(Allocation victim, List<Allocation> earlier) {
+    return !victim.isLongRunning()
         || Stream.concat(earlier.stream(), Stream.of(victim))
                 .filter(each ->
-                    each.isTask() && each.group().equals(victim.group()) && facts.isHealthy(each))
+                    each.isTask()
+                        && each.group().equals(victim.group())
+                        && snapshot.isHealthy(each))
                 .count()
-            <= facts.spareTasks(victim.group());
+            <= snapshot.spareTasks(victim.group());
   }
 
   private Resources reserved(String share) {
@@ -128,16 +131,16 @@ final class VictimRule {
     return running.computeIfAbsent(
         share,
         _ ->
-            facts
+            snapshot
                 .usage(share)
                 .minus(
                     sum(
-                        facts.instances().stream()
+                        snapshot.instances().stream()
                             .flatMap(each -> each.stopping().stream())
                             .filter(task -> task.entitlement().share().equals(share)))));
   }
 
-  static Resources sum(Stream<Occupant> occupants) {
-    return occupants.map(each -> each.slot().amount()).reduce(Resources.NONE, Resources::plus);
+  static Resources sum(Stream<Allocation> allocations) {
+    return allocations.map(each -> each.slot().amount()).reduce(Resources.NONE, Resources::plus);
   }
 }

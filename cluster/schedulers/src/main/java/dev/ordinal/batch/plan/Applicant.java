@@ -1,6 +1,6 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.preemption.RoomPlan;
+import dev.ordinal.manager.preemption.PreemptionPlan;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +31,6 @@ final class Applicant {
     for (int number : job.state().waiting(places.size())) {
       byNumber.put(number, places.get(byNumber.size()));
     }
-    return new Turn(job, byNumber, claim, why, () -> RoomPlan.NONE);
+    return new Turn(job, byNumber, claim, why, () -> PreemptionPlan.NONE);
   }
 }

@@ -111,8 +111,8 @@ public final class Backlog {
   }
 
   /** Begins a pass, and returns the openings by ID. */
-  Map<String, Instance> begin(Room room) {
-    for (String name : Sets.symmetricDifference(holders, room.holders()).immutableCopy()) {
+  Map<String, Instance> begin(ClusterView view) {
+    for (String name : Sets.symmetricDifference(holders, view.holders()).immutableCopy()) {
       Optional<Candidate> job = job(name);
       remove(name);
       if (!holders.remove(name)) {
@@ -121,11 +121,11 @@ public final class Backlog {
       job.ifPresent(this::put);
     }
     if (planned != null) {
-      planned.compare(room.instances(), _ -> {}, changed -> openings.add(changed.id()));
+      planned.compare(view.instances(), _ -> {}, changed -> openings.add(changed.id()));
     }
     Map<String, Instance> useful = new LinkedHashMap<>();
     for (String id : openings) {
-      room.instances()
+      view.instances()
           .instance(id)
           .filter(instance -> shares.values().stream().anyMatch(share -> share.canUse(instance)))
           .ifPresent(instance -> useful.put(id, instance));

@@ -34,9 +34,9 @@ public final class QueuePlanner {
 
   private final Queue queue;
   private final Backlog backlog;
-  private final Room room;
+  private final ClusterView view;
 
-  private final Allocation allocation;
+  private final QueuePlacement placement;
 
   /** By name, in the order of their first turns. */
   private final Map<String, Applicant> applicants = new LinkedHashMap<>();
@@ -57,12 +57,12 @@ public final class QueuePlanner {
    *
    * @param chance draws among equally good instances
    */
-  public QueuePlanner(Queue queue, Backlog backlog, Room room, RandomGenerator chance) {
+  public QueuePlanner(Queue queue, Backlog backlog, ClusterView view, RandomGenerator chance) {
     this.queue = queue;
     this.backlog = backlog;
-    this.room = room;
+    this.view = view;
 
-    this.allocation = new Allocation(room, backlog.begin(room), backlog.waiting(), chance);
+    this.placement = new QueuePlacement(view, backlog.begin(view), backlog.waiting(), chance);
   }
 
   /**
@@ -76,7 +76,7 @@ public final class QueuePlanner {
   /** Plans until no job fits, or about {@code tasksMax} tasks have a place. */
   public Pass plan(int tasksMax) {
     PriorityQueue<ShareCursor> shares = cursors(this::nextPromising);
-    while (!shares.isEmpty() && blocker == null && allocation.tasks() < tasksMax) {
+    while (!shares.isEmpty() && blocker == null && placement.tasks() < tasksMax) {
       step(shares, false);
     }
     return end(shares.isEmpty() && blocker == null);
@@ -93,7 +93,7 @@ public final class QueuePlanner {
   }
 
   private Pass end(boolean isComplete) {
-    backlog.end(allocation.fleet(), allocation.changed(), isComplete);
+    backlog.end(placement.fleet(), placement.changed(), isComplete);
     return new Pass(
         applicants.values().stream().map(Applicant::turn).toList(), !isComplete && blocker == null);
   }
@@ -105,7 +105,7 @@ public final class QueuePlanner {
                     (ShareCursor each) -> each.current().job.entitlement(), Entitlement.BY_RANK)
                 .reversed()
                 .thenComparingDouble(each ->
-                    each.used().partOf(room.all()) / queue.weight(each.current().job.share()))
+                    each.used().partOf(view.all()) / queue.weight(each.current().job.share()))
                 .thenComparing(each -> each.current().job, Candidate.BY_AGE));
     backlog
         .shares()
@@ -127,13 +127,13 @@ public final class QueuePlanner {
           case HOPELESS -> !queue.backfill();
         };
     LaneTree lanes = share.lanes(state);
-    return needsTurn ? lanes.next(after) : lanes.nextFitting(after, allocation.openings());
+    return needsTurn ? lanes.next(after) : lanes.nextFitting(after, placement.openings());
   }
 
   /** Without preemption, the jobs behind one that waits for its reservation can get none. */
   private boolean takesClaims(ShareQueue share) {
     boolean areFew = claims.size() < CLAIMS_MAX;
-    return room.preempts()
+    return view.preempts()
         ? areFew || roomClaims.getOrDefault(share, 0) < SHARE_CLAIMS
         : areFew && !hasWaitingHolder;
   }
@@ -165,18 +165,18 @@ public final class QueuePlanner {
       share.mark(Lane.State.READY);
       return;
     }
-    Optional<WaitReason> refusal = room.refusal(job, share.planned());
+    Optional<WaitReason> refusal = view.refusal(job, share.planned());
     if (job.isRestarting()) {
       next.why = () -> new WaitReason.Stopping(job.state().count(JobTask.State.STOPPING));
     } else if (refusal.isPresent()) {
       next.why = refusal::orElseThrow;
       share.mark(Lane.State.READY); // It may start although no instance has changed.
       atCeiling.putIfAbsent(job.share(), job.name());
-      if (room.holders().contains(job.name())
+      if (view.holders().contains(job.name())
           || quotaClaims.merge(job.share(), 1, Integer::sum) <= SHARE_CLAIMS) {
         next.claim = Turn.Claim.QUOTA;
       }
-    } else if (allocation.place(next)) {
+    } else if (placement.place(next)) {
       share.use(job.need(), job.together());
     } else if (next.lane.state() != Lane.State.HOPELESS) {
       share.mark(Lane.State.BLOCKED);
@@ -185,10 +185,10 @@ public final class QueuePlanner {
   }
 
   private void claim(Applicant next, ShareCursor share) {
-    if (room.holders().contains(next.job.name())) {
+    if (view.holders().contains(next.job.name())) {
       next.claim = Turn.Claim.ROOM;
       hasWaitingHolder = true;
-    } else if (takesClaims(share.queue()) && room.neverFits(next.job)) {
+    } else if (takesClaims(share.queue()) && view.neverFits(next.job)) {
       share.mark(Lane.State.HOPELESS);
     } else if (takesClaims(share.queue()) && claims.add(next.lane)) {
       roomClaims.merge(share.queue(), 1, Integer::sum);

@@ -1,6 +1,6 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.preemption.RoomPlan;
+import dev.ordinal.manager.preemption.PreemptionPlan;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public record Turn(
     SortedMap<Integer, String> places,
     Claim claim,
     @Nullable Supplier<WaitReason> why,
-    Supplier<RoomPlan> room) {
+    Supplier<PreemptionPlan> room) {
   /** What the job asks the engine for, after its starts. */
   public enum Claim {
     NOTHING,
@@ -41,7 +41,7 @@ public record Turn(
         : new Turn(candidate, places, claim, () -> stronger.get().orElseGet(own), room);
   }
 
-  public Turn withRoom(Supplier<RoomPlan> plan) {
+  public Turn withRoom(Supplier<PreemptionPlan> plan) {
     return new Turn(candidate, places, claim, why, plan);
   }
 

@@ -65,7 +65,8 @@ class QueuePlannerTest {
   private List<Turn> plan(Queue queue) {
     Backlog backlog = new Backlog();
     jobs.forEach(job -> backlog.put(new Candidate(JobState.of(job), Shape.of(job, GRADE))));
-    Room room = new PlainRoom(Fleet.of(instances), new Resources(10, 10, 0), ready, 10);
+    ClusterView room =
+        new PlainClusterView(Fleet.of(instances), new Resources(10, 10, 0), ready, 10);
     return new QueuePlanner(queue, backlog, room, new Random(1)).forecast().turns();
   }
 

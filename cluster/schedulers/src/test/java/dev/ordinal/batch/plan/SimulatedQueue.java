@@ -68,7 +68,8 @@ final class SimulatedQueue {
     return new QueuePlanner(
         settings,
         of,
-        new PlainRoom(fleet, new Resources(100, 100_000, 0), holders, cpuMax, () -> searches++),
+        new PlainClusterView(
+            fleet, new Resources(100, 100_000, 0), holders, cpuMax, () -> searches++),
         new Random(1));
   }
 

@@ -8,12 +8,12 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.manager.catalog.AllocatedResources;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ChargeCheck;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Presence;
-import dev.ordinal.manager.catalog.TakenRoom;
 import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
@@ -265,7 +265,7 @@ class DefinitionPlacementIT {
             store,
             store.current(),
             new SecretReader(client, Optional.empty()),
-            new ChargeCheck(store, store.latest(), new TakenRoom()));
+            new ChargeCheck(store, store.latest(), new AllocatedResources()));
     assertThat(messages.of(launch.places().getFirst())).isEmpty();
     JsonNode task =
         ecs.call("DescribeTasks", "{'cluster': 'blind', 'tasks': ['t']}").at("/tasks/0");
@@ -423,7 +423,7 @@ class DefinitionPlacementIT {
             store,
             now,
             new SecretReader(client, Optional.empty()),
-            new ChargeCheck(store, now, new TakenRoom()));
+            new ChargeCheck(store, now, new AllocatedResources()));
     assertThat(
             Payloads.frame(
                 "", messages.of(now.tasksOn("models", id).getFirst().value()).orElseThrow()))

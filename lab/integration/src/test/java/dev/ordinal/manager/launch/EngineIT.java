@@ -15,7 +15,7 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -290,9 +290,11 @@ class EngineIT {
   @Test
   void onlyItsHolderUsesAReservation() {
     instances(1);
-    RoomRequest request =
-        new RoomRequest("test", task("b", 600).template(), 1, false, Where.BEST, _ -> true);
-    assertThat(new RoomMaker(engine(), cluster).claim(request, new Means(Means.Reach.NONE, true)))
+    PreemptionRequest request =
+        new PreemptionRequest("test", task("b", 600).template(), 1, false, Where.BEST, _ -> true);
+    assertThat(
+            new Preemption(engine(), cluster)
+                .reserve(request, new PreemptionOptions(PreemptionOptions.Scope.NONE, true)))
         .isTrue();
     Round round = round(100, 1);
     assertThat(round.offer(WorkItem.of(task("a", 600))))

@@ -16,8 +16,8 @@ import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.launch.ItemResult;
 import dev.ordinal.manager.launch.NewTask;
 import dev.ordinal.manager.launch.NoPlace;
-import dev.ordinal.manager.launch.RoomMaker;
-import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.launch.Preemption;
+import dev.ordinal.manager.launch.PreemptionRequest;
 import dev.ordinal.manager.launch.Round;
 import dev.ordinal.manager.launch.RoundListener;
 import dev.ordinal.manager.launch.TaskTemplate;
@@ -29,7 +29,7 @@ import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
@@ -116,7 +116,7 @@ final class DemoScheduler implements RoundListener {
   /** Preempts for the waiting tasks, the highest first. Returns whether that changed anything. */
   boolean preempt() {
     Catalog _ = store.currentAtStart();
-    RoomMaker maker = new RoomMaker(engine, EcsRecords.CLUSTER);
+    Preemption preemption = new Preemption(engine, EcsRecords.CLUSTER);
     Multiset<Kind> waiting =
         LinkedHashMultiset.create(
             open.stream()
@@ -124,15 +124,17 @@ final class DemoScheduler implements RoundListener {
                 .sorted(Comparator.comparingInt(Kind::precedence).reversed())
                 .toList());
     // A task may have found other room than that which was reserved for it.
-    Set<String> served = new LinkedHashSet<>(maker.reservations().owners(settings.name() + "/"));
+    Set<String> served =
+        new LinkedHashSet<>(preemption.reservations().owners(settings.name() + "/"));
     waiting.elementSet().forEach(kind -> served.remove(owner(kind)));
-    served.forEach(maker::release);
+    served.forEach(preemption::release);
     boolean hasChanged = !served.isEmpty();
     for (Kind kind : waiting.elementSet()) {
-      RoomRequest request =
-          new RoomRequest(
+      PreemptionRequest request =
+          new PreemptionRequest(
               owner(kind), template(kind), waiting.count(kind), false, Where.BEST, _ -> true);
-      hasChanged |= maker.claim(request, new Means(Means.Reach.ALL, false));
+      hasChanged |=
+          preemption.reserve(request, new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
     }
     return hasChanged;
   }

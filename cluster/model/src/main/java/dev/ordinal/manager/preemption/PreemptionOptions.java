@@ -6,9 +6,9 @@ package dev.ordinal.manager.preemption;
  * @param waits whether it has waited long enough to reserve the room of running tasks
  * @param stopMillisMax it counts on no task that may take longer to stop
  */
-public record Means(Reach reach, boolean waits, long stopMillisMax) {
+public record PreemptionOptions(Scope scope, boolean waits, long stopMillisMax) {
   /** Whose tasks may be preempted. */
-  public enum Reach {
+  public enum Scope {
     NONE,
     /** Those of jobs with a lower rank. */
     JOBS,
@@ -16,7 +16,7 @@ public record Means(Reach reach, boolean waits, long stopMillisMax) {
   }
 
   /** With any stop timeout. */
-  public Means(Reach reach, boolean waits) {
-    this(reach, waits, Long.MAX_VALUE);
+  public PreemptionOptions(Scope scope, boolean waits) {
+    this(scope, waits, Long.MAX_VALUE);
   }
 }

@@ -4,25 +4,25 @@ import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
 
 /** An instance and its tasks. It sums them up once, so a search can skip the instance cheaply. */
-public final class Occupancy {
+public final class InstanceAllocations {
   private final Instance instance;
-  private final List<Occupant> tasks;
-  private final List<Occupant> stopping;
+  private final List<Allocation> tasks;
+  private final List<Allocation> stopping;
   private final Instance vacated;
   private final Instance empty;
 
   /**
    * @param instance with its reserved room as free
    */
-  public Occupancy(Instance instance, List<Occupant> tasks) {
+  public InstanceAllocations(Instance instance, List<Allocation> tasks) {
     this.instance = instance;
-    this.tasks = tasks.stream().sorted(Occupant.WEAKEST_FIRST).toList();
-    this.stopping = tasks.stream().filter(Occupant::isStopping).toList();
-    Space space = new Space(instance);
-    tasks.stream().filter(task -> !task.isLasting()).forEach(space::leave);
-    this.vacated = space.instance();
-    tasks.stream().filter(Occupant::isLasting).forEach(space::leave);
-    this.empty = space.instance();
+    this.tasks = tasks.stream().sorted(Allocation.VICTIM_ORDER).toList();
+    this.stopping = tasks.stream().filter(Allocation::isStopping).toList();
+    FreeResources free = new FreeResources(instance);
+    tasks.stream().filter(task -> !task.isLongRunning()).forEach(free::leave);
+    this.vacated = free.instance();
+    tasks.stream().filter(Allocation::isLongRunning).forEach(free::leave);
+    this.empty = free.instance();
   }
 
   String id() {
@@ -34,11 +34,11 @@ public final class Occupancy {
   }
 
   /** The weakest first. */
-  public List<Occupant> tasks() {
+  public List<Allocation> tasks() {
     return tasks;
   }
 
-  List<Occupant> stopping() {
+  List<Allocation> stopping() {
     return stopping;
   }
 

@@ -26,21 +26,21 @@ import java.util.stream.Stream;
  * <p>Each task goes where the highest rank among these occupants is lowest, and then where they are
  * fewest. At the end, every occupant is spared that the slots do not need.
  */
-final class RoomSearch {
+final class VictimSearch {
   /** With so many options, further instances are examined only if they have a lower rank. */
   private static final int OPTIONS_MAX = 100;
 
   private static final long NO_RANK = Long.MIN_VALUE;
 
-  private final RoomClaim claim;
-  private final ClusterFacts facts;
+  private final PendingTasks pending;
+  private final ClusterSnapshot snapshot;
   private final Reservations reservations;
   private final Mode mode;
   private final Predicate<Instance> accepts;
   private final VictimRule rule;
 
   /** The occupants that must leave, by unit. */
-  private final Map<String, List<Occupant>> leaving = new LinkedHashMap<>();
+  private final Map<String, List<Allocation>> leaving = new LinkedHashMap<>();
 
   /** The number of new slots, by instance. */
   private final Map<String, Integer> placed = new TreeMap<>();
@@ -69,7 +69,7 @@ final class RoomSearch {
   }
 
   /** The slots, and who is still in them. */
-  record Found(List<Slot> slots, List<Occupant> leaving) {}
+  record Result(List<Slot> slots, List<Allocation> leaving) {}
 
   /**
    * A way to get one more slot.
@@ -78,27 +78,27 @@ final class RoomSearch {
    * @param step how many tasks had slots when it was found
    */
   private record Option(
-      Occupancy host, List<List<Occupant>> units, long rank, long cost, int step) {}
+      InstanceAllocations host, List<List<Allocation>> units, long rank, long cost, int step) {}
 
   /** No option on this instance has a lower rank. */
-  private record Bound(Occupancy host, long rank) {}
+  private record Bound(InstanceAllocations host, long rank) {}
 
   /**
    * @param reservations without those of the owner that the result replaces
    * @param accepts whether the scheduler would take an instance where the task fits
    */
-  RoomSearch(
-      RoomClaim claim,
-      ClusterFacts facts,
+  VictimSearch(
+      PendingTasks pending,
+      ClusterSnapshot snapshot,
       Reservations reservations,
       Mode mode,
       Predicate<Instance> accepts) {
-    this.claim = claim;
-    this.facts = facts;
+    this.pending = pending;
+    this.snapshot = snapshot;
     this.reservations = reservations;
     this.mode = mode;
     this.accepts = accepts;
-    this.rule = new VictimRule(claim, facts, reservations);
+    this.rule = new VictimRule(pending, snapshot, reservations);
   }
 
   /** Whether an equal claim of another owner could have another result. */
@@ -107,7 +107,7 @@ final class RoomSearch {
   }
 
   /** Empty if too few tasks get a slot. */
-  Optional<Found> among(List<Occupancy> hosts) {
+  Optional<Result> among(List<InstanceAllocations> hosts) {
     boolean takesAnyRank = waits() || rule.reclaims(1);
     PriorityQueue<Bound> unexamined =
         new PriorityQueue<>(
@@ -115,9 +115,9 @@ final class RoomSearch {
     hosts.stream()
         .filter(this::mayFit)
         .map(this::bound)
-        .filter(each -> takesAnyRank || each.rank < rank(claim.entitlement()))
+        .filter(each -> takesAnyRank || each.rank < rank(pending.entitlement()))
         .forEach(unexamined::add);
-    while (tasks < claim.count() && !(unexamined.isEmpty() && options.isEmpty())) {
+    while (tasks < pending.count() && !(unexamined.isEmpty() && options.isEmpty())) {
       if (!unexamined.isEmpty() && mayImprove(unexamined.element())) {
         examine(unexamined.remove().host);
       } else if (options.element().step < tasks) {
@@ -126,7 +126,7 @@ final class RoomSearch {
         take(options.remove());
       }
     }
-    return tasks < claim.least()
+    return tasks < pending.least()
         ? Optional.empty()
         : Optional.of(result()).filter(found -> found.slots.size() == tasks);
   }
@@ -135,14 +135,14 @@ final class RoomSearch {
     return mode == Mode.WAIT || mode == Mode.MOVE;
   }
 
-  private boolean mayFit(Occupancy host) {
-    return claim.rules().queriesLookAtTasks()
-        || claim.fits(waits() ? host.vacated() : host.empty());
+  private boolean mayFit(InstanceAllocations host) {
+    return pending.rules().queriesLookAtTasks()
+        || pending.fits(waits() ? host.vacated() : host.empty());
   }
 
-  private Bound bound(Occupancy host) {
+  private Bound bound(InstanceAllocations host) {
     boolean mayBeFree =
-        host.tasks().isEmpty() || !host.stopping().isEmpty() || claim.fits(host.instance());
+        host.tasks().isEmpty() || !host.stopping().isEmpty() || pending.fits(host.instance());
     return new Bound(host, mayBeFree ? NO_RANK : rank(host.tasks().getFirst().entitlement()));
   }
 
@@ -162,34 +162,35 @@ final class RoomSearch {
     placed.merge(option.host.id(), 1, Integer::sum);
     Set<String> changed = new TreeSet<>();
     changed.add(option.host.id());
-    for (List<Occupant> unit : option.units) {
+    for (List<Allocation> unit : option.units) {
       leaving.put(unit(unit.getFirst()), unit);
       unit.forEach(each -> changed.add(each.slot().instance()));
     }
-    if (tasks < claim.count()) {
+    if (tasks < pending.count()) {
       options.removeIf(each -> changed.contains(each.host.id()));
-      changed.forEach(id -> facts.instance(id).ifPresent(this::examine));
+      changed.forEach(id -> snapshot.instance(id).ifPresent(this::examine));
     }
   }
 
   /** Adds the option of an instance, if it has one. */
-  private void examine(Occupancy host) {
+  private void examine(InstanceAllocations host) {
     int wanted = placed.getOrDefault(host.id(), 0) + 1;
     if (!isAllowed(host.id(), wanted)) {
       return;
     }
-    Space space = space(host);
-    List<List<Occupant>> units = clear(host, space, wanted);
-    if (!holds(space, wanted)) {
+    FreeResources free = free(host);
+    List<List<Allocation>> units = clear(host, free, wanted);
+    if (!holds(free, wanted)) {
       return;
     }
-    for (Iterator<List<Occupant>> strongest = units.reversed().iterator(); strongest.hasNext(); ) {
-      List<Occupant> here = on(host, strongest.next());
-      here.forEach(space::enter);
-      if (holds(space, wanted)) {
+    for (Iterator<List<Allocation>> strongest = units.reversed().iterator();
+        strongest.hasNext(); ) {
+      List<Allocation> here = on(host, strongest.next());
+      here.forEach(free::enter);
+      if (holds(free, wanted)) {
         strongest.remove();
       } else {
-        here.forEach(space::leave);
+        here.forEach(free::leave);
       }
     }
     long rank = units.isEmpty() ? NO_RANK : rank(units.getLast().getFirst().entitlement());
@@ -201,36 +202,36 @@ final class RoomSearch {
   private boolean isAllowed(String instance, int wanted) {
     long had =
         reservations.on(instance).stream()
-            .filter(each -> each.owner().equals(claim.owner()))
+            .filter(each -> each.owner().equals(pending.owner()))
             .count();
-    return (claim.instances().isEmpty() || had + wanted <= claim.instances().count(instance))
-        && (had == 0 || !claim.rules().distinctInstance());
+    return (pending.instances().isEmpty() || had + wanted <= pending.instances().count(instance))
+        && (had == 0 || !pending.rules().distinctInstance());
   }
 
-  /** Removes units from {@code space}, the weakest first, until the tasks fit or none is left. */
-  private List<List<Occupant>> clear(Occupancy host, Space space, int wanted) {
-    List<List<Occupant>> units = new ArrayList<>();
-    List<Occupant> earlier = new ArrayList<>(allLeaving());
+  /** Removes units from {@code free}, the weakest first, until the tasks fit or none is left. */
+  private List<List<Allocation>> clear(InstanceAllocations host, FreeResources free, int wanted) {
+    List<List<Allocation>> units = new ArrayList<>();
+    List<Allocation> earlier = new ArrayList<>(allLeaving());
     Set<String> tried = new HashSet<>(leaving.keySet());
-    List<Occupant> candidates =
+    List<Allocation> candidates =
         Stream.concat(host.tasks().stream(), reserved(host))
             .filter(each -> !each.isStopping())
-            .sorted(Occupant.WEAKEST_FIRST)
+            .sorted(Allocation.VICTIM_ORDER)
             .toList();
-    Predicate<Slot> helps = lacking(space, wanted);
-    boolean isDone = holds(space, wanted);
-    for (Occupant next : candidates) {
+    Predicate<Slot> helps = lacking(free, wanted);
+    boolean isDone = holds(free, wanted);
+    for (Allocation next : candidates) {
       if (isDone || !helps.test(next.slot()) || !tried.add(unit(next))) {
         continue;
       }
-      isSpecific |= next.group().equals(claim.owner());
-      List<Occupant> unit = members(next);
+      isSpecific |= next.group().equals(pending.owner());
+      List<Allocation> unit = members(next);
       if (mayLeave(unit, earlier)) {
         units.add(unit);
         earlier.addAll(unit);
-        on(host, unit).forEach(space::leave);
-        helps = lacking(space, wanted);
-        isDone = holds(space, wanted);
+        on(host, unit).forEach(free::leave);
+        helps = lacking(free, wanted);
+        isDone = holds(free, wanted);
       }
     }
     return units;
@@ -240,11 +241,11 @@ final class RoomSearch {
    * The slots that have something which the tasks lack. Others must not use up what a service or
    * share can spare.
    */
-  private Predicate<Slot> lacking(Space space, int wanted) {
-    Free free = space.instance().free();
-    Need need = claim.need();
-    boolean cpu = free.cpu() < wanted * need.cpu();
-    boolean memory = free.memory() < wanted * need.memory();
+  private Predicate<Slot> lacking(FreeResources free, int wanted) {
+    Free left = free.instance().free();
+    Need need = pending.need();
+    boolean cpu = left.cpu() < wanted * need.cpu();
+    boolean memory = left.memory() < wanted * need.memory();
     return slot ->
         (cpu && slot.cpu() > 0)
             || (memory && slot.memory() > 0)
@@ -252,94 +253,97 @@ final class RoomSearch {
             || !Collections.disjoint(need.ports(), slot.ports());
   }
 
-  private boolean mayLeave(List<Occupant> unit, List<Occupant> earlier) {
-    Occupant first = unit.getFirst();
+  private boolean mayLeave(List<Allocation> unit, List<Allocation> earlier) {
+    Allocation first = unit.getFirst();
     return switch (mode) {
       case PASS -> false;
       case PREEMPT -> rule.allows(unit, earlier, tasks + 1);
-      case WAIT -> claim.awaits(first, facts.now());
+      case WAIT -> pending.mayWaitFor(first, snapshot.now());
       case MOVE ->
-          claim.awaits(first, facts.now())
+          pending.mayWaitFor(first, snapshot.now())
               && first.createdAt().millis()
-                  > facts.reservations().of(claim.owner()).getLast().since().millis();
+                  > snapshot.reservations().of(pending.owner()).getLast().since().millis();
     };
   }
 
   /** The tasks of a gang are stopped together, but end one by one. */
-  private String unit(Occupant occupant) {
-    return waits() ? occupant.id() : occupant.unit();
+  private String unit(Allocation allocation) {
+    return waits() ? allocation.id() : allocation.unit();
   }
 
-  private List<Occupant> members(Occupant one) {
+  private List<Allocation> members(Allocation one) {
     if (!one.isTask()) {
       return reservations.on(one.slot().instance()).stream()
           .filter(each -> each.id().equals(one.id()))
-          .flatMap(each -> each.slots().stream().map(slot -> Occupant.of(each, slot)))
+          .flatMap(each -> each.slots().stream().map(slot -> Allocation.of(each, slot)))
           .toList();
     }
-    return one.kind() == Occupant.Kind.GANG && !waits()
-        ? facts.gang(one.group()).stream().filter(each -> !each.isStopping()).toList()
+    return one.kind() == Allocation.Kind.GANG && !waits()
+        ? snapshot.gang(one.group()).stream().filter(each -> !each.isStopping()).toList()
         : List.of(one);
   }
 
-  private static List<Occupant> on(Occupancy host, List<Occupant> unit) {
+  private static List<Allocation> on(InstanceAllocations host, List<Allocation> unit) {
     return unit.stream().filter(each -> each.slot().instance().equals(host.id())).toList();
   }
 
   /** The reserved slots that the claim must respect. */
-  private Stream<Occupant> reserved(Occupancy host) {
+  private Stream<Allocation> reserved(InstanceAllocations host) {
     return reservations.on(host.id()).stream()
-        .filter(each -> !each.waits() || !claim.entitlement().outranks(each.entitlement()))
-        .flatMap(each -> each.slotsOn(host.id()).stream().map(slot -> Occupant.of(each, slot)));
+        .filter(each -> !each.waits() || !pending.entitlement().outranks(each.entitlement()))
+        .flatMap(each -> each.slotsOn(host.id()).stream().map(slot -> Allocation.of(each, slot)));
   }
 
   /** The room once the stopping tasks and the chosen occupants have left. */
-  private Space space(Occupancy host) {
-    Space space = new Space(host.instance());
+  private FreeResources free(InstanceAllocations host) {
+    FreeResources free = new FreeResources(host.instance());
     host.tasks().stream()
         .filter(task ->
-            task.isStopping() ? claim.countsOn(task, facts.now()) : leaving.containsKey(unit(task)))
-        .forEach(space::leave);
-    reserved(host).filter(each -> !leaving.containsKey(each.id())).forEach(space::enter);
-    return space;
+            task.isStopping()
+                ? pending.reliesOn(task, snapshot.now())
+                : leaving.containsKey(unit(task)))
+        .forEach(free::leave);
+    reserved(host).filter(each -> !leaving.containsKey(each.id())).forEach(free::enter);
+    return free;
   }
 
   /** The scheduler is asked about the instance as the last of these tasks would find it. */
-  private boolean holds(Space space, int wanted) {
-    Instance instance = space.instance();
-    if (claim.slotsOn(instance, wanted).size() < wanted) {
+  private boolean holds(FreeResources free, int wanted) {
+    Instance instance = free.instance();
+    if (pending.slotsOn(instance, wanted).size() < wanted) {
       return false;
     }
     for (int task = 1; task < wanted; task++) {
-      instance = instance.with(claim.need(), claim.rules().group());
+      instance = instance.with(pending.need(), pending.rules().group());
     }
     boolean isAccepted = accepts.test(instance);
     isSpecific |= !isAccepted;
     return isAccepted;
   }
 
-  private List<Occupant> allLeaving() {
+  private List<Allocation> allLeaving() {
     return leaving.values().stream().flatMap(List::stream).toList();
   }
 
-  private Found result() {
+  private Result result() {
     Stream.concat(
             placed.keySet().stream(), allLeaving().stream().map(each -> each.slot().instance()))
         .distinct()
         .forEach(id -> capacities.put(id, capacity(id)));
     leaving.values().stream()
-        .sorted(Comparator.comparing(List::getFirst, Occupant.WEAKEST_FIRST.reversed()))
+        .sorted(Comparator.comparing(List::getFirst, Allocation.VICTIM_ORDER.reversed()))
         .toList()
         .forEach(this::trySparing);
     List<Slot> slots = new ArrayList<>();
     capacities.values().removeIf(count -> count == 0);
     capacities.forEach((id, count) ->
-        slots.addAll(claim.slotsOn(spaceOn(id).instance(), Math.min(count, tasks - slots.size()))));
-    return new Found(slots, allLeaving());
+        slots.addAll(
+            pending.slotsOn(freeOn(id).instance(), Math.min(count, tasks - slots.size()))));
+    return new Result(slots, allLeaving());
   }
 
   /** A later victim may have made an earlier one needless, also by freeing room elsewhere. */
-  private void trySparing(List<Occupant> unit) {
+  private void trySparing(List<Allocation> unit) {
     leaving.remove(unit(unit.getFirst()));
     Map<String, Integer> without = new TreeMap<>(capacities);
     unit.stream()
@@ -355,20 +359,20 @@ final class RoomSearch {
 
   /** How many of the tasks an instance takes once the chosen occupants have left. */
   private int capacity(String id) {
-    Instance left = facts.instance(id).map(host -> space(host).instance()).orElse(null);
+    Instance left = snapshot.instance(id).map(host -> free(host).instance()).orElse(null);
     int count = 0;
     while (left != null
         && count < tasks
         && isAllowed(id, count + 1)
-        && claim.fits(left)
+        && pending.fits(left)
         && accepts.test(left)) {
-      left = left.with(claim.need(), claim.rules().group());
+      left = left.with(pending.need(), pending.rules().group());
       count++;
     }
     return count;
   }
 
-  private Space spaceOn(String instance) {
-    return space(facts.instance(instance).orElseThrow());
+  private FreeResources freeOn(String instance) {
+    return free(snapshot.instance(instance).orElseThrow());
   }
 }

@@ -7,12 +7,12 @@ import dev.ordinal.manager.placement.Amount;
 import java.time.Duration;
 import java.util.SortedMap;
 
-/** Commits the changes of a {@link RoomReservation}, and gives a new one its lease. */
-record RoomHolds(ClusterStore store, OrdinalClient client) {
+/** Commits the changes of a {@link CapacityHold}, and gives a new one its lease. */
+record CapacityHolds(ClusterStore store, OrdinalClient client) {
   /** See {@link ClusterStore#hold}. */
   boolean hold(
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
-    RoomReservation held = RoomReservation.of(seen, who.cluster(), who.group());
+    CapacityHold held = CapacityHold.of(seen, who.cluster(), who.group());
     Transaction.Builder transaction =
         Transaction.reading(seen.view()).read(Keys.on(who.shelf(), who.record()));
     if (!held.isEmpty()) {
@@ -33,7 +33,7 @@ record RoomHolds(ClusterStore store, OrdinalClient client) {
   }
 
   void giveBack(Catalog seen, String cluster, String group) {
-    RoomReservation held = RoomReservation.of(seen, cluster, group);
+    CapacityHold held = CapacityHold.of(seen, cluster, group);
     if (!held.isEmpty()) {
       boolean _ =
           store.isDone(client.commit(Transaction.reading(seen.view()).group(held.end()).build()));

@@ -9,9 +9,9 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.placement.ServiceDemand;
-import dev.ordinal.manager.preemption.ClusterFacts;
-import dev.ordinal.manager.preemption.Occupancy;
-import dev.ordinal.manager.preemption.Occupant;
+import dev.ordinal.manager.preemption.Allocation;
+import dev.ordinal.manager.preemption.ClusterSnapshot;
+import dev.ordinal.manager.preemption.InstanceAllocations;
 import dev.ordinal.manager.preemption.Reservations;
 import dev.ordinal.manager.preemption.Slot;
 import dev.ordinal.manager.share.Resources;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * changed. For one thread.
  */
 @Internal
-public final class Census implements ClusterFacts {
+public final class CatalogSnapshot implements ClusterSnapshot {
   /** The default of agents. */
   private static final int STOP_TIMEOUT_SECONDS = 30;
 
@@ -48,12 +48,12 @@ public final class Census implements ClusterFacts {
   private final SharingPolicy policy;
   private final Reservations reservations;
   private final Map<String, Optional<JobHead.Request>> jobs = new HashMap<>();
-  private final Map<String, List<Occupant>> gangs = new HashMap<>();
+  private final Map<String, List<Allocation>> gangs = new HashMap<>();
   private final Map<String, Long> spare = new HashMap<>();
-  private @Nullable List<Occupancy> all;
+  private @Nullable List<InstanceAllocations> all;
 
   /** {@code seen} must not record its reads. */
-  public Census(Catalog seen, String cluster, Moment now) {
+  public CatalogSnapshot(Catalog seen, String cluster, Moment now) {
     this.cluster = cluster;
     this.seen = seen;
     this.now = now;
@@ -87,41 +87,41 @@ public final class Census implements ClusterFacts {
   }
 
   @Override
-  public List<Occupancy> instances() {
+  public List<InstanceAllocations> instances() {
     if (all == null) {
       all =
           seen.instanceStatesFrom(cluster, "")
               .filter(state -> state.instance().isRegistered())
-              .map(this::occupancy)
+              .map(this::allocationsOn)
               .toList();
     }
     return all;
   }
 
   @Override
-  public Optional<Occupancy> instance(String id) {
+  public Optional<InstanceAllocations> instance(String id) {
     return seen.instanceState(cluster, id)
         .filter(state -> state.instance().isRegistered())
-        .map(this::occupancy);
+        .map(this::allocationsOn);
   }
 
-  private Occupancy occupancy(InstanceState state) {
+  private InstanceAllocations allocationsOn(InstanceState state) {
     return seen.documents()
         .occupancies()
         .get(
             state,
             _ ->
-                new Occupancy(
+                new InstanceAllocations(
                     ReservationRows.unreserved(seen, cluster, state.id()).orElseThrow(),
                     seen.tasksOn(cluster, state.id()).stream()
-                        .map(task -> occupant(task.value()))
+                        .map(task -> allocation(task.value()))
                         .toList()));
   }
 
-  private Occupant occupant(Task task) {
+  private Allocation allocation(Task task) {
     Entitlement stored = task.entitlement();
     int priority = job(task).map(JobHead.Request::priority).orElse(stored.priority());
-    return new Occupant(
+    return new Allocation(
         task.id(),
         kind(task),
         task.group(),
@@ -134,17 +134,17 @@ public final class Census implements ClusterFacts {
             : null);
   }
 
-  private Occupant.Kind kind(Task task) {
+  private Allocation.Kind kind(Task task) {
     if (task.progress().wasPreempted()) {
-      return Occupant.Kind.TASK;
-    } else if (KeptRoom.isOfEnvironment(task)) {
-      return Occupant.Kind.DAEMON;
+      return Allocation.Kind.TASK;
+    } else if (ReplacementReservations.isOfEnvironment(task)) {
+      return Allocation.Kind.DAEMON;
     } else if (job(task).filter(JobHead.Request::gang).isPresent()) {
-      return Occupant.Kind.GANG;
+      return Allocation.Kind.GANG;
     }
-    return KeptRoom.service(seen, cluster, task.group())
-        .map(service -> service.isDaemon() ? Occupant.Kind.DAEMON : Occupant.Kind.SERVICE)
-        .orElse(Occupant.Kind.TASK);
+    return ReplacementReservations.service(seen, cluster, task.group())
+        .map(service -> service.isDaemon() ? Allocation.Kind.DAEMON : Allocation.Kind.SERVICE)
+        .orElse(Allocation.Kind.TASK);
   }
 
   /** Anybody can start a task in a job's group, so its scheduler decides. */
@@ -186,24 +186,24 @@ public final class Census implements ClusterFacts {
   }
 
   @Override
-  public List<Occupant> gang(String group) {
+  public List<Allocation> gang(String group) {
     return gangs.computeIfAbsent(
         group,
         _ ->
             seen.liveTasks(cluster, group).stream()
                 .filter(
                     task -> task.entitlement().scheduler().equals(Entitlement.OF_JOB.scheduler()))
-                .map(this::occupant)
+                .map(this::allocation)
                 .toList());
   }
 
   @Override
-  public boolean isProtected(Occupant task) {
+  public boolean isProtected(Allocation task) {
     return seen.protection(cluster, task.id(), now).isPresent();
   }
 
   @Override
-  public boolean isHealthy(Occupant task) {
+  public boolean isHealthy(Allocation task) {
     return seen.task(cluster, task.id()).map(Versioned::value).filter(this::isHealthy).isPresent();
   }
 
@@ -225,7 +225,10 @@ public final class Census implements ClusterFacts {
   public long spareTasks(String group) {
     return spare.computeIfAbsent(
         group,
-        _ -> KeptRoom.service(seen, cluster, group).map(this::spareTasks).orElse(Long.MAX_VALUE));
+        _ ->
+            ReplacementReservations.service(seen, cluster, group)
+                .map(this::spareTasks)
+                .orElse(Long.MAX_VALUE));
   }
 
   private long spareTasks(Service service) {

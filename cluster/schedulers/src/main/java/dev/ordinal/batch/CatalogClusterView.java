@@ -3,14 +3,14 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.Room;
+import dev.ordinal.batch.plan.ClusterView;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.launch.RoomMaker;
-import dev.ordinal.manager.launch.ShareLimits;
+import dev.ordinal.manager.launch.Preemption;
+import dev.ordinal.manager.launch.QuotaCheck;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.preemption.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -27,24 +27,27 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Answers the queue's planner from a catalog. */
-final class CatalogRoom implements Room {
+final class CatalogClusterView implements ClusterView {
   private final Catalog seen;
   private final String cluster;
   private final EmptyCluster empty;
   private final Moment now;
   private final Queue queue;
-  private final Means.Reach reach;
+  private final PreemptionOptions.Scope scope;
   private final Reservations reservations;
   private final Set<String> holders = new TreeSet<>();
 
-  CatalogRoom(Catalog seen, String cluster, EmptyCluster empty, Moment now) {
+  CatalogClusterView(Catalog seen, String cluster, EmptyCluster empty, Moment now) {
     this.seen = seen;
     this.cluster = cluster;
     this.empty = empty;
     this.now = now;
     this.queue = seen.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
-    Means.Reach common = RoomMaker.reach(seen, cluster);
-    this.reach = common == Means.Reach.NONE && queue.preemption() ? Means.Reach.JOBS : common;
+    PreemptionOptions.Scope common = Preemption.scope(seen, cluster);
+    this.scope =
+        common == PreemptionOptions.Scope.NONE && queue.preemption()
+            ? PreemptionOptions.Scope.JOBS
+            : common;
     this.reservations = ReservationRows.in(seen, cluster);
     reservations.owners(Job.GROUP).forEach(owner -> Job.nameIn(owner).ifPresent(holders::add));
   }
@@ -57,8 +60,8 @@ final class CatalogRoom implements Room {
     return now;
   }
 
-  Means.Reach reach() {
-    return reach;
+  PreemptionOptions.Scope scope() {
+    return scope;
   }
 
   /** Whether the job has waited for the patience of the queue. */
@@ -108,7 +111,7 @@ final class CatalogRoom implements Room {
 
   @Override
   public boolean preempts() {
-    return reach != Means.Reach.NONE;
+    return scope != PreemptionOptions.Scope.NONE;
   }
 
   @Override
@@ -118,7 +121,7 @@ final class CatalogRoom implements Room {
 
   @Override
   public Optional<WaitReason> refusal(Candidate job, Resources planned) {
-    return new ShareLimits(seen, cluster, reservations)
+    return new QuotaCheck(seen, cluster, reservations)
         .refusal(
             job.entitlement(),
             job.job().group(),

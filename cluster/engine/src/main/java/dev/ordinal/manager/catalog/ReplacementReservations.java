@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *     reservation
  */
 @Internal
-public record KeptRoom(Catalog seen, Draft draft) {
+public record ReplacementReservations(Catalog seen, Draft draft) {
   private static final String ENVIRONMENT_GROUP = "daemon:";
   private static final Shelf<EnvironmentHead> ENVIRONMENTS =
       new Shelf<>("environments", EnvironmentHead.class);

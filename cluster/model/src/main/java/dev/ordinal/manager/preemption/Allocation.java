@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param stopMillis how long the task may take to stop
  * @param stoppingSince null: it was not told to stop
  */
-public record Occupant(
+public record Allocation(
     String id,
     Kind kind,
     String group,
@@ -22,12 +22,12 @@ public record Occupant(
     long stopMillis,
     @Nullable Moment stoppingSince) {
   /** The order of preemption: the lowest rank first, then reservations, then the youngest. */
-  static final Comparator<Occupant> WEAKEST_FIRST =
-      Comparator.comparing(Occupant::entitlement, Entitlement.BY_RANK)
-          .thenComparing(Occupant::isTask)
+  static final Comparator<Allocation> VICTIM_ORDER =
+      Comparator.comparing(Allocation::entitlement, Entitlement.BY_RANK)
+          .thenComparing(Allocation::isTask)
           .thenComparing(each -> each.kind == Kind.GANG)
           .thenComparingLong(each -> -each.createdAt.millis())
-          .thenComparing(Occupant::id);
+          .thenComparing(Allocation::id);
 
   /** The time for an agent to hear of a stop, and to report the end. */
   private static final long GRACE_MILLIS = 30_000;
@@ -45,13 +45,13 @@ public record Occupant(
     /** A reservation that can be taken over. */
     RESERVED,
     /** A reservation for a replacement. */
-    KEPT
+    REPLACEMENT
   }
 
-  static Occupant of(Reservation reservation, Slot slot) {
+  static Allocation of(Reservation reservation, Slot slot) {
     Kind kind =
-        reservation.purpose() == Reservation.Purpose.REPLACEMENT ? Kind.KEPT : Kind.RESERVED;
-    return new Occupant(
+        reservation.purpose() == Reservation.Purpose.REPLACEMENT ? Kind.REPLACEMENT : Kind.RESERVED;
+    return new Allocation(
         reservation.id(),
         kind,
         reservation.owner(),
@@ -68,12 +68,12 @@ public record Occupant(
   }
 
   boolean isTask() {
-    return kind != Kind.RESERVED && kind != Kind.KEPT;
+    return kind != Kind.RESERVED && kind != Kind.REPLACEMENT;
   }
 
   /** Whether waiting does not free its room. */
-  boolean isLasting() {
-    return kind == Kind.SERVICE || kind == Kind.DAEMON || kind == Kind.KEPT;
+  boolean isLongRunning() {
+    return kind == Kind.SERVICE || kind == Kind.DAEMON || kind == Kind.REPLACEMENT;
   }
 
   boolean isStopping() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Foresees whether a pause or a ceiling refuses tasks, however much room is free. */
 @Internal
-public record ShareLimits(Catalog seen, String cluster, Reservations reservations) {
+public record QuotaCheck(Catalog seen, String cluster, Reservations reservations) {
   /**
    * Why the tasks must wait. They leave room below the ceiling for the reservations before them.
    *

@@ -5,8 +5,8 @@ import com.google.common.hash.Hashing;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.preemption.Reservation.Purpose;
-import dev.ordinal.manager.preemption.RoomSearch.Found;
-import dev.ordinal.manager.preemption.RoomSearch.Mode;
+import dev.ordinal.manager.preemption.VictimSearch.Mode;
+import dev.ordinal.manager.preemption.VictimSearch.Result;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Instance;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * that will get their room. For the other tasks it preempts, or passes lower reservations, or
  * waits.
  */
-public final class RoomPlanner {
+public final class PreemptionPlanner {
   /** Independent tasks get and renew their room in steps of so many. */
   private static final int SLOTS_MAX = 100;
 
@@ -40,21 +40,24 @@ public final class RoomPlanner {
   /** A waiting reservation tries other instances at this age, and whenever its age has doubled. */
   private static final long MOVE_MILLIS = 600_000;
 
-  private final RoomClaim claim;
-  private final ClusterFacts facts;
+  private final PendingTasks pending;
+  private final ClusterSnapshot snapshot;
   private final Predicate<Instance> accepts;
   private final FailedSearches failed;
   private final NavigableSet<Reservation> before;
   private final List<Reservation> held = new ArrayList<>();
-  private List<Occupant> victims = List.of();
+  private List<Allocation> victims = List.of();
 
-  private RoomPlanner(
-      RoomClaim claim, ClusterFacts facts, Predicate<Instance> accepts, FailedSearches failed) {
-    this.claim = claim;
-    this.facts = facts;
+  private PreemptionPlanner(
+      PendingTasks pending,
+      ClusterSnapshot snapshot,
+      Predicate<Instance> accepts,
+      FailedSearches failed) {
+    this.pending = pending;
+    this.snapshot = snapshot;
     this.accepts = accepts;
     this.failed = failed;
-    this.before = facts.reservations().of(claim.owner());
+    this.before = snapshot.reservations().of(pending.owner());
   }
 
   /**
@@ -62,10 +65,13 @@ public final class RoomPlanner {
    *
    * @param accepts whether the scheduler would take an instance where a task fits
    */
-  public static RoomPlan plan(
-      RoomClaim claim, ClusterFacts facts, Predicate<Instance> accepts, FailedSearches failed) {
-    RoomPlanner planner = new RoomPlanner(claim, facts, accepts, failed);
-    if (!facts.policy().isPaused(claim.entitlement().scheduler())) {
+  public static PreemptionPlan plan(
+      PendingTasks pending,
+      ClusterSnapshot snapshot,
+      Predicate<Instance> accepts,
+      FailedSearches failed) {
+    PreemptionPlanner planner = new PreemptionPlanner(pending, snapshot, accepts, failed);
+    if (!snapshot.policy().isPaused(pending.entitlement().scheduler())) {
       planner.reserve();
     }
     return planner.result();
@@ -75,27 +81,31 @@ public final class RoomPlanner {
     if (fillGuarantee()) {
       return;
     }
-    int allowed = belowCeiling(facts.reservations());
-    if (allowed < claim.least()) {
+    int allowed = belowCeiling(snapshot.reservations());
+    if (allowed < pending.least()) {
       waitAtCeiling();
       return;
     }
     before.stream()
-        .filter(each -> !each.waits() && isSound(each))
+        .filter(each -> !each.waits() && isValid(each))
         .limit(allowed)
         .forEach(held::add);
     int missing = allowed - held.stream().mapToInt(each -> each.slots().size()).sum();
     if (missing <= 0) {
       return;
     }
-    RoomClaim rest = claim.withCount(claim.together() ? missing : Math.min(missing, SLOTS_MAX));
-    Optional<Found> cleared =
-        claim.means().reach() == Means.Reach.NONE ? Optional.empty() : search(rest, Mode.PREEMPT);
+    PendingTasks rest =
+        pending.withCount(pending.together() ? missing : Math.min(missing, SLOTS_MAX));
+    Optional<Result> cleared =
+        pending.options().scope() == PreemptionOptions.Scope.NONE
+            ? Optional.empty()
+            : search(rest, Mode.PREEMPT);
     if (cleared.isPresent()) {
       preempt(cleared.get());
     } else {
       pass(rest)
-          .ifPresentOrElse(found -> hold(Purpose.WAITING, found.slots()), () -> waitForRoom(rest));
+          .ifPresentOrElse(
+              found -> hold(Purpose.WAITING, found.slots()), () -> waitForCapacity(rest));
     }
   }
 
@@ -104,16 +114,17 @@ public final class RoomPlanner {
    * whether they got room.
    */
   private boolean fillGuarantee() {
-    String share = claim.entitlement().share();
-    if (claim.means().reach() != Means.Reach.ALL
-        || !facts.policy().counts(share)
+    String share = pending.entitlement().share();
+    if (pending.options().scope() != PreemptionOptions.Scope.ALL
+        || !snapshot.policy().counts(share)
         || !before.stream().allMatch(Reservation::waits)) {
       return false;
     }
     Reservations others = staying();
     List<Reservation> yielding =
         others.all().stream()
-            .filter(each -> each.entitlement().share().equals(share) && each.yieldsAt(facts.now()))
+            .filter(
+                each -> each.entitlement().share().equals(share) && each.yieldsAt(snapshot.now()))
             .toList();
     if (yielding.isEmpty()) {
       return false;
@@ -121,36 +132,36 @@ public final class RoomPlanner {
     for (Reservation each : yielding) {
       others = others.without(each);
     }
-    int most = Math.min(belowCeiling(others), Math.max(claim.least(), SLOTS_MAX));
+    int most = Math.min(belowCeiling(others), Math.max(pending.least(), SLOTS_MAX));
     int tasks =
         (int)
             IntStream.rangeClosed(1, most)
-                .takeWhile(new VictimRule(claim, facts, others)::reclaims)
+                .takeWhile(new VictimRule(pending, snapshot, others)::reclaims)
                 .count();
-    Optional<Found> cleared =
-        tasks < claim.least()
+    Optional<Result> cleared =
+        tasks < pending.least()
             ? Optional.empty()
-            : search(claim.withCount(tasks), Mode.PREEMPT, others);
+            : search(pending.withCount(tasks), Mode.PREEMPT, others);
     cleared.ifPresent(this::preempt);
     return cleared.isPresent();
   }
 
-  private void preempt(Found cleared) {
+  private void preempt(Result cleared) {
     victims = cleared.leaving();
     hold(Purpose.PREEMPTION, cleared.slots());
   }
 
   /** How many of the tasks the ceiling of their share admits. */
   private int belowCeiling(Reservations ahead) {
-    Entitlement who = claim.entitlement();
-    if (!facts.policy().counts(who.share())) {
-      return claim.count();
+    Entitlement who = pending.entitlement();
+    if (!snapshot.policy().counts(who.share())) {
+      return pending.count();
     }
-    Resources used = facts.usage(who.share()).plus(ahead.promisedBefore(who, claim.owner()));
-    Quota quota = facts.policy().quota(who.share());
+    Resources used = snapshot.usage(who.share()).plus(ahead.promisedBefore(who, pending.owner()));
+    Quota quota = snapshot.policy().quota(who.share());
     return (int)
-        IntStream.rangeClosed(1, claim.count())
-            .takeWhile(tasks -> quota.exceededBy(used, claim.amount(tasks)).isEmpty())
+        IntStream.rangeClosed(1, pending.count())
+            .takeWhile(tasks -> quota.exceededBy(used, pending.amount(tasks)).isEmpty())
             .count();
   }
 
@@ -159,36 +170,40 @@ public final class RoomPlanner {
    */
   private void waitAtCeiling() {
     Optional<Reservation> known =
-        before.stream().filter(each -> each.slots().isEmpty() && isForClaim(each)).findFirst();
-    if (known.isPresent() && !known.get().needsRenewal(facts.now())) {
+        before.stream().filter(each -> each.slots().isEmpty() && isForPending(each)).findFirst();
+    if (known.isPresent() && !known.get().needsRenewal(snapshot.now())) {
       held.add(known.get());
-    } else if (mayWait() && search(claim.withCount(claim.least()), Mode.WAIT).isPresent()) {
-      String share = claim.entitlement().share();
+    } else if (mayWait() && search(pending.withCount(pending.least()), Mode.WAIT).isPresent()) {
+      String share = pending.entitlement().share();
       Resources lasting =
           VictimRule.sum(
-              facts.instances().stream()
+              snapshot.instances().stream()
                   .flatMap(each -> each.tasks().stream())
                   .filter(task ->
                       task.entitlement().share().equals(share)
-                          && !claim.awaits(task, facts.now())));
-      if (facts.policy().quota(share).exceededBy(lasting, claim.amount(claim.least())).isEmpty()) {
+                          && !pending.mayWaitFor(task, snapshot.now())));
+      if (snapshot
+          .policy()
+          .quota(share)
+          .exceededBy(lasting, pending.amount(pending.least()))
+          .isEmpty()) {
         held.add(known.orElseGet(() -> reservation(Purpose.WAITING, List.of(), List.of())));
       } else {
-        failed.add(claim.withCount(claim.least()), Mode.WAIT, facts.instances().size());
+        failed.add(pending.withCount(pending.least()), Mode.WAIT, snapshot.instances().size());
       }
     }
   }
 
   /** An owner that waits already was patient enough by the clock of some scheduler. */
   private boolean mayWait() {
-    return claim.means().waits() || before.stream().anyMatch(Reservation::waits);
+    return pending.options().waits() || before.stream().anyMatch(Reservation::waits);
   }
 
-  private Optional<Found> pass(RoomClaim rest) {
+  private Optional<Result> pass(PendingTasks rest) {
     List<String> lower =
-        facts
+        snapshot
             .reservations()
-            .waitingBelow(claim.entitlement())
+            .waitingBelow(pending.entitlement())
             .flatMap(each -> each.instances().stream())
             .distinct()
             .toList();
@@ -197,27 +212,27 @@ public final class RoomPlanner {
     }
     return rest.least() > 1
         ? search(rest, Mode.PASS)
-        : new RoomSearch(rest, facts, staying(), Mode.PASS, accepts).among(hosts(lower));
+        : new VictimSearch(rest, snapshot, staying(), Mode.PASS, accepts).among(hosts(lower));
   }
 
   /** Tasks that may go anywhere wait one at a time, so that little room stands idle. */
-  private void waitForRoom(RoomClaim rest) {
+  private void waitForCapacity(PendingTasks rest) {
     if (!mayWait()) {
       return;
     }
-    RoomClaim next = rest.instances().isEmpty() ? rest.withCount(rest.least()) : rest;
-    List<Reservation> sound =
-        before.stream().filter(each -> each.waits() && isSound(each)).limit(next.count()).toList();
-    Optional<Found> moved =
-        next.instances().isEmpty() && sound.stream().anyMatch(this::shouldMove)
+    PendingTasks next = rest.instances().isEmpty() ? rest.withCount(rest.least()) : rest;
+    List<Reservation> valid =
+        before.stream().filter(each -> each.waits() && isValid(each)).limit(next.count()).toList();
+    Optional<Result> moved =
+        next.instances().isEmpty() && valid.stream().anyMatch(this::shouldMove)
             ? search(next, Mode.MOVE)
             : Optional.empty();
     if (moved.isPresent()) {
       hold(Purpose.WAITING, moved.get().slots());
       return;
     }
-    held.addAll(sound);
-    int missing = next.count() - sound.stream().mapToInt(each -> each.slots().size()).sum();
+    held.addAll(valid);
+    int missing = next.count() - valid.stream().mapToInt(each -> each.slots().size()).sum();
     if (missing > 0) {
       search(next.withCount(missing), Mode.WAIT)
           .ifPresent(found -> hold(Purpose.WAITING, found.slots()));
@@ -229,24 +244,26 @@ public final class RoomPlanner {
    */
   private boolean shouldMove(Reservation waiting) {
     long since = waiting.since().millis();
-    return waiting.needsRenewal(facts.now())
-        && Long.highestOneBit((facts.now().millis() - since) / MOVE_MILLIS)
+    return waiting.needsRenewal(snapshot.now())
+        && Long.highestOneBit((snapshot.now().millis() - since) / MOVE_MILLIS)
             > Long.highestOneBit((waiting.writtenMillis() - since) / MOVE_MILLIS);
   }
 
-  private Optional<Found> search(RoomClaim wanted, Mode mode) {
+  private Optional<Result> search(PendingTasks wanted, Mode mode) {
     return search(wanted, mode, staying());
   }
 
-  private Optional<Found> search(RoomClaim wanted, Mode mode, Reservations respected) {
+  private Optional<Result> search(PendingTasks wanted, Mode mode, Reservations respected) {
     // The failure of another owner says nothing about the room that this one has reserved.
-    if (failed.has(wanted, mode, facts.now()) && before.stream().allMatch(this::isSound)) {
+    if (failed.has(wanted, mode, snapshot.now()) && before.stream().allMatch(this::isValid)) {
       return Optional.empty();
     }
-    RoomSearch search = new RoomSearch(wanted, facts, respected, mode, accepts);
-    List<Occupancy> hosts =
-        wanted.instances().isEmpty() ? facts.instances() : hosts(wanted.instances().elementSet());
-    Optional<Found> found = search.among(hosts);
+    VictimSearch search = new VictimSearch(wanted, snapshot, respected, mode, accepts);
+    List<InstanceAllocations> hosts =
+        wanted.instances().isEmpty()
+            ? snapshot.instances()
+            : hosts(wanted.instances().elementSet());
+    Optional<Result> found = search.among(hosts);
     if (found.isEmpty()) {
       failed.add(
           search.isSpecific() || !before.isEmpty() ? wanted : wanted.anonymous(),
@@ -256,12 +273,12 @@ public final class RoomPlanner {
     return found;
   }
 
-  private List<Occupancy> hosts(Collection<String> ids) {
-    return ids.stream().flatMap(id -> facts.instance(id).stream()).toList();
+  private List<InstanceAllocations> hosts(Collection<String> ids) {
+    return ids.stream().flatMap(id -> snapshot.instance(id).stream()).toList();
   }
 
   private Reservations staying() {
-    Reservations staying = facts.reservations();
+    Reservations staying = snapshot.reservations();
     for (Reservation each : unheld()) {
       staying = staying.without(each);
     }
@@ -273,64 +290,65 @@ public final class RoomPlanner {
     return before.stream().filter(each -> !kept.contains(each)).toList();
   }
 
-  private boolean isForClaim(Reservation own) {
+  private boolean isForPending(Reservation own) {
     return own.purpose() == Purpose.REPLACEMENT
-        || (own.entitlement().equals(claim.entitlement())
-            && own.amount().equals(claim.amount(claim.least())));
+        || (own.entitlement().equals(pending.entitlement())
+            && own.amount().equals(pending.amount(pending.least())));
   }
 
   /** Whether a reservation of the owner suits the tasks, and will get its room. */
-  private boolean isSound(Reservation own) {
-    return isForClaim(own)
-        && own.slots().size() == claim.least()
-        && own.slots().stream().allMatch(slot -> slot.holds(claim.need()))
+  private boolean isValid(Reservation own) {
+    return isForPending(own)
+        && own.slots().size() == pending.least()
+        && own.slots().stream().allMatch(slot -> slot.holds(pending.need()))
         && own.instances().stream()
             .allMatch(id ->
-                (claim.instances().isEmpty() || claim.instances().contains(id))
-                    && facts.instance(id).filter(host -> getsRoom(own, host)).isPresent());
+                (pending.instances().isEmpty() || pending.instances().contains(id))
+                    && snapshot.instance(id).filter(host -> willBeFree(own, host)).isPresent());
   }
 
-  private boolean getsRoom(Reservation own, Occupancy host) {
-    Moment now = facts.now();
+  private boolean willBeFree(Reservation own, InstanceAllocations host) {
+    Moment now = snapshot.now();
     if (host.stopping().stream()
         .anyMatch(task -> task.isOverdue(now) && own.victims().contains(victim(task)))) {
       return false;
     }
-    Space space = new Space(host.instance());
+    FreeResources free = new FreeResources(host.instance());
     host.tasks().stream()
-        .filter(task -> claim.countsOn(task, now) || (own.waits() && claim.awaits(task, now)))
-        .forEach(space::leave);
+        .filter(
+            task -> pending.reliesOn(task, now) || (own.waits() && pending.mayWaitFor(task, now)))
+        .forEach(free::leave);
     if (!own.waits()) {
-      facts
+      snapshot
           .reservations()
           .on(host.id())
           .headSet(own, false)
-          .forEach(earlier -> earlier.slotsOn(host.id()).forEach(space::take));
+          .forEach(earlier -> earlier.slotsOn(host.id()).forEach(free::take));
     }
     // An agent that only changes its manager is back soon. Moving at once would waste the victims.
     boolean isUsable =
         host.instance().isAgentConnected()
-            ? claim.fits(space.instance())
-                && (!own.needsRenewal(now) || accepts.test(space.instance()))
+            ? pending.fits(free.instance())
+                && (!own.needsRenewal(now) || accepts.test(free.instance()))
             : own.purpose() != Purpose.REPLACEMENT && !own.needsRenewal(now);
     for (Slot slot : own.slotsOn(host.id())) {
-      isUsable &= space.hasFree(slot);
-      space.take(slot);
+      isUsable &= free.hasFree(slot);
+      free.take(slot);
     }
     return isUsable;
   }
 
-  private static Reservation.Victim victim(Occupant task) {
+  private static Reservation.Victim victim(Allocation task) {
     return new Reservation.Victim(task.id(), task.slot().instance());
   }
 
   /** Each victim is listed once, if possible by a reservation on its instance. */
   private void hold(Purpose purpose, List<Slot> slots) {
-    List<List<Slot>> parts = Lists.partition(slots, claim.least());
+    List<List<Slot>> parts = Lists.partition(slots, pending.least());
     List<Reservation.Victim> unlisted =
         victims.stream()
-            .filter(Occupant::isTask)
-            .map(RoomPlanner::victim)
+            .filter(Allocation::isTask)
+            .map(PreemptionPlanner::victim)
             .collect(Collectors.toCollection(ArrayList::new));
     for (int index = 0; index < parts.size(); index++) {
       List<Slot> part = parts.get(index);
@@ -349,7 +367,7 @@ public final class RoomPlanner {
       held.add(
           unheld().stream()
               .filter(each ->
-                  each.waits() && fresh.waits() && isForClaim(each) && each.slots().equals(part))
+                  each.waits() && fresh.waits() && isForPending(each) && each.slots().equals(part))
               .findFirst()
               .orElse(fresh));
     }
@@ -357,25 +375,25 @@ public final class RoomPlanner {
 
   private Reservation reservation(
       Purpose purpose, List<Slot> slots, List<Reservation.Victim> stopped) {
-    String origin = claim.owner() + "/" + facts.order() + "/" + held.size();
+    String origin = pending.owner() + "/" + snapshot.order() + "/" + held.size();
     Moment since =
         before.stream()
             .map(Reservation::since)
             .min(Comparator.comparingLong(Moment::millis))
-            .orElse(facts.now());
+            .orElse(snapshot.now());
     return new Reservation(
         Hashing.murmur3_128().hashUnencodedChars(origin).toString(),
-        claim.owner(),
-        claim.entitlement(),
+        pending.owner(),
+        pending.entitlement(),
         purpose,
         since,
-        Reservation.expiry(facts.now()),
-        claim.amount(claim.least()),
+        Reservation.expiry(snapshot.now()),
+        pending.amount(pending.least()),
         slots,
         stopped);
   }
 
-  private RoomPlan result() {
+  private PreemptionPlan result() {
     // Room that is too small for the next task may serve once another old task has stopped.
     Set<String> cleared =
         held.stream()
@@ -389,7 +407,7 @@ public final class RoomPlanner {
         .forEach(held::add);
     List<Reservation> dropped = new ArrayList<>(unheld());
     if (dropped.size() > DROPPED_MAX) {
-      return new RoomPlan(
+      return new PreemptionPlan(
           held.stream().filter(before::contains).toList(),
           List.of(),
           dropped.subList(0, DROPPED_MAX),
@@ -398,16 +416,17 @@ public final class RoomPlanner {
     victims.stream()
         .filter(each -> !each.isTask())
         .flatMap(taken ->
-            facts.reservations().of(taken.group()).stream()
+            snapshot.reservations().of(taken.group()).stream()
                 .filter(each -> each.id().equals(taken.id())))
         .distinct()
         .forEach(dropped::add);
     List<Reservation> written =
         Stream.concat(
                 held.stream().filter(each -> !before.contains(each)),
-                held.stream().filter(each -> each.needsRenewal(facts.now())).limit(SLOTS_MAX))
-            .map(each -> each.renewed(facts.now()))
+                held.stream().filter(each -> each.needsRenewal(snapshot.now())).limit(SLOTS_MAX))
+            .map(each -> each.renewed(snapshot.now()))
             .toList();
-    return new RoomPlan(held, written, dropped, victims.stream().filter(Occupant::isTask).toList());
+    return new PreemptionPlan(
+        held, written, dropped, victims.stream().filter(Allocation::isTask).toList());
   }
 }

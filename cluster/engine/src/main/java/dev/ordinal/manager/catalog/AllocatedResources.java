@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * changed since the last call. For one thread.
  */
 @Internal
-public final class TakenRoom {
+public final class AllocatedResources {
   /** By {@link Placed} row. A mirror keeps an unchanged row as the same object. */
   private IdentityHashMap<Row, Resources> sizes = new IdentityHashMap<>(0);
 

@@ -1,10 +1,10 @@
 package dev.ordinal.kit;
 
 import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.RoomMaker;
-import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.launch.Preemption;
+import dev.ordinal.manager.launch.PreemptionRequest;
 import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.preemption.Reservation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * Claims room for the wishes of a policy that lack it. Any of them may preempt. Only the first
  * waits with a reservation, so the policy's order holds.
  */
-final class WishRooms {
+final class WishPreemption {
   /** In one pass, for each precedence and share. */
-  private static final int CLAIMS_MAX = 100;
+  private static final int REQUESTS_MAX = 100;
 
   private final Engine engine;
   private final Scheduler.Identity self;
-  private final RoomMaker maker;
+  private final Preemption preemption;
   private final List<Wish.Run> blocked = new ArrayList<>();
   private final Map<Terms, Integer> counts = new HashMap<>();
 
@@ -40,10 +40,10 @@ final class WishRooms {
 
   private record Terms(@Nullable String precedence, @Nullable String share) {}
 
-  WishRooms(Engine engine, Scheduler.Identity self) {
+  WishPreemption(Engine engine, Scheduler.Identity self) {
     this.engine = engine;
     this.self = self;
-    this.maker = new RoomMaker(engine, self.cluster());
+    this.preemption = new Preemption(engine, self.cluster());
   }
 
   /** The owner of a wish's reservations. */
@@ -57,14 +57,14 @@ final class WishRooms {
     counts.clear();
     holders.clear();
     String prefix = owner("");
-    maker
+    preemption
         .reservations()
         .owners(prefix)
         .forEach(owner -> holders.add(owner.substring(prefix.length())));
     if (!holders.isEmpty()) {
       Set<String> gone = new TreeSet<>(holders);
       open.forEach(wish -> gone.remove(wish.name()));
-      gone.stream().map(this::owner).filter(shares::has).forEach(maker::release);
+      gone.stream().map(this::owner).filter(shares::has).forEach(preemption::release);
     }
   }
 
@@ -76,7 +76,7 @@ final class WishRooms {
   void lacksRoom(Wish.Run wish) {
     Map<String, String> tags = wish.spec().tags();
     Terms terms = new Terms(tags.get(Entitlement.PRECEDENCE_TAG), tags.get(Entitlement.SHARE_TAG));
-    if (holds(wish) || counts.merge(terms, 1, Integer::sum) <= CLAIMS_MAX) {
+    if (holds(wish) || counts.merge(terms, 1, Integer::sum) <= REQUESTS_MAX) {
       blocked.add(wish);
     }
   }
@@ -86,25 +86,28 @@ final class WishRooms {
    *
    * @param requests gives nothing for a wish that is invalid or has all its tasks
    */
-  boolean claim(Function<Wish.Run, Optional<RoomRequest>> requests) {
+  boolean reserve(Function<Wish.Run, Optional<PreemptionRequest>> requests) {
     Map<String, Long> before = sinceMillis;
     long now = engine.clock().millis();
     sinceMillis = new HashMap<>();
     blocked.forEach(
         wish -> sinceMillis.put(owner(wish.name()), before.getOrDefault(owner(wish.name()), now)));
     // A wish that the policy puts before an old one is as urgent.
-    Means means = maker.means(sinceMillis.values().stream().reduce(now, Math::min));
-    if (means.reach() == Means.Reach.NONE
-        && !means.waits()
-        && maker.reservations().all().isEmpty()) {
+    PreemptionOptions options =
+        preemption.options(sinceMillis.values().stream().reduce(now, Math::min));
+    if (options.scope() == PreemptionOptions.Scope.NONE
+        && !options.waits()
+        && preemption.reservations().all().isEmpty()) {
       return false;
     }
     boolean hasChanged = false;
     Set<Entitlement> served = new HashSet<>();
-    for (RoomRequest request : byRank(requests)) {
+    for (PreemptionRequest request : byRank(requests)) {
       Entitlement who = request.template().entitlement();
       hasChanged |=
-          served.contains(who) ? claimBehind(request, means) : maker.claim(request, means);
+          served.contains(who)
+              ? reserveBehind(request, options)
+              : preemption.reserve(request, options);
       if (!waiting(request).isEmpty()) {
         served.add(who);
       }
@@ -112,20 +115,26 @@ final class WishRooms {
     return hasChanged;
   }
 
-  private boolean claimBehind(RoomRequest request, Means means) {
+  private boolean reserveBehind(PreemptionRequest request, PreemptionOptions options) {
     List<Reservation> waiting = waiting(request);
     // One that has passed a lower reservation gets its room at once.
-    if (maker.reservations().waitingBelow(request.template().entitlement()).findAny().isEmpty()) {
-      maker.release(waiting);
+    if (preemption
+        .reservations()
+        .waitingBelow(request.template().entitlement())
+        .findAny()
+        .isEmpty()) {
+      preemption.release(waiting);
     }
-    return maker.claim(request, new Means(means.reach(), false));
+    return preemption.reserve(request, new PreemptionOptions(options.scope(), false));
   }
 
-  private List<Reservation> waiting(RoomRequest request) {
-    return maker.reservations().of(request.owner()).stream().filter(Reservation::waits).toList();
+  private List<Reservation> waiting(PreemptionRequest request) {
+    return preemption.reservations().of(request.owner()).stream()
+        .filter(Reservation::waits)
+        .toList();
   }
 
-  private List<RoomRequest> byRank(Function<Wish.Run, Optional<RoomRequest>> requests) {
+  private List<PreemptionRequest> byRank(Function<Wish.Run, Optional<PreemptionRequest>> requests) {
     return blocked.stream()
         .flatMap(wish -> requests.apply(wish).stream())
         .sorted(

@@ -15,10 +15,10 @@ import java.util.Set;
  * @param cpuMax of the largest instance
  * @param onSearch runs before each search of all instances
  */
-record PlainRoom(
+record PlainClusterView(
     Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax, Runnable onSearch)
-    implements Room {
-  PlainRoom(Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax) {
+    implements ClusterView {
+  PlainClusterView(Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax) {
     this(instances, all, ready, cpuMax, () -> {});
   }
 

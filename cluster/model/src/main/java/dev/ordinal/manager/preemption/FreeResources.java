@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The free room of an instance while slots are taken and released. Amounts may fall below 0. */
-final class Space {
+final class FreeResources {
   private final Instance base;
   private final Map<String, Integer> gpus = new LinkedHashMap<>();
   private final Map<Port, Integer> portUsers = new TreeMap<>();
@@ -21,7 +21,7 @@ final class Space {
   private long cpu;
   private long memory;
 
-  Space(Instance base) {
+  FreeResources(Instance base) {
     this.base = base;
     this.cpu = base.free().cpu();
     this.memory = base.free().memory();
@@ -34,18 +34,18 @@ final class Space {
     add(slot, 1);
   }
 
-  void enter(Occupant occupant) {
-    add(occupant, 1);
+  void enter(Allocation allocation) {
+    add(allocation, 1);
   }
 
-  void leave(Occupant occupant) {
-    add(occupant, -1);
+  void leave(Allocation allocation) {
+    add(allocation, -1);
   }
 
-  private void add(Occupant occupant, int sign) {
-    add(occupant.slot(), sign);
-    if (!occupant.isStopping()) {
-      count(groups, occupant.group(), sign);
+  private void add(Allocation allocation, int sign) {
+    add(allocation.slot(), sign);
+    if (!allocation.isStopping()) {
+      count(groups, allocation.group(), sign);
     }
   }
 

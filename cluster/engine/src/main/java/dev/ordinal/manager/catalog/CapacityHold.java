@@ -17,13 +17,13 @@ import java.util.TreeSet;
  *
  * @param rooms by instance
  */
-record RoomReservation(Catalog seen, String cluster, String holder, SortedMap<String, Held> rooms) {
-  RoomReservation {
+record CapacityHold(Catalog seen, String cluster, String holder, SortedMap<String, Held> rooms) {
+  CapacityHold {
     rooms = Collections.unmodifiableSortedMap(new TreeMap<>(rooms));
   }
 
-  static RoomReservation of(Catalog seen, String cluster, String holder) {
-    return new RoomReservation(
+  static CapacityHold of(Catalog seen, String cluster, String holder) {
+    return new CapacityHold(
         seen, cluster, holder, seen.held(cluster).getOrDefault(holder, new TreeMap<>()));
   }
 

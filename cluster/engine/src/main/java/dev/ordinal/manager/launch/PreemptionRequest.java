@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableMultiset;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.preemption.Means;
-import dev.ordinal.manager.preemption.RoomClaim;
+import dev.ordinal.manager.preemption.PendingTasks;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
@@ -22,16 +22,16 @@ import java.util.function.Predicate;
  *     starts
  */
 @Internal
-public record RoomRequest(
+public record PreemptionRequest(
     String owner,
     TaskTemplate template,
     int count,
     boolean together,
     Where where,
     Predicate<Catalog> premise) {
-  RoomClaim claim(Means means) {
+  PendingTasks pending(PreemptionOptions options) {
     List<String> instances = where instanceof Where.On(List<String> ids) ? ids : List.of();
-    return new RoomClaim(
+    return new PendingTasks(
         owner,
         template.entitlement(),
         Needs.of(template.definition()),
@@ -39,7 +39,7 @@ public record RoomRequest(
         count,
         together,
         ImmutableMultiset.copyOf(instances),
-        means);
+        options);
   }
 
   /** Whether the scheduler would take an instance where a task fits. */

@@ -4,15 +4,15 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Backlog;
 import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.ClusterView;
 import dev.ordinal.batch.plan.QueuePlanner;
-import dev.ordinal.batch.plan.Room;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Backoff;
-import dev.ordinal.manager.launch.RoomMaker;
-import dev.ordinal.manager.launch.RoomRequest;
+import dev.ordinal.manager.launch.Preemption;
+import dev.ordinal.manager.launch.PreemptionRequest;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.Means;
+import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.preemption.Reservation;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,14 +23,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides by which means the jobs of a queue claim room from the engine. */
-final class JobClaims {
+final class JobPreemption {
   /** A job keeps its reservation when another becomes the first, so there can be several. */
   private static final int WAITING_MAX = 16;
 
   private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
   private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
 
-  private final RoomMaker maker;
+  private final Preemption preemption;
 
   /** By job. A job whose tasks keep failing must not preempt in a loop. */
   private final Map<String, Pause> pauses = new HashMap<>();
@@ -43,15 +43,15 @@ final class JobClaims {
 
   private record Pause(int failures, int round, long untilMillis) {}
 
-  JobClaims(RoomMaker maker) {
-    this.maker = maker;
+  JobPreemption(Preemption preemption) {
+    this.preemption = preemption;
   }
 
   /** The request for all waiting tasks of a job. */
-  static RoomRequest request(Candidate job) {
+  static PreemptionRequest request(Candidate job) {
     int next = job.state().waiting(1).getFirst();
     Slice slice = job.state().slice(Slice.Id.ofTask(job.name(), next).index());
-    return new RoomRequest(
+    return new PreemptionRequest(
         job.job().group(),
         JobItems.template(job, next),
         job.waiting(),
@@ -61,26 +61,28 @@ final class JobClaims {
   }
 
   boolean hasReservations() {
-    return !maker.reservations().owners(Job.GROUP).isEmpty();
+    return !preemption.reservations().owners(Job.GROUP).isEmpty();
   }
 
   /** Empty if a claim would change nothing. */
-  Optional<Means> means(Turn turn, CatalogRoom room) {
+  Optional<PreemptionOptions> options(Turn turn, CatalogClusterView view) {
     if (turn.claim() == Turn.Claim.NOTHING) {
       return Optional.empty();
     }
     Candidate job = turn.candidate();
     boolean waits =
-        room.isOld(job)
+        view.isOld(job)
             && !served.contains(line(turn))
-            && room.holders().stream().filter(this::waitsForRoom).count() < WAITING_MAX;
-    Means means = new Means(pauses(job, room.now()) ? Means.Reach.NONE : room.reach(), waits);
-    return Optional.of(means)
-        .filter(_ -> maker.mayHelp(job.job().group(), job.entitlement(), means));
+            && view.holders().stream().filter(this::waitsForRoom).count() < WAITING_MAX;
+    PreemptionOptions options =
+        new PreemptionOptions(
+            pauses(job, view.now()) ? PreemptionOptions.Scope.NONE : view.scope(), waits);
+    return Optional.of(options)
+        .filter(_ -> preemption.mayHelp(job.job().group(), job.entitlement(), options));
   }
 
   private boolean waitsForRoom(String job) {
-    return maker.reservations().of(Job.GROUP + job).stream()
+    return preemption.reservations().of(Job.GROUP + job).stream()
         .anyMatch(each -> each.waits() && !each.slots().isEmpty());
   }
 
@@ -99,9 +101,9 @@ final class JobClaims {
   }
 
   /** Returns whether anything has changed. {@code job} has the starts of its turn. */
-  boolean claim(Turn turn, Candidate job, Means means) {
-    boolean hasChanged = job.waiting() > 0 && maker.claim(request(job), means);
-    if (maker.reservations().of(job.job().group()).stream().anyMatch(Reservation::waits)) {
+  boolean reserve(Turn turn, Candidate job, PreemptionOptions options) {
+    boolean hasChanged = job.waiting() > 0 && preemption.reserve(request(job), options);
+    if (preemption.reservations().of(job.job().group()).stream().anyMatch(Reservation::waits)) {
       served.add(line(turn));
     }
     return hasChanged;
@@ -111,18 +113,18 @@ final class JobClaims {
    * Begins a pass. It releases the room of jobs that no longer wait, or that the pass keeps from
    * starting.
    */
-  void begin(QueuePlanner.Pass pass, Backlog backlog, Room room) {
+  void begin(QueuePlanner.Pass pass, Backlog backlog, ClusterView view) {
     served.clear();
     pauses
         .keySet()
         .removeIf(name -> backlog.job(name).filter(job -> !job.job().isOver()).isEmpty());
-    Set<String> idle = new TreeSet<>(room.holders());
+    Set<String> idle = new TreeSet<>(view.holders());
     pass.turns().stream()
         .filter(turn -> turn.claim() != Turn.Claim.NOTHING || !turn.places().isEmpty())
         .forEach(turn -> idle.remove(turn.candidate().name()));
     idle.stream()
         .filter(name ->
             !pass.isCutShort() || backlog.job(name).filter(job -> job.waiting() > 0).isEmpty())
-        .forEach(name -> maker.release(Job.GROUP + name));
+        .forEach(name -> preemption.release(Job.GROUP + name));
   }
 }

@@ -10,14 +10,15 @@ import java.util.List;
  * @param dropped the reservations to delete, also those of others that are taken over
  * @param victims the tasks to stop
  */
-public record RoomPlan(
+public record PreemptionPlan(
     List<Reservation> held,
     List<Reservation> written,
     List<Reservation> dropped,
-    List<Occupant> victims) {
-  public static final RoomPlan NONE = new RoomPlan(List.of(), List.of(), List.of(), List.of());
+    List<Allocation> victims) {
+  public static final PreemptionPlan NONE =
+      new PreemptionPlan(List.of(), List.of(), List.of(), List.of());
 
-  public RoomPlan {
+  public PreemptionPlan {
     held = List.copyOf(held);
     written = List.copyOf(written);
     dropped = List.copyOf(dropped);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What the queue's planner asks about a cluster. */
-public interface Room {
+public interface ClusterView {
   /** Reserved room counts as taken. */
   Fleet instances();
 

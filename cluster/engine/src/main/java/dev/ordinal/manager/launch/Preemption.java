@@ -4,27 +4,27 @@ import dev.ordinal.client.Mode;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Census;
+import dev.ordinal.manager.catalog.CatalogSnapshot;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ItemWrites;
 import dev.ordinal.manager.catalog.LaunchSender;
 import dev.ordinal.manager.catalog.LaunchTransaction;
+import dev.ordinal.manager.catalog.PreemptionWrites;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.catalog.RoomWrites;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.ClusterFacts;
+import dev.ordinal.manager.preemption.Allocation;
+import dev.ordinal.manager.preemption.ClusterSnapshot;
 import dev.ordinal.manager.preemption.FailedSearches;
-import dev.ordinal.manager.preemption.Means;
-import dev.ordinal.manager.preemption.Occupant;
+import dev.ordinal.manager.preemption.PendingTasks;
+import dev.ordinal.manager.preemption.PreemptionOptions;
+import dev.ordinal.manager.preemption.PreemptionPlan;
+import dev.ordinal.manager.preemption.PreemptionPlanner;
 import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.preemption.Reservations;
-import dev.ordinal.manager.preemption.RoomClaim;
-import dev.ordinal.manager.preemption.RoomPlan;
-import dev.ordinal.manager.preemption.RoomPlanner;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * passes. For one thread.
  */
 @Internal
-public final class RoomMaker {
+public final class Preemption {
   /** After this time, services and wishes reserve the room of running tasks. */
   public static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -62,40 +62,42 @@ public final class RoomMaker {
   private long nextWaitMillis;
   private @Nullable Long noLeaseNanos;
 
-  public RoomMaker(Engine engine, String cluster) {
+  public Preemption(Engine engine, String cluster) {
     this.engine = engine;
     this.cluster = cluster;
   }
 
   /** Whose tasks the cluster's policy lets any scheduler preempt. */
-  public static Means.Reach reach(Catalog seen, String cluster) {
+  public static PreemptionOptions.Scope scope(Catalog seen, String cluster) {
     return Sharing.policy(seen, cluster).preemption() && Sharing.isSupported(seen)
-        ? Means.Reach.ALL
-        : Means.Reach.NONE;
+        ? PreemptionOptions.Scope.ALL
+        : PreemptionOptions.Scope.NONE;
   }
 
   /**
    * What a request would reserve and preempt. It changes nothing. Tasks that fit get slots without
    * victims.
    */
-  public static RoomPlan dryRun(ClusterFacts facts, RoomRequest request, Means means) {
-    return RoomPlanner.plan(request.claim(means), facts, request::accepts, new FailedSearches());
+  public static PreemptionPlan dryRun(
+      ClusterSnapshot snapshot, PreemptionRequest request, PreemptionOptions options) {
+    return PreemptionPlanner.plan(
+        request.pending(options), snapshot, request::accepts, new FailedSearches());
   }
 
   /** The same for new tasks, as if preemption were on. */
-  public static RoomPlan dryRun(
+  public static PreemptionPlan dryRun(
       Catalog seen, TaskTemplate tasks, int count, boolean together, Moment now) {
     return dryRun(
-        new Census(seen, tasks.cluster(), now),
-        new RoomRequest("dry run", tasks, count, together, Where.BEST, _ -> true),
-        new Means(Means.Reach.ALL, false));
+        new CatalogSnapshot(seen, tasks.cluster(), now),
+        new PreemptionRequest("dry run", tasks, count, together, Where.BEST, _ -> true),
+        new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
   }
 
   /** The means of a service or wish that has waited since then. */
-  public Means means(long sinceMillis) {
+  public PreemptionOptions options(long sinceMillis) {
     Catalog seen = engine.store().latest();
-    return new Means(
-        reach(seen, cluster),
+    return new PreemptionOptions(
+        scope(seen, cluster),
         engine.clock().millis() - sinceMillis >= PATIENCE.toMillis() && Sharing.isSupported(seen));
   }
 
@@ -104,10 +106,10 @@ public final class RoomMaker {
   }
 
   /** Whether a request could change anything. It is much cheaper than the request. */
-  public boolean mayHelp(String owner, Entitlement who, Means means) {
+  public boolean mayHelp(String owner, Entitlement who, PreemptionOptions options) {
     Reservations all = reservations();
-    return means.reach() != Means.Reach.NONE
-        || (means.waits() && mayBeginWait())
+    return options.scope() != PreemptionOptions.Scope.NONE
+        || (options.waits() && mayBeginWait())
         || !all.of(owner).isEmpty()
         || all.waitingBelow(who).findAny().isPresent();
   }
@@ -128,29 +130,33 @@ public final class RoomMaker {
   }
 
   /** Carries out a request on the newest catalog, and returns whether that has changed anything. */
-  public boolean claim(RoomRequest request, Means means) {
-    if (!mayHelp(request.owner(), request.template().entitlement(), means)) {
+  public boolean reserve(PreemptionRequest request, PreemptionOptions options) {
+    if (!mayHelp(request.owner(), request.template().entitlement(), options)) {
       return false;
     }
     long millis = engine.clock().millis();
 
-    RoomClaim claim =
-        request.claim(
-            new Means(means.reach(), mayBeginWait() && means.waits(), means.stopMillisMax()));
+    PendingTasks pending =
+        request.pending(
+            new PreemptionOptions(
+                options.scope(), mayBeginWait() && options.waits(), options.stopMillisMax()));
     for (int attempt = 1; attempt <= ATTEMPTS_MAX && !lacksLease(); attempt++) {
       Catalog seen = engine.store().latest();
       Premises premises = new Premises(seen);
-      RoomPlan plan =
+      PreemptionPlan plan =
           request.premise().test(premises)
-              ? RoomPlanner.plan(
-                  claim, new Census(seen, cluster, new Moment(millis)), request::accepts, failed)
-              : RoomPlan.NONE;
+              ? PreemptionPlanner.plan(
+                  pending,
+                  new CatalogSnapshot(seen, cluster, new Moment(millis)),
+                  request::accepts,
+                  failed)
+              : PreemptionPlan.NONE;
       if (plan.changesNothing()) {
         return false;
       }
-      RoomWrites writes =
-          new RoomWrites(
-              seen, cluster, claim, attempt < ATTEMPTS_MAX ? plan : withoutVictims(plan));
+      PreemptionWrites writes =
+          new PreemptionWrites(
+              seen, cluster, pending, attempt < ATTEMPTS_MAX ? plan : withoutVictims(plan));
       if (commit(premises, writes::addTo)) {
         nextWaitMillis +=
             plan.written().stream().anyMatch(Reservation::waits) ? WAIT_INTERVAL_MILLIS : 0;
@@ -164,9 +170,9 @@ public final class RoomMaker {
    * On busy instances the reservation must stop the launches of others first. The next request
    * preempts.
    */
-  private static RoomPlan withoutVictims(RoomPlan plan) {
-    Set<String> running = plan.victims().stream().map(Occupant::id).collect(Collectors.toSet());
-    return new RoomPlan(
+  private static PreemptionPlan withoutVictims(PreemptionPlan plan) {
+    Set<String> running = plan.victims().stream().map(Allocation::id).collect(Collectors.toSet());
+    return new PreemptionPlan(
         plan.held(),
         plan.written().stream().map(each -> each.withoutVictims(running)).toList(),
         plan.dropped(),

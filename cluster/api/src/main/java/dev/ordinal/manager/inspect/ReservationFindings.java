@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Says what reservations and preemption mean for something that lacks room. */
-public record RoomFindings(Catalog catalog, String cluster) {
+public record ReservationFindings(Catalog catalog, String cluster) {
   /** The diagnosis of a reason, with these findings. */
   public Diagnosis diagnose(String owner, WaitReason reason) {
     return addTo(Diagnosis.of(reason), owner, reason);

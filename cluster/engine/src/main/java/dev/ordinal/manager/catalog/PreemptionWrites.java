@@ -8,10 +8,10 @@ import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
-import dev.ordinal.manager.preemption.Occupant;
+import dev.ordinal.manager.preemption.Allocation;
+import dev.ordinal.manager.preemption.PendingTasks;
+import dev.ordinal.manager.preemption.PreemptionPlan;
 import dev.ordinal.manager.preemption.Reservation;
-import dev.ordinal.manager.preemption.RoomClaim;
-import dev.ordinal.manager.preemption.RoomPlan;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import java.util.List;
@@ -21,22 +21,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The transaction of a {@link RoomPlan}. It conflicts with whatever could make a victim needless,
- * useless or forbidden.
+ * The transaction of a {@link PreemptionPlan}. It conflicts with whatever could make a victim
+ * needless, useless or forbidden.
  *
  * @param seen the state of the plan; it does not record its reads
  */
 @Internal
-public record RoomWrites(Catalog seen, String cluster, RoomClaim claim, RoomPlan plan) {
+public record PreemptionWrites(
+    Catalog seen, String cluster, PendingTasks pending, PreemptionPlan plan) {
   /**
    * Stops the victims and writes the reservations. Victims that do not fit into the transaction are
    * left to the next plan.
    */
   public void addTo(Draft draft) {
     var _ = Sharing.policy(draft, cluster);
-    var _ = draft.view().scan(ReservationRows.rowsOf(cluster, claim.owner()));
-    Entitlement who = claim.entitlement();
-    String reason = new Preemptor(claim.rules().group(), who.share(), who.precedence()).reason();
+    var _ = draft.view().scan(ReservationRows.rowsOf(cluster, pending.owner()));
+    Entitlement who = pending.entitlement();
+    String reason = new Preemptor(pending.rules().group(), who.share(), who.precedence()).reason();
     int count =
         draft.changeSome(
             plan.victims(),
@@ -44,9 +45,9 @@ public record RoomWrites(Catalog seen, String cluster, RoomClaim claim, RoomPlan
               var _ = part.view().get(Keys.PROTECTED.key(cluster, victim.id()));
               part.stop(cluster, victim.id(), reason);
             });
-    List<Occupant> stopped = plan.victims().subList(0, count);
+    List<Allocation> stopped = plan.victims().subList(0, count);
     Set<String> spared =
-        plan.victims().stream().skip(count).map(Occupant::id).collect(Collectors.toSet());
+        plan.victims().stream().skip(count).map(Allocation::id).collect(Collectors.toSet());
     plan.dropped().forEach(each -> ReservationRows.delete(draft, cluster, each));
     for (Reservation each : plan.written()) {
       ReservationRows.put(draft, cluster, each.withoutVictims(spared));
@@ -57,9 +58,9 @@ public record RoomWrites(Catalog seen, String cluster, RoomClaim claim, RoomPlan
         .distinct()
         .forEach(id -> readInstance(draft, id, count > 0));
     stopped.stream()
-        .collect(Collectors.groupingBy(Occupant::group, TreeMap::new, Collectors.toList()))
+        .collect(Collectors.groupingBy(Allocation::group, TreeMap::new, Collectors.toList()))
         .forEach((group, tasks) ->
-            KeptRoom.service(draft, cluster, group)
+            ReplacementReservations.service(draft, cluster, group)
                 .ifPresent(service -> tell(draft, service, tasks, reason)));
     if (count > 0) {
       guardShares(draft, stopped);
@@ -76,7 +77,7 @@ public record RoomWrites(Catalog seen, String cluster, RoomClaim claim, RoomPlan
   }
 
   /** The event also makes this conflict with others that stop tasks of the service. */
-  private void tell(Draft draft, Service service, List<Occupant> tasks, String reason) {
+  private void tell(Draft draft, Service service, List<Allocation> tasks, String reason) {
     String first = tasks.getFirst().id();
     String message =
         "(service %s) has lost %d tasks: (task %s)%s. %s."
@@ -95,9 +96,9 @@ public record RoomWrites(Catalog seen, String cluster, RoomClaim claim, RoomPlan
    * Preemptions that depend on quotas take turns by the cluster's stamp. The shares must still use
    * as much as the plan assumed.
    */
-  private void guardShares(Draft draft, List<Occupant> stopped) {
+  private void guardShares(Draft draft, List<Allocation> stopped) {
     SharingPolicy policy = Sharing.policy(seen, cluster);
-    String own = claim.entitlement().share();
+    String own = pending.entitlement().share();
     List<String> shares =
         Stream.concat(Stream.of(own), stopped.stream().map(each -> each.entitlement().share()))
             .distinct()

@@ -5,9 +5,9 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.RoomMaker;
-import dev.ordinal.manager.launch.RoomRequest;
-import dev.ordinal.manager.launch.ShareLimits;
+import dev.ordinal.manager.launch.Preemption;
+import dev.ordinal.manager.launch.PreemptionRequest;
+import dev.ordinal.manager.launch.QuotaCheck;
 import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.model.Service;
@@ -37,25 +37,25 @@ import java.util.function.Predicate;
  * one thread.
  */
 @Internal
-public final class ServiceRooms {
+public final class ServicePreemption {
   private final Engine engine;
 
   /** By cluster. */
-  private final Map<String, RoomMaker> makers = new HashMap<>();
+  private final Map<String, Preemption> byCluster = new HashMap<>();
 
   /** Since when each group has lacked room. */
   private final Map<Name, Long> sinceMillis = new HashMap<>();
 
-  public ServiceRooms(Engine engine) {
+  public ServicePreemption(Engine engine) {
     this.engine = engine;
   }
 
-  private RoomMaker maker(String cluster) {
-    return makers.computeIfAbsent(cluster, _ -> new RoomMaker(engine, cluster));
+  private Preemption preemption(String cluster) {
+    return byCluster.computeIfAbsent(cluster, _ -> new Preemption(engine, cluster));
   }
 
   /** Claims room for tasks that may go anywhere, unless one can start. Returns whether none can. */
-  boolean claim(TaskTemplate tasks, int count, Predicate<Catalog> isWanted) {
+  boolean reserve(TaskTemplate tasks, int count, Predicate<Catalog> isWanted) {
     Need need = Needs.of(tasks.definition());
     boolean isBlocked =
         isRefused(tasks, need)
@@ -63,13 +63,15 @@ public final class ServiceRooms {
                 .choose(need, tasks.rules(), Choice.by(new Strategy.FirstFit()), List.of())
                 .isEmpty();
     if (isBlocked) {
-      claim(new RoomRequest(tasks.rules().group(), tasks, count, false, Where.BEST, isWanted));
+      reserve(
+          new PreemptionRequest(tasks.rules().group(), tasks, count, false, Where.BEST, isWanted));
     }
     return isBlocked;
   }
 
   /** The same for a daemon on these instances. Returns whether it lacks room on any. */
-  public boolean claimOn(TaskTemplate tasks, List<String> instances, Predicate<Catalog> isWanted) {
+  public boolean reserveOn(
+      TaskTemplate tasks, List<String> instances, Predicate<Catalog> isWanted) {
     Need need = Needs.of(tasks.definition());
     String group = tasks.rules().group();
     Fleet fleet = fleet(tasks);
@@ -81,8 +83,8 @@ public final class ServiceRooms {
     boolean isBlocked =
         lacking.stream().anyMatch(each -> Planner.obstacle(each, need, tasks.rules()) != null);
     if (isBlocked) {
-      claim(
-          new RoomRequest(
+      reserve(
+          new PreemptionRequest(
               group,
               tasks,
               lacking.size(),
@@ -99,18 +101,18 @@ public final class ServiceRooms {
   }
 
   private boolean isRefused(TaskTemplate tasks, Need need) {
-    return new ShareLimits(
-            engine.store().latest(), tasks.cluster(), maker(tasks.cluster()).reservations())
+    return new QuotaCheck(
+            engine.store().latest(), tasks.cluster(), preemption(tasks.cluster()).reservations())
         .refusal(tasks.entitlement(), tasks.rules().group(), Resources.of(need), Resources.NONE)
         .isPresent();
   }
 
-  private void claim(RoomRequest request) {
+  private void reserve(PreemptionRequest request) {
     String cluster = request.template().cluster();
     long since =
         sinceMillis.computeIfAbsent(
             new Name(cluster, request.owner()), _ -> engine.clock().millis());
-    boolean _ = maker(cluster).claim(request, maker(cluster).means(since));
+    boolean _ = preemption(cluster).reserve(request, preemption(cluster).options(since));
   }
 
   /** Releases the reservations that a service does not need for this plan. */
@@ -168,6 +170,6 @@ public final class ServiceRooms {
         unwanted.add(each);
       }
     }
-    maker(group.cluster()).release(unwanted);
+    preemption(group.cluster()).release(unwanted);
   }
 }

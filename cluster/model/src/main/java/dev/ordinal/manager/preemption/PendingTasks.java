@@ -18,7 +18,7 @@ import java.util.List;
  * @param together whether room for fewer than {@code count} is useless
  * @param instances the instance of each task; empty: any will do
  */
-public record RoomClaim(
+public record PendingTasks(
     String owner,
     Entitlement entitlement,
     Need need,
@@ -26,7 +26,7 @@ public record RoomClaim(
     int count,
     boolean together,
     ImmutableMultiset<String> instances,
-    Means means) {
+    PreemptionOptions options) {
   /** How many tasks must get room for any to start. */
   int least() {
     return together ? count : 1;
@@ -36,27 +36,29 @@ public record RoomClaim(
     return Resources.of(need).times(tasks);
   }
 
-  RoomClaim withCount(int other) {
-    return new RoomClaim(owner, entitlement, need, rules, other, together, instances, means);
+  PendingTasks withCount(int other) {
+    return new PendingTasks(owner, entitlement, need, rules, other, together, instances, options);
   }
 
   /** The same without its names, which do not change a search unless the rules look at tasks. */
-  RoomClaim anonymous() {
+  PendingTasks anonymous() {
     Rules common = rules.lookAtTasks() ? rules : new Rules("", rules.queries(), false, List.of());
-    return new RoomClaim("", entitlement, need, common, least(), together, instances, means);
+    return new PendingTasks("", entitlement, need, common, least(), together, instances, options);
   }
 
   /** Whether the room of this task will soon be free for the claim. */
-  boolean countsOn(Occupant task, Moment now) {
+  boolean reliesOn(Allocation task, Moment now) {
     return task.isStopping()
         && !task.isOverdue(now)
-        && task.stopMillis() <= means.stopMillisMax()
-        && (!task.isLasting() || task.group().equals(owner));
+        && task.stopMillis() <= options.stopMillisMax()
+        && (!task.isLongRunning() || task.group().equals(owner));
   }
 
   /** Whether the claim may wait for the end of this occupant. */
-  boolean awaits(Occupant occupant, Moment now) {
-    return !occupant.isLasting() && !occupant.isOverdue(now) && !occupant.group().equals(owner);
+  boolean mayWaitFor(Allocation allocation, Moment now) {
+    return !allocation.isLongRunning()
+        && !allocation.isOverdue(now)
+        && !allocation.group().equals(owner);
   }
 
   boolean fits(Instance instance) {

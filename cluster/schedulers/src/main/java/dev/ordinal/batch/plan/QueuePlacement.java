@@ -21,8 +21,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The instances during one pass, with what the {@link Planner} has placed. */
-final class Allocation {
-  private final Room room;
+final class QueuePlacement {
+  private final ClusterView view;
   private final RandomGenerator chance;
   private final Map<Need, Integer> waiting;
 
@@ -31,7 +31,7 @@ final class Allocation {
 
   private final Set<String> changed = new TreeSet<>();
 
-  /** As in {@link Room#readyFor}, by job. */
+  /** As in {@link ClusterView#readyFor}, by job. */
   private final Map<String, List<String>> ready = new HashMap<>();
 
   /** Jobs with equal demands fail alike, until the instances change. */
@@ -45,16 +45,16 @@ final class Allocation {
   /** Only {@code placeable} tasks fit. */
   private record Shortage(int placeable, Supplier<WaitReason.NoPlace> reason) {}
 
-  Allocation(
-      Room room,
+  QueuePlacement(
+      ClusterView view,
       Map<String, Instance> openings,
       Map<Need, Integer> waiting,
       RandomGenerator chance) {
-    this.room = room;
+    this.view = view;
     this.openings = openings;
     this.waiting = waiting;
     this.chance = chance;
-    this.planner = new Planner(room.instances(), chance);
+    this.planner = new Planner(view.instances(), chance);
   }
 
   /** The instances, with the tasks of this pass. */
@@ -80,8 +80,8 @@ final class Allocation {
   boolean place(Applicant next) {
     Candidate job = next.job;
     List<String> reserved =
-        room.holders().contains(job.name())
-            ? ready.computeIfAbsent(job.name(), _ -> room.readyFor(job)).stream()
+        view.holders().contains(job.name())
+            ? ready.computeIfAbsent(job.name(), _ -> view.readyFor(job)).stream()
                 .skip(next.places.size())
                 .limit(job.together())
                 .toList()
@@ -131,7 +131,7 @@ final class Allocation {
 
   /** Places the tasks that start together, as far as they fit. */
   private List<String> placeTogether(Candidate job, int wanted, Planner on) {
-    Map<String, Integer> failures = room.failures(job.shape().definition().taskDefinitionArn());
+    Map<String, Integer> failures = view.failures(job.shape().definition().taskDefinitionArn());
     Rules rules = job.rules();
     List<String> places = new ArrayList<>();
     while (places.size() < wanted) {
@@ -158,7 +158,7 @@ final class Allocation {
             shortage
                 .reason
                 .get()
-                .withReserved(room.reservedAgainst(next.job))
+                .withReserved(view.reservedAgainst(next.job))
                 .forGang(reserved + shortage.placeable, next.job.together());
     return false;
   }

@@ -6,8 +6,8 @@ import dev.ordinal.manager.share.SharingPolicy;
 import java.util.List;
 import java.util.Optional;
 
-/** What the {@link RoomPlanner} asks about a cluster at one moment. */
-public interface ClusterFacts {
+/** What the {@link PreemptionPlanner} asks about a cluster at one moment. */
+public interface ClusterSnapshot {
   Moment now();
 
   /** The order ID of this state. */
@@ -18,20 +18,20 @@ public interface ClusterFacts {
   Reservations reservations();
 
   /** All registered instances, by ID. */
-  List<Occupancy> instances();
+  List<InstanceAllocations> instances();
 
-  Optional<Occupancy> instance(String id);
+  Optional<InstanceAllocations> instance(String id);
 
   /** What a share with a quota uses, including the tasks that are stopping. */
   Resources usage(String share);
 
   /** The tasks of a gang that have not stopped. */
-  List<Occupant> gang(String group);
+  List<Allocation> gang(String group);
 
-  boolean isProtected(Occupant task);
+  boolean isProtected(Allocation task);
 
   /** Whether the task counts towards the healthy minimum of its service. */
-  boolean isHealthy(Occupant task);
+  boolean isHealthy(Allocation task);
 
   /** How many healthy tasks a service has above its minimum; below 0 if it lacks some. */
   long spareTasks(String group);

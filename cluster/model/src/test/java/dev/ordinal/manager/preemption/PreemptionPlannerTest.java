@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Compares plans on random clusters with plain counting. */
-class RoomPlannerTest {
+class PreemptionPlannerTest {
   private static final int SIZE = 16;
   private static final int PRECEDENCE = 4;
 
@@ -30,14 +30,14 @@ class RoomPlannerTest {
   void theVictimsSufficeHaveTheLowestRankAndNoneCouldBeSpared() {
     for (int seed = 0; seed < 1_000; seed++) {
       Random random = new Random(seed);
-      Facts facts =
+      Facts snapshot =
           new Facts(
               IntStream.range(0, 5).mapToObj(id -> filled("i" + id, random)).toList(),
               Reservations.NONE);
       Need need = need(random, 10);
       int count = 1 + random.nextInt(5);
-      RoomClaim claim =
-          new RoomClaim(
+      PendingTasks claim =
+          new PendingTasks(
               "new",
               rank(PRECEDENCE),
               need,
@@ -45,23 +45,23 @@ class RoomPlannerTest {
               count,
               true,
               ImmutableMultiset.of(),
-              new Means(Means.Reach.ALL, false));
+              new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
       check(
           "seed " + seed,
-          facts,
+          snapshot,
           claim,
-          RoomPlanner.plan(claim, facts, _ -> true, new FailedSearches()));
+          PreemptionPlanner.plan(claim, snapshot, _ -> true, new FailedSearches()));
     }
   }
 
   @Test
   void thousandsOfReservationsAreRenewedAndDroppedInSteps() {
-    RoomClaim claim = smallTasks(5_000);
+    PendingTasks claim = smallTasks(5_000);
     Reservations due = Reservations.NONE;
-    List<Occupancy> hosts = new ArrayList<>();
+    List<InstanceAllocations> hosts = new ArrayList<>();
     for (int index = 0; index < claim.count(); index++) {
       String id = "i" + index;
-      hosts.add(new Occupancy(filled(id, new Random(0)).empty(), List.of()));
+      hosts.add(new InstanceAllocations(filled(id, new Random(0)).empty(), List.of()));
       due =
           due.with(
               new Reservation(
@@ -75,17 +75,19 @@ class RoomPlannerTest {
                   List.of(Slot.of(id, claim.need(), List.of())),
                   List.of()));
     }
-    Facts facts = new Facts(hosts, due);
-    assertThat(RoomPlanner.plan(claim, facts, _ -> true, new FailedSearches()).written())
+    Facts snapshot = new Facts(hosts, due);
+    assertThat(PreemptionPlanner.plan(claim, snapshot, _ -> true, new FailedSearches()).written())
         .hasSize(100);
-    assertThat(RoomPlanner.plan(smallTasks(1), facts, _ -> true, new FailedSearches()).dropped())
+    assertThat(
+            PreemptionPlanner.plan(smallTasks(1), snapshot, _ -> true, new FailedSearches())
+                .dropped())
         .hasSize(500);
   }
 
   @Test
   void failedSearchesOfManyInstancesAreRememberedLonger() {
     FailedSearches failed = new FailedSearches();
-    RoomSearch.Mode mode = RoomSearch.Mode.WAIT;
+    VictimSearch.Mode mode = VictimSearch.Mode.WAIT;
     IntStream.rangeClosed(1, 100).forEach(count -> failed.add(smallTasks(count), mode, 15_000));
     assertThat(failed.has(smallTasks(1), mode, new Moment(5_000))).isTrue();
     assertThat(failed.has(smallTasks(1), mode, new Moment(10_000))).isFalse();
@@ -93,8 +95,8 @@ class RoomPlannerTest {
     assertThat(failed.has(smallTasks(1), mode, new Moment(10_500))).isFalse();
   }
 
-  private static RoomClaim smallTasks(int count) {
-    return new RoomClaim(
+  private static PendingTasks smallTasks(int count) {
+    return new PendingTasks(
         "new",
         rank(PRECEDENCE),
         new Need(1, 1, List.of(), List.of()),
@@ -102,25 +104,25 @@ class RoomPlannerTest {
         count,
         false,
         ImmutableMultiset.of(),
-        new Means(Means.Reach.ALL, false));
+        new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
   }
 
-  private static void check(String seed, Facts facts, RoomClaim claim, RoomPlan plan) {
-    if (!fits(facts, claim, task -> task.entitlement().precedence() < PRECEDENCE)) {
-      assertThat(plan).as(seed).isEqualTo(RoomPlan.NONE);
+  private static void check(String seed, Facts snapshot, PendingTasks claim, PreemptionPlan plan) {
+    if (!fits(snapshot, claim, task -> task.entitlement().precedence() < PRECEDENCE)) {
+      assertThat(plan).as(seed).isEqualTo(PreemptionPlan.NONE);
       return;
     }
-    List<Occupant> victims = plan.victims();
+    List<Allocation> victims = plan.victims();
     assertThat(plan.slots()).as(seed).hasSize(claim.count());
-    assertThat(fits(facts, claim, victims::contains)).as(seed).isTrue();
-    for (Occupant victim : victims) {
-      assertThat(facts.gang(victim.unit())).as(seed).isSubsetOf(victims);
-      assertThat(fits(facts, claim, task -> victim.entitlement().outranks(task.entitlement())))
+    assertThat(fits(snapshot, claim, victims::contains)).as(seed).isTrue();
+    for (Allocation victim : victims) {
+      assertThat(snapshot.gang(victim.unit())).as(seed).isSubsetOf(victims);
+      assertThat(fits(snapshot, claim, task -> victim.entitlement().outranks(task.entitlement())))
           .as("%s: lower ranks would do", seed)
           .isFalse();
       assertThat(
               fits(
-                  facts,
+                  snapshot,
                   claim,
                   task -> victims.contains(task) && !task.unit().equals(victim.unit())))
           .as("%s: %s could be spared", seed, victim.id())
@@ -128,9 +130,9 @@ class RoomPlannerTest {
     }
   }
 
-  private static boolean fits(Facts facts, RoomClaim claim, Predicate<Occupant> isGone) {
+  private static boolean fits(Facts snapshot, PendingTasks claim, Predicate<Allocation> isGone) {
     long places = 0;
-    for (Occupancy host : facts.instances()) {
+    for (InstanceAllocations host : snapshot.instances()) {
       Resources used = VictimRule.sum(host.tasks().stream().filter(isGone.negate()));
       places +=
           Math.min(
@@ -140,7 +142,7 @@ class RoomPlannerTest {
     return places >= claim.count();
   }
 
-  private static Occupancy filled(String id, Random random) {
+  private static InstanceAllocations filled(String id, Random random) {
     Instance instance =
         new Instance(
             id,
@@ -149,16 +151,16 @@ class RoomPlannerTest {
             new Free(SIZE, SIZE, new TreeSet<>()),
             new TreeMap<>(),
             new TreeMap<>());
-    List<Occupant> tasks = new ArrayList<>();
+    List<Allocation> tasks = new ArrayList<>();
     for (int index = 0; index < 10; index++) {
       Need need = need(random, 8);
       int precedence = random.nextInt(PRECEDENCE + 1);
-      Occupant.Kind kind = random.nextInt(3) == 0 ? Occupant.Kind.GANG : Occupant.Kind.TASK;
+      Allocation.Kind kind = random.nextInt(3) == 0 ? Allocation.Kind.GANG : Allocation.Kind.TASK;
       String group = kind.name() + precedence;
       if (need.cpu() <= instance.free().cpu() && need.memory() <= instance.free().memory()) {
         instance = instance.with(need, group);
         tasks.add(
-            new Occupant(
+            new Allocation(
                 id + "-" + index,
                 kind,
                 group,
@@ -169,7 +171,7 @@ class RoomPlannerTest {
                 null));
       }
     }
-    return new Occupancy(instance, tasks);
+    return new InstanceAllocations(instance, tasks);
   }
 
   private static Need need(Random random, int most) {
@@ -181,8 +183,8 @@ class RoomPlannerTest {
   }
 
   /** A cluster without services and quotas. */
-  private record Facts(List<Occupancy> instances, Reservations reservations)
-      implements ClusterFacts {
+  private record Facts(List<InstanceAllocations> instances, Reservations reservations)
+      implements ClusterSnapshot {
     @Override
     public Moment now() {
       return new Moment(100);
@@ -199,7 +201,7 @@ class RoomPlannerTest {
     }
 
     @Override
-    public Optional<Occupancy> instance(String id) {
+    public Optional<InstanceAllocations> instance(String id) {
       return instances.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
@@ -209,7 +211,7 @@ class RoomPlannerTest {
     }
 
     @Override
-    public List<Occupant> gang(String group) {
+    public List<Allocation> gang(String group) {
       return instances.stream()
           .flatMap(each -> each.tasks().stream())
           .filter(task -> task.group().equals(group))
@@ -217,12 +219,12 @@ class RoomPlannerTest {
     }
 
     @Override
-    public boolean isProtected(Occupant task) {
+    public boolean isProtected(Allocation task) {
       return false;
     }
 
     @Override
-    public boolean isHealthy(Occupant task) {
+    public boolean isHealthy(Allocation task) {
       return true;
     }
 
