@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import com.google.common.collect.Maps;
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -9,7 +10,6 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.WaitRecords;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;

@@ -1,9 +1,9 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Shelf;
-import dev.ordinal.manager.launch.WorkItem;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

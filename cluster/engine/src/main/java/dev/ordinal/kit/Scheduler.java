@@ -1,8 +1,8 @@
 package dev.ordinal.kit;
 
 import dev.ordinal.common.Internal;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.SchedulerFigures;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.ordinal.kit;
 
 import com.google.common.collect.ImmutableSortedMap;
-import dev.ordinal.manager.launch.TaskOptions;
-import dev.ordinal.manager.launch.TaskTemplate;
+import dev.ordinal.engine.work.TaskOptions;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;

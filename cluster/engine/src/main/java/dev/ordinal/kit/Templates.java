@@ -1,7 +1,7 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;

@@ -1,11 +1,11 @@
 package dev.ordinal.kit;
 
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.PreemptionRequest;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.preemption.PreemptionOptions;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,11 +19,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Claims room for the wishes of a policy that lack it. Any of them may preempt. Only the first
- * waits with a reservation, so the policy's order holds.
+ * Asks for preemption for the wishes of a policy that fit nowhere. Any of them may preempt. Only
+ * the first waits with a reservation, so the policy's order holds.
  */
 final class WishPreemption {
-  /** In one pass, for each precedence and share. */
+  /** One pass makes at most so many requests for each precedence and share. */
   private static final int REQUESTS_MAX = 100;
 
   private final Engine engine;
@@ -32,10 +32,10 @@ final class WishPreemption {
   private final List<Wish.Run> blocked = new ArrayList<>();
   private final Map<Terms, Integer> counts = new HashMap<>();
 
-  /** The names of the wishes that had reservations when the pass began. */
+  /** These wishes had reservations when the pass began. */
   private final Set<String> holders = new TreeSet<>();
 
-  /** Since when each of the blocked wishes has waited. */
+  /** Holds the time since which each blocked wish has waited. */
   private Map<String, Long> sinceMillis = Map.of();
 
   private record Terms(@Nullable String precedence, @Nullable String share) {}
@@ -43,15 +43,15 @@ final class WishPreemption {
   WishPreemption(Engine engine, Scheduler.Identity self) {
     this.engine = engine;
     this.self = self;
-    this.preemption = new Preemption(engine, self.cluster());
+    this.preemption = engine.preemption(self.cluster());
   }
 
-  /** The owner of a wish's reservations. */
+  /** Returns the owner of a wish's reservations. */
   String owner(String wish) {
     return self.group() + "/" + wish;
   }
 
-  /** Begins a pass, and releases the room of all wishes but the {@code open} ones. */
+  /** Begins a pass, and releases the reservations of all wishes but the {@code open} ones. */
   void begin(List<Wish.Run> open, Shares shares) {
     blocked.clear();
     counts.clear();

@@ -1,11 +1,11 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.repair.CounterAudit;
+import dev.ordinal.engine.repair.CounterRepair;
+import dev.ordinal.engine.repair.Discrepancy;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.CounterAudit;
-import dev.ordinal.manager.catalog.CounterRepair;
-import dev.ordinal.manager.catalog.Discrepancy;
 import dev.ordinal.manager.diagnosis.Phrases;
 import java.util.List;
 import picocli.CommandLine.Command;

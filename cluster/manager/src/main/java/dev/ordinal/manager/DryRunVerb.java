@@ -1,21 +1,21 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.plan.Allocation;
+import dev.ordinal.engine.preemption.plan.PreemptionPlan;
+import dev.ordinal.engine.quota.QuotaCheck;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.QuotaCheck;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
-import dev.ordinal.manager.preemption.Allocation;
-import dev.ordinal.manager.preemption.PreemptionPlan;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;

@@ -1,7 +1,7 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.engine.planning.PlacementExplanation;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.program.ClusterOptions;
 import dev.ordinal.terminal.Verb;

@@ -2,6 +2,7 @@ package dev.ordinal.manager;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
+import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.agents.CallerService;
@@ -9,7 +10,6 @@ import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.CounterRepair;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.exec.ExecService;

@@ -1,8 +1,8 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.engine.quota.SharingControl;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
-import dev.ordinal.manager.catalog.SharingControl;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

@@ -1,9 +1,9 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.engine.quota.SharingControl;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
-import dev.ordinal.manager.catalog.SharingControl;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.share.Quota;

@@ -1,9 +1,9 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.quota.SharingControl;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
-import dev.ordinal.manager.catalog.SharingControl;
 import dev.ordinal.manager.diagnosis.Phrases;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,9 +1,9 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import java.util.List;
 

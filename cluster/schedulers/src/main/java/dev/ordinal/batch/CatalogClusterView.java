@@ -4,14 +4,14 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.ClusterView;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.QuotaCheck;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.PreemptionOptions;
-import dev.ordinal.manager.preemption.Reservations;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
@@ -46,7 +46,7 @@ final class CatalogClusterView implements ClusterView {
     PreemptionOptions.Scope common = Preemption.scope(seen, cluster);
     this.scope =
         common == PreemptionOptions.Scope.NONE && queue.preemption()
-            ? PreemptionOptions.Scope.JOBS
+            ? PreemptionOptions.Scope.OWN_SCHEDULER
             : common;
     this.reservations = ReservationRows.in(seen, cluster);
     reservations.owners(Job.GROUP).forEach(owner -> Job.nameIn(owner).ifPresent(holders::add));
@@ -64,7 +64,7 @@ final class CatalogClusterView implements ClusterView {
     return scope;
   }
 
-  /** Whether the job has waited for the patience of the queue. */
+  /** Returns whether the job has waited for the patience of the queue. */
   boolean isOld(Candidate job) {
     return Duration.ofMillis(now.millis() - job.job().submittedAt().millis()).toSeconds()
         >= queue.patienceSeconds();

@@ -3,22 +3,16 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.manager.launch.NewTask;
-import dev.ordinal.manager.launch.TaskOptions;
-import dev.ordinal.manager.launch.TaskTemplate;
-import dev.ordinal.manager.launch.Where;
-import dev.ordinal.manager.launch.WorkItem;
+import dev.ordinal.engine.work.NewTask;
+import dev.ordinal.engine.work.TaskOptions;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.scheduler.chain.Fleet;
-import dev.ordinal.scheduler.chain.Instance;
-import dev.ordinal.scheduler.chain.Need;
-import dev.ordinal.scheduler.chain.Planner;
-import dev.ordinal.scheduler.chain.Rules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Turns what the queue has decided into items for the engine. */
 final class JobItems {
@@ -50,7 +44,7 @@ final class JobItems {
     places.forEach((number, instance) -> {
       String id = TaskTemplate.id(slice.origin(number), 0);
       ids.put(number, id);
-      tasks.add(new NewTask(template(job, number), id, new Planned(instance)));
+      tasks.add(new NewTask(template(job, number), id, new Where.Planned(instance)));
     });
     return changing(slice, slice.started(ids), tasks).usingReservation(job.job().group());
   }
@@ -60,20 +54,5 @@ final class JobItems {
     return WorkItem.of(before.job().name(), tasks)
         .onlyIf(now -> JobRows.isUnchanged(now, before))
         .writing((draft, _) -> JobRows.put(draft, before, after));
-  }
-
-  /** The planned instance. If another scheduler has filled it, the best one. */
-  private record Planned(String instance) implements Where.Search {
-    @Override
-    public Optional<Instance> next(Planner planner, Need need, Rules rules, List<Instance> taken) {
-      if (!taken.isEmpty()) {
-        return Optional.empty(); // An alternative would take room that a later job counts on.
-      }
-      Fleet fleet = planner.fleet();
-      return fleet
-          .instance(instance)
-          .filter(each -> Planner.obstacle(each, need, rules) == null)
-          .or(() -> planner.choose(need, rules, planner.choice(rules), List.of()));
-    }
   }
 }

@@ -8,12 +8,12 @@ import dev.ordinal.batch.plan.ClusterView;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Backoff;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.PreemptionRequest;
-import dev.ordinal.manager.launch.Where;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.PreemptionOptions;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decides by which means the jobs of a queue claim room from the engine. */
+/**
+ * Decides with which options the jobs of a queue ask the engine for preemption and reservations.
+ */
 final class JobPreemption {
   /** A job keeps its reservation when another becomes the first, so there can be several. */
   private static final int WAITING_MAX = 16;
@@ -32,12 +34,12 @@ final class JobPreemption {
 
   private final Preemption preemption;
 
-  /** By job. A job whose tasks keep failing must not preempt in a loop. */
+  /** Holds the pause of each job. A job whose tasks keep failing must not preempt in a loop. */
   private final Map<String, Pause> pauses = new HashMap<>();
 
   /**
-   * The lines whose first job has a waiting reservation in this pass: one for room, and one for
-   * each ceiling.
+   * The first job of these lines has a waiting reservation in this pass. One line waits for
+   * capacity, and one for each ceiling.
    */
   private final Set<String> served = new HashSet<>();
 
@@ -47,7 +49,7 @@ final class JobPreemption {
     this.preemption = preemption;
   }
 
-  /** The request for all waiting tasks of a job. */
+  /** Returns the request for all waiting tasks of a job. */
   static PreemptionRequest request(Candidate job) {
     int next = job.state().waiting(1).getFirst();
     Slice slice = job.state().slice(Slice.Id.ofTask(job.name(), next).index());
@@ -64,7 +66,7 @@ final class JobPreemption {
     return !preemption.reservations().owners(Job.GROUP).isEmpty();
   }
 
-  /** Empty if a claim would change nothing. */
+  /** Returns nothing if a request would change nothing. */
   Optional<PreemptionOptions> options(Turn turn, CatalogClusterView view) {
     if (turn.claim() == Turn.Claim.NOTHING) {
       return Optional.empty();
@@ -100,7 +102,10 @@ final class JobPreemption {
     return now.millis() < last.untilMillis;
   }
 
-  /** Returns whether anything has changed. {@code job} has the starts of its turn. */
+  /**
+   * Makes the job's request, and returns whether anything has changed. {@code job} includes the
+   * starts of its turn.
+   */
   boolean reserve(Turn turn, Candidate job, PreemptionOptions options) {
     boolean hasChanged = job.waiting() > 0 && preemption.reserve(request(job), options);
     if (preemption.reservations().of(job.job().group()).stream().anyMatch(Reservation::waits)) {
@@ -110,8 +115,8 @@ final class JobPreemption {
   }
 
   /**
-   * Begins a pass. It releases the room of jobs that no longer wait, or that the pass keeps from
-   * starting.
+   * Begins a pass. It releases the reservations of jobs that no longer wait, or that the pass keeps
+   * from starting.
    */
   void begin(QueuePlanner.Pass pass, Backlog backlog, ClusterView view) {
     served.clear();

@@ -8,19 +8,18 @@ import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.JobReview;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.Round;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.work.ItemTooLargeException;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.ItemTooLargeException;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.Round;
-import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.preemption.PreemptionOptions;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +52,7 @@ final class QueueRunner {
     this.cluster = cluster;
     this.index = new JobIndex(cluster);
     this.duty = new Duty(cluster);
-    this.preemption = new JobPreemption(new Preemption(engine, cluster));
+    this.preemption = new JobPreemption(engine.preemption(cluster));
   }
 
   JobIndex index() {

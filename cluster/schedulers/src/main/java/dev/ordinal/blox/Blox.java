@@ -1,10 +1,10 @@
 package dev.ordinal.blox;
 
+import dev.ordinal.engine.Engine;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.services.plan.Health;
 import java.net.InetSocketAddress;

@@ -5,6 +5,13 @@ import dev.ordinal.blox.model.Environment;
 import dev.ordinal.blox.plan.DaemonPlan;
 import dev.ordinal.blox.plan.EnvironmentReview;
 import dev.ordinal.blox.plan.EnvironmentService;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.Round;
+import dev.ordinal.engine.work.ItemResult;
+import dev.ordinal.engine.work.NewTask;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
@@ -15,13 +22,6 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.WaitRecords;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.ItemResult;
-import dev.ordinal.manager.launch.NewTask;
-import dev.ordinal.manager.launch.Round;
-import dev.ordinal.manager.launch.TaskTemplate;
-import dev.ordinal.manager.launch.Where;
-import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -33,7 +33,7 @@ import dev.ordinal.services.ServicePreemption;
 import dev.ordinal.services.TaskFacts;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.ServicePlan;
-import dev.ordinal.services.plan.Situation;
+import dev.ordinal.workload.EnvironmentWorkloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -91,7 +91,7 @@ public final class DaemonReconciler implements Reconciler {
         change.groups().stream()
             .map(Name::name)
             .filter(group -> Environment.isDaemon(group) && !group.contains("/"))
-            .map(group -> group.substring(Situation.ENVIRONMENT_GROUP.length()));
+            .map(group -> group.substring(EnvironmentWorkloads.GROUP.length()));
     return Stream.concat(change.on(Environment.SHELF).stream(), owners)
         .flatMap(name -> seen.on(Environment.SHELF, name).stream())
         .map(DaemonReconciler::item)
@@ -110,7 +110,7 @@ public final class DaemonReconciler implements Reconciler {
         .orElseGet(() -> {
           record(item, null);
           preemption.release(
-              seen, new Name(item.cluster(), Situation.ENVIRONMENT_GROUP + item.name()));
+              seen, new Name(item.cluster(), EnvironmentWorkloads.GROUP + item.name()));
           return Revisit.NEVER;
         });
   }

@@ -1,20 +1,20 @@
 package dev.ordinal.services;
 
 import dev.ordinal.common.Internal;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.quota.QuotaCheck;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.PreemptionRequest;
-import dev.ordinal.manager.launch.QuotaCheck;
-import dev.ordinal.manager.launch.TaskTemplate;
-import dev.ordinal.manager.launch.Where;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.ServiceDemand;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Fleet;
@@ -33,17 +33,17 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Claims room for the services or daemons that lack it, and releases what they no longer need. For
- * one thread.
+ * Asks for preemption and reservations for services and daemons, and releases what they no longer
+ * need. For one thread.
  */
 @Internal
 public final class ServicePreemption {
   private final Engine engine;
 
-  /** By cluster. */
+  /** Each cluster has its own preemption. */
   private final Map<String, Preemption> byCluster = new HashMap<>();
 
-  /** Since when each group has lacked room. */
+  /** Holds the time since which each group has been blocked. */
   private final Map<Name, Long> sinceMillis = new HashMap<>();
 
   public ServicePreemption(Engine engine) {
@@ -51,10 +51,10 @@ public final class ServicePreemption {
   }
 
   private Preemption preemption(String cluster) {
-    return byCluster.computeIfAbsent(cluster, _ -> new Preemption(engine, cluster));
+    return byCluster.computeIfAbsent(cluster, _ -> engine.preemption(cluster));
   }
 
-  /** Claims room for tasks that may go anywhere, unless one can start. Returns whether none can. */
+  /** Reserves for tasks that may go anywhere, unless one can start. Returns whether none can. */
   boolean reserve(TaskTemplate tasks, int count, Predicate<Catalog> isWanted) {
     Need need = Needs.of(tasks.definition());
     boolean isBlocked =
@@ -69,7 +69,7 @@ public final class ServicePreemption {
     return isBlocked;
   }
 
-  /** The same for a daemon on these instances. Returns whether it lacks room on any. */
+  /** Reserves for a daemon on these instances. Returns whether it is blocked on any. */
   public boolean reserveOn(
       TaskTemplate tasks, List<String> instances, Predicate<Catalog> isWanted) {
     Need need = Needs.of(tasks.definition());
@@ -158,7 +158,7 @@ public final class ServicePreemption {
     trim(seen, group, false, _ -> false);
   }
 
-  /** Between its starts, a group keeps only the room of its own tasks. */
+  /** A group that starts nothing keeps only its reservations for replacements. */
   private void trim(Catalog seen, Name group, boolean isStarting, Predicate<Reservation> isNeeded) {
     if (!isStarting) {
       sinceMillis.remove(group);

@@ -1,5 +1,7 @@
 package dev.ordinal.services;
 
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
@@ -7,10 +9,8 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
-import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
@@ -251,7 +251,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
 
     private Optional<WaitReason> refusal(ServiceDemand demand) {
       Service service = managed.service();
-      return Sharing.refusal(
+      return QuotaCheck.refusalByUsage(
           seen,
           service.clusterName(),
           ServiceRecords.entitlement(seen, service),

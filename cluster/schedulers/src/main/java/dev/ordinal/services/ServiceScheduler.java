@@ -1,9 +1,9 @@
 package dev.ordinal.services;
 
+import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.services.plan.Health;

@@ -1,16 +1,16 @@
 package dev.ordinal.services;
 
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.Round;
+import dev.ordinal.engine.work.ItemResult;
+import dev.ordinal.engine.work.NewTask;
+import dev.ordinal.engine.work.TaskOptions;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ServiceRecords;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.ItemResult;
-import dev.ordinal.manager.launch.NewTask;
-import dev.ordinal.manager.launch.Round;
-import dev.ordinal.manager.launch.TaskOptions;
-import dev.ordinal.manager.launch.TaskTemplate;
-import dev.ordinal.manager.launch.Where;
-import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;

@@ -10,7 +10,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.NoEffect;
-import dev.ordinal.services.plan.Situation;
+import dev.ordinal.workload.EnvironmentWorkloads;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -112,7 +112,7 @@ public final class TaskFacts {
                 .filter(task -> state.agentConnected() || !task.progress().isToStop())
                 .anyMatch(task ->
                     !daemons.contains(task.group())
-                        && !task.group().startsWith(Situation.ENVIRONMENT_GROUP)))
+                        && !task.group().startsWith(EnvironmentWorkloads.GROUP)))
         .map(InstanceState::id)
         .collect(Collectors.toCollection(TreeSet::new));
   }

@@ -6,6 +6,7 @@ import dev.ordinal.blox.DaemonReconciler;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Internal;
+import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Scheduler;
@@ -16,7 +17,6 @@ import dev.ordinal.manager.audit.Promises;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
@@ -198,7 +198,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** The state after all commits so far. It is also available while there is no leader. */
   public Catalog catalog() {
-    return store.launches().awaitCatalog(journal.lastOrder());
+    return store.await(journal.lastOrder());
   }
 
   /** All tasks, also those that have stopped. */

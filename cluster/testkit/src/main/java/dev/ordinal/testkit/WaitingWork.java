@@ -2,7 +2,7 @@ package dev.ordinal.testkit;
 
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Submissions;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

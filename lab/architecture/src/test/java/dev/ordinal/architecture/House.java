@@ -1,8 +1,15 @@
 package dev.ordinal.architecture;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import com.tngtech.archunit.library.dependencies.syntax.GivenSlices;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Which packages are which: the map of ARCHITECTURE.md, in the form that the rules read. */
 final class House {
@@ -21,6 +28,7 @@ final class House {
     "dev.ordinal.console.view..",
     "dev.ordinal.demo.model..",
     "dev.ordinal.ecscli.compose..",
+    "dev.ordinal.engine.preemption.plan..",
     "dev.ordinal.experiment.cell..",
     "dev.ordinal.experiment.placement..",
     "dev.ordinal.journal.backup..",
@@ -39,8 +47,8 @@ final class House {
     "dev.ordinal.manager.diagnosis..",
     "dev.ordinal.manager.model..",
     "dev.ordinal.manager.placement..",
-    "dev.ordinal.manager.preemption..",
     "dev.ordinal.manager.protocol..",
+    "dev.ordinal.manager.reservation..",
     "dev.ordinal.manager.share..",
     "dev.ordinal.manager.waiting..",
     "dev.ordinal.replay.measure..",
@@ -72,5 +80,26 @@ final class House {
   /** Every class of the normal jars, except for generated code. */
   static JavaClasses production() {
     return PRODUCTION;
+  }
+
+  /** Cuts the packages that match into slices. The pattern's first group names the slice. */
+  static GivenSlices slices(String packages) {
+    Pattern pattern = Pattern.compile(packages);
+    return SlicesRuleDefinition.slices()
+        .assignedFrom(
+            new SliceAssignment() {
+              @Override
+              public SliceIdentifier getIdentifierOf(JavaClass type) {
+                Matcher name = pattern.matcher(type.getPackageName());
+                return name.matches()
+                    ? SliceIdentifier.of(name.group(1))
+                    : SliceIdentifier.ignore();
+              }
+
+              @Override
+              public String getDescription() {
+                return packages;
+              }
+            });
   }
 }

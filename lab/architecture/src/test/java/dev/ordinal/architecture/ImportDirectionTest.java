@@ -47,10 +47,16 @@ class ImportDirectionTest {
     }
   }
 
-  /** Where a module has several of them, such as {@code schedulers}, Maven does not see it. */
+  /**
+   * Maven does not see a cycle within a module that has several top packages. The packages below
+   * {@code manager} belong to different modules, so each counts by itself.
+   */
   @Test
   void packagesAtTheTopFormNoCycle() {
-    slices().matching("dev.ordinal.(*)..").should().beFreeOfCycles().check(House.production());
+    House.slices("dev\\.ordinal\\.(manager\\.\\w+|\\w+).*")
+        .should()
+        .beFreeOfCycles()
+        .check(House.production());
   }
 
   @Test
@@ -84,6 +90,8 @@ class ImportDirectionTest {
             "dev.ordinal.services..",
             "dev.ordinal.blox..",
             "dev.ordinal.kit..",
+            "dev.ordinal.engine..",
+            "dev.ordinal.workload..",
             "dev.ordinal.batch..",
             "dev.ordinal.cloud..",
             "dev.ordinal.ecscli..",

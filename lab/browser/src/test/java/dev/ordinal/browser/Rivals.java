@@ -1,11 +1,11 @@
 package dev.ordinal.browser;
 
 import com.google.common.collect.Lists;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.TaskRequests;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.TaskRequests;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;

@@ -2,10 +2,10 @@ package dev.ordinal.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.Engine;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;

@@ -2,12 +2,12 @@ package dev.ordinal.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Launch;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Conflict;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;

@@ -3,8 +3,8 @@ package dev.ordinal.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.engine.planning.PlacementExplanation;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.PlacementExplanation;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;

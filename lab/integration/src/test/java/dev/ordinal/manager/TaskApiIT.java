@@ -2,10 +2,10 @@ package dev.ordinal.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.TaskRequests;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.TaskRequests;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskDefinition;

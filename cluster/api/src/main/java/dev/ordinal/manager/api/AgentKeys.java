@@ -1,12 +1,12 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Shelf;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.EcsException;
 import java.util.Optional;
 

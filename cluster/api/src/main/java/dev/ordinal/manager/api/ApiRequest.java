@@ -1,11 +1,11 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.hash.Hashing;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.json.WireJson;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.ResourceName;

@@ -13,9 +13,9 @@ import static dev.ordinal.manager.api.Guard.writes;
 import static dev.ordinal.manager.api.Guard.writesAll;
 
 import com.google.common.collect.Sets;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.TaskRequests;
 import dev.ordinal.manager.fields.RequestCheck;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.TaskRequests;
 import dev.ordinal.manager.model.EcsException;
 import java.util.Set;
 import java.util.SortedMap;

@@ -2,11 +2,11 @@ package dev.ordinal.manager.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.json.Times;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.EventFormat;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;

@@ -1,10 +1,10 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.engine.repair.CounterAudit;
+import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
-import dev.ordinal.manager.catalog.CounterAudit;
-import dev.ordinal.manager.catalog.CounterRepair;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;

@@ -1,15 +1,15 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
+import dev.ordinal.engine.TaskRequests;
+import dev.ordinal.engine.planning.PlacementExplanation;
+import dev.ordinal.engine.work.NoPlace;
+import dev.ordinal.engine.work.TaskOptions;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.NoPlace;
-import dev.ordinal.manager.launch.PlacementExplanation;
-import dev.ordinal.manager.launch.TaskOptions;
-import dev.ordinal.manager.launch.TaskRequests;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.Cluster;

@@ -1,12 +1,12 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
+import dev.ordinal.engine.preemption.ReplacementReservations;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.ReplacementReservations;
 import dev.ordinal.manager.catalog.StoreErrors;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;

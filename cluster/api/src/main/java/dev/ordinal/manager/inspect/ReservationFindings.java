@@ -5,7 +5,7 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.engine.quota.ShareTotals;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.catalog.ShareTotals;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;

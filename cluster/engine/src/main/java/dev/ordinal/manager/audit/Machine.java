@@ -7,7 +7,7 @@ import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ContainerInstance.Status;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.placement.Held;
-import dev.ordinal.manager.preemption.Slot;
+import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.Locale;

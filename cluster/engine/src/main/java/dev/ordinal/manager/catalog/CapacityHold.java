@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The room that one holder has on a cluster's instances.
+ * Describes what one holder has taken with {@link ClusterStore#hold}.
  *
  * @param rooms by instance
  */
@@ -31,7 +31,7 @@ record CapacityHold(Catalog seen, String cluster, String holder, SortedMap<Strin
     return rooms.isEmpty();
   }
 
-  /** The lease of all this room. */
+  /** Returns the lease of the hold. */
   long lease() {
     return rooms.values().iterator().next().lease();
   }
@@ -41,7 +41,7 @@ record CapacityHold(Catalog seen, String cluster, String holder, SortedMap<Strin
     return become(new TreeMap<>(), 0);
   }
 
-  /** Changes the held room to exactly {@code wanted}; new room is held under {@code lease}. */
+  /** Changes the hold to exactly {@code wanted}. New instances are held under {@code lease}. */
   Group become(SortedMap<String, Amount> wanted, long lease) {
     Group.Builder group = Group.builder();
     SortedSet<String> instances = new TreeSet<>(rooms.keySet());
@@ -52,7 +52,6 @@ record CapacityHold(Catalog seen, String cluster, String holder, SortedMap<Strin
       Amount has = wanted.getOrDefault(instance, Amount.NONE);
       long under = before == null ? lease : before.lease();
       // A deregistered instance has no counters, so nothing is claimed there.
-      // A deregistered instance has no counters.
       if (seen.view().get(Keys.freeCpu(cluster, instance)).isPresent()) {
         claim(group, Keys.freeCpu(cluster, instance), had.cpu() - has.cpu(), under);
         claim(group, Keys.freeMemory(cluster, instance), had.memory() - has.memory(), under);

@@ -14,7 +14,7 @@ record CapacityHolds(ClusterStore store, OrdinalClient client) {
       Catalog seen, ReservationOwner who, SortedMap<String, Amount> wanted, Duration time) {
     CapacityHold held = CapacityHold.of(seen, who.cluster(), who.group());
     Transaction.Builder transaction =
-        Transaction.reading(seen.view()).read(Keys.on(who.shelf(), who.record()));
+        Transaction.reading(seen.view()).read(who.shelf().key(who.record()));
     if (!held.isEmpty()) {
       return store.isDone(
           client.commit(transaction.group(held.become(wanted, held.lease())).build()));

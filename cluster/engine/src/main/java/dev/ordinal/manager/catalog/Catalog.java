@@ -4,6 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.CapacityProvider;
@@ -52,11 +53,13 @@ public class Catalog {
     this.documents = documents;
   }
 
-  ReadView view() {
+  @Internal
+  public ReadView view() {
     return view;
   }
 
-  Documents documents() {
+  @Internal
+  public Documents documents() {
     return documents;
   }
 
@@ -145,7 +148,7 @@ public class Catalog {
   /** The instance with its free resources, tasks and connection. */
   public Optional<InstanceState> instanceState(String cluster, String instance) {
     return view.get(Keys.INSTANCES.key(cluster, instance))
-        .map(row -> InstanceRows.read(this, cluster, row).state());
+        .map(row -> InstanceRows.read(view, documents, cluster, row).state());
   }
 
   /** All instances of a cluster by ID, including deregistered ones. */
@@ -156,7 +159,7 @@ public class Catalog {
   /** The same from the ID {@code first} on. */
   public Stream<InstanceState> instanceStatesFrom(String cluster, String first) {
     return view.scan(Keys.INSTANCES.from(first, cluster))
-        .map(row -> InstanceRows.read(this, cluster, row).state());
+        .map(row -> InstanceRows.read(view, documents, cluster, row).state());
   }
 
   /** The instances of a cluster, without deregistered ones, in the form that placement uses. */
@@ -479,12 +482,12 @@ public class Catalog {
 
   /** A record that another client of the store keeps; empty also if it is unreadable. */
   public <T> Optional<T> on(Shelf<T> shelf, String name) {
-    return view.get(Keys.on(shelf, name)).flatMap(row -> documents.tryRead(row, shelf.type()));
+    return view.get(shelf.key(name)).flatMap(row -> documents.tryRead(row, shelf.type()));
   }
 
   /** The records on the shelf and in its folders, by key. An unreadable row is logged once. */
   public <T> List<T> all(Shelf<T> shelf) {
-    return readable(Keys.all(shelf), shelf.type()).toList();
+    return readable(shelf.range(), shelf.type()).toList();
   }
 
   private <T> Stream<T> readable(KeyRange range, Class<T> type) {

@@ -1,33 +1,26 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Group;
-import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.share.Charge;
 import dev.ordinal.manager.share.Resources;
-import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.GpuTask;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * What a launch takes, and what the task's end gives back. The task stores the CPU and memory that
@@ -40,106 +33,72 @@ public final class Charges {
   private Charges() {}
 
   /** A usage counter has no bounds, so it never refuses a refund. */
-  static Counter usageCounter(long used) {
+  public static Counter usageCounter(long used) {
     return new Counter(used, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 
-  /** The tasks with the size that the launch takes, even if their scheduler has written another. */
-  static List<Task> recordedIn(List<Task> places, Need need) {
-    String cpu = Long.toString(need.cpu());
-    String memory = Long.toString(need.memory());
-    List<Task> sized = new ArrayList<>(places);
-    sized.replaceAll(task -> task.withSize(cpu, memory));
-    return List.copyOf(sized);
-  }
-
   /** The row of a new task. */
-  static Placed placed(Catalog seen, Task task, Need need) {
+  public static Placed placed(Catalog seen, Task task, Need need) {
     String share = task.entitlement().share();
     boolean isCounted = Sharing.policy(seen, task.clusterName()).counts(share);
     return Placed.of(
         task, GpuTask.of(need), isCounted ? new Charge(share, Resources.of(need)) : null);
   }
 
-  /**
-   * Makes the store refuse {@code group} at a ceiling, during a pause, or if the policy has
-   * changed. Guards do not see the operations of their own group, so they cover all launches
-   * together.
-   *
-   * @param launches of one cluster
-   * @return the additions to usage counters
-   */
-  static List<Operation> admit(Catalog seen, List<Launch> launches, Group.Builder group) {
-    if (launches.isEmpty()) {
-      return List.of();
-    }
-    String cluster = launches.getFirst().task().clusterName();
-    Key key = Keys.SHARING.key(cluster);
-    group.read(new Group.ReadKey(key, seen.view().order()));
-    SharingPolicy policy = Sharing.policy(seen, cluster);
-    Map<String, Resources> totals = new TreeMap<>();
-    for (Launch launch : launches) {
-      Entitlement who = launch.task().entitlement();
-      if (policy.isPaused(who.scheduler())) {
-        group.require(Guard.absent(key)); // Never holds.
-      }
-      if (policy.counts(who.share())) {
-        totals.merge(who.share(), Resources.of(launch.need()), Resources::plus);
-      }
-    }
-    List<Operation> additions = new ArrayList<>();
-    totals.forEach((share, total) ->
-        additions.addAll(
-            add(cluster, share, total, policy.quota(share).ceiling(), group::require)));
-    return additions;
-  }
-
-  /**
-   * The additions to a share's counters. {@code guards} gets what keeps them within the ceiling.
-   */
-  static List<Operation> add(
-      String cluster, String share, Resources amount, Resources ceiling, Consumer<Guard> guards) {
+  /** Returns the operations that add a charge to the counters of its share. */
+  public static List<Operation> add(String cluster, Charge charge) {
     List<Operation> additions = new ArrayList<>();
     for (Resources.Kind kind : Resources.Kind.values()) {
-      if (amount.get(kind) != 0) {
-        Key counter = Sharing.usageKey(cluster, share, kind);
-        additions.add(Operation.add(counter, amount.get(kind)));
-        if (ceiling.get(kind) < Resources.NO_LIMIT) {
-          guards.accept(Guard.counterAtMost(counter, ceiling.get(kind) - amount.get(kind)));
-        }
+      long amount = charge.amount().get(kind);
+      if (amount != 0) {
+        additions.add(Operation.add(Sharing.usageKey(cluster, charge.share(), kind), amount));
       }
     }
     return additions;
   }
 
-  static Alternative addedTo(Alternative launch, List<Operation> charges) {
-    if (charges.isEmpty()) {
-      return launch;
-    }
-    List<Operation> operations = new ArrayList<>(launch.operations());
-    operations.addAll(charges);
-    return new Alternative(launch.guards(), operations);
+  /** Returns whether the task's share has a quota that does not count the task yet. */
+  public static boolean isUncharged(Catalog seen, Task task) {
+    return Sharing.policy(seen, task.clusterName()).counts(task.entitlement().share())
+        && stored(seen, task).filter(placed -> placed.charge() == null).isPresent();
   }
 
-  static Key placedKey(Task task) {
+  /** Returns what a task adds to the usage of its share. */
+  public static Charge of(Catalog seen, Task task) {
+    return new Charge(task.entitlement().share(), Resources.of(taken(seen, task)));
+  }
+
+  /** Begins a group that charges a task which {@linkplain #isUncharged is uncharged}. */
+  public static Group.Builder chargeLate(Catalog seen, Task task) {
+    Charge charge = of(seen, task);
+    Placed before = stored(seen, task).orElseThrow();
+    Placed after =
+        new Placed(
+            before.group(), before.lastStatus(), before.desiredStatus(), before.size(), charge);
+    Group.Builder group = Group.builder().read(Keys.SHARING.key(task.clusterName()));
+    add(task.clusterName(), charge).forEach(group::operation);
+    return group.operation(Operation.put(placedKey(task), Documents.write(after)));
+  }
+
+  public static Key placedKey(Task task) {
     return Keys.PLACED.key(task.clusterName(), task.instanceId(), task.id());
   }
 
   /** The row of a task that has not stopped; empty if it is missing or unreadable. */
-  static Optional<Placed> stored(Catalog seen, Task task) {
+  public static Optional<Placed> stored(Catalog seen, Task task) {
     return seen.view()
         .get(placedKey(task))
         .flatMap(row -> seen.documents().tryRead(row, Placed.class));
   }
 
   /** The row with the task's new status, and the same charges. */
-  static Placed updated(Catalog seen, Task task) {
+  public static Placed updated(Catalog seen, Task task) {
     GpuTask size = task.gpuIds().isEmpty() ? null : GpuTask.of(taken(seen, task));
     return Placed.of(task, size, stored(seen, task).map(Placed::charge).orElse(null));
   }
 
   /** What a task has taken from its instance. The definition supplies what is not stored. */
-  static Need taken(Catalog seen, Task task) {
+  public static Need taken(Catalog seen, Task task) {
     Need defined =
         definition(seen, task)
             .map(definition -> Needs.of(task, definition))
@@ -152,7 +111,7 @@ public final class Charges {
   }
 
   /** Only the CPU and memory of {@link #taken}, which rarely needs the definition. */
-  static Resources size(Catalog seen, Task task) {
+  public static Resources size(Catalog seen, Task task) {
     if (task.cpu() != null && task.memory() != null) {
       return new Resources(Long.parseLong(task.cpu()), Long.parseLong(task.memory()), 0);
     }
@@ -184,7 +143,7 @@ public final class Charges {
   }
 
   /** Whether the row of a port or a GPU names this task. */
-  static boolean isOwner(Task task, Row row) {
+  public static boolean isOwner(Task task, Row row) {
     return row.content().equals(Value.of(task.id()));
   }
 
@@ -195,14 +154,8 @@ public final class Charges {
     Need need = taken(seen, task);
     stored(seen, task)
         .map(Placed::charge)
-        .ifPresent(charge ->
-            add(
-                    cluster,
-                    charge.share(),
-                    charge.amount().times(-1),
-                    Resources.UNLIMITED,
-                    view::require)
-                .forEach(view::operation));
+        .map(charge -> new Charge(charge.share(), charge.amount().times(-1)))
+        .ifPresent(refund -> add(cluster, refund).forEach(view::operation));
     view.delete(placedKey(task));
     view.add(Keys.freeCpu(cluster, instance), need.cpu());
     view.add(Keys.freeMemory(cluster, instance), need.memory());

@@ -3,7 +3,7 @@ package dev.ordinal.manager.catalog;
 import com.google.common.collect.Interner;
 import com.google.common.collect.Interners;
 import com.google.common.collect.Maps;
-import dev.ordinal.manager.preemption.Reservations;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.RankingCache;

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.catalog;
 
+import static dev.ordinal.manager.catalog.EngineForwards.ENGINE;
+
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Key;
@@ -166,15 +168,11 @@ public final class ClusterStore implements AutoCloseable {
     return StartupChecks.firstRead(mirror, this::heard);
   }
 
-  /** Waits until {@link #latest} includes {@code order}. */
-  void await(OrderId order) {
-    Catalog _ = reach(order);
-  }
-
-  /** The same, and returns a state at {@code order} or later. */
-  Catalog reach(OrderId order) {
+  /** Waits until {@link #latest} includes {@code order}, and returns it. */
+  @Internal
+  public Catalog await(long order) {
     Catalog here = latest();
-    return here.order() < order.value() ? heard(mirror.awaitOrder(order)) : here;
+    return here.order() < order ? heard(mirror.awaitOrder(OrderId.of(order))) : here;
   }
 
   private Catalog heard(CompletableFuture<Mirror.View> view) {
@@ -332,7 +330,7 @@ public final class ClusterStore implements AutoCloseable {
     }
     return switch (done.outcome()) {
       case Outcome.Committed committed -> {
-        await(committed.order());
+        Catalog _ = await(committed.order().value());
         yield done.value();
       }
       case Outcome.Refused refused when isAtLimit(refused) ->
@@ -380,7 +378,7 @@ public final class ClusterStore implements AutoCloseable {
    * @return whether all were placed
    */
   public boolean launch(Catalog seen, List<Launch> launches, boolean together) {
-    return launches().commit(seen, launches, together, null);
+    return ENGINE.launch(this, seen, launches, together, null);
   }
 
   /**
@@ -390,7 +388,7 @@ public final class ClusterStore implements AutoCloseable {
    * @return the tasks as they are stored; empty: none was placed
    */
   public Optional<List<Versioned<Task>>> launchAll(Premises premises, List<Launch> launches) {
-    return launches().commitAll(premises, launches);
+    return ENGINE.launchAll(this, premises, launches);
   }
 
   /**
@@ -401,15 +399,15 @@ public final class ClusterStore implements AutoCloseable {
    */
   public boolean launch(Catalog seen, List<Launch> launches, RecordUpdate<?> kept) {
     Task first = launches.getFirst().task();
-    return launches()
-        .commit(
-            seen,
-            launches,
-            true,
-            draft -> {
-              draft.giveBack(seen, first.clusterName(), first.group());
-              kept.writeTo(draft);
-            });
+    return ENGINE.launch(
+        this,
+        seen,
+        launches,
+        true,
+        draft -> {
+          draft.giveBack(seen, first.clusterName(), first.group());
+          kept.writeTo(draft);
+        });
   }
 
   /**
@@ -440,17 +438,22 @@ public final class ClusterStore implements AutoCloseable {
     return client.host();
   }
 
-  /** The way into the store for all launches. */
   @Internal
-  public LaunchSender launches() {
-    return new LaunchSender(this, client, tally, labels);
+  public Map<String, String> labels() {
+    return labels;
+  }
+
+  @Internal
+  public LaunchTally tally() {
+    return tally;
   }
 
   /** Waits until the local copy includes the commit. Returns whether all groups were accepted. */
-  boolean isDone(Outcome outcome) {
+  @Internal
+  public boolean isDone(Outcome outcome) {
     return switch (outcome) {
       case Outcome.Committed(OrderId order, List<GroupOutcome> groups) -> {
-        await(order);
+        Catalog _ = await(order.value());
         yield groups.stream().allMatch(GroupOutcome::isAccepted);
       }
       case Outcome.Refused _, Outcome.TooOld _ -> false;

@@ -5,12 +5,15 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.preemption.InstanceAllocations;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -20,7 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * so most records are parsed once and kept as long as their row. Tasks are too many for that, so
  * their cache is bounded.
  */
-final class Documents {
+@Internal
+public final class Documents {
   private static final JsonMapper MAPPER = Times.MILLIS.mapper();
 
   /** A cached task takes about 3 KiB, so the cache takes at most a fifth of the heap. */
@@ -41,23 +45,19 @@ final class Documents {
 
   private final UnreadableRows unreadable = new UnreadableRows();
 
-  private final Cache<InstanceState, InstanceAllocations> occupancies =
-      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+  /** Holds what readers have derived from each instance, by the type of the result. */
+  private final Map<Class<?>, Cache<InstanceState, Object>> derived = new ConcurrentHashMap<>();
 
-  private final Cache<InstanceState, ShareTotals> totals =
-      Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
-
-  /** What {@link CatalogSnapshot} has read of the tasks of each instance, until that changes. */
-  Cache<InstanceState, InstanceAllocations> occupancies() {
-    return occupancies;
+  /** Returns what {@code derive} computes for an instance, and keeps it until that changes. */
+  public <T> T derived(InstanceState state, Class<T> type, Supplier<T> derive) {
+    return type.cast(
+        derived
+            .computeIfAbsent(
+                type, _ -> Caffeine.newBuilder().weakKeys().executor(Runnable::run).build())
+            .get(state, _ -> derive.get()));
   }
 
-  /** The totals of each instance, until it changes. */
-  Cache<InstanceState, ShareTotals> totals() {
-    return totals;
-  }
-
-  UnreadableRows unreadable() {
+  public UnreadableRows unreadable() {
     return unreadable;
   }
 
@@ -72,16 +72,16 @@ final class Documents {
   }
 
   /** The time for the records that are written now. */
-  Moment now() {
+  public Moment now() {
     return new Moment(clock.millis());
   }
 
-  static Value write(Object document) {
+  public static Value write(Object document) {
     return Value.of(MAPPER.writeValueAsBytes(document));
   }
 
   /** Also caches the task, so that its row need not be parsed when it arrives. */
-  Value write(Key key, Task task) {
+  public Value write(Key key, Task task) {
     Value value = write(task);
     tasks.put(key.hashCode(), value, task);
     return value;
@@ -100,7 +100,7 @@ final class Documents {
   }
 
   /** Empty if the row is unreadable, which is logged once. */
-  <T> Optional<T> tryRead(Row row, Class<T> type) {
+  public <T> Optional<T> tryRead(Row row, Class<T> type) {
     return unreadable.tolerating(row.key()::text, () -> Optional.of(read(row, type)));
   }
 
@@ -108,7 +108,7 @@ final class Documents {
    * The same for a type that has only some of the row's fields. The cache stays free for the whole
    * record.
    */
-  <T> Optional<T> tryReadPart(Row row, Class<T> type) {
+  public <T> Optional<T> tryReadPart(Row row, Class<T> type) {
     return unreadable.tolerating(row.key()::text, () -> Optional.of(whole(row.value(), type)));
   }
 
@@ -122,7 +122,7 @@ final class Documents {
   }
 
   /** Leaves out the unreadable rows, and logs each once. */
-  <T> Stream<Versioned<T>> readable(Stream<Row> rows, Class<T> type) {
+  public <T> Stream<Versioned<T>> readable(Stream<Row> rows, Class<T> type) {
     return rows.map(
             row -> unreadable.tolerating(row.key()::text, () -> Optional.of(versioned(row, type))))
         .mapMulti(Optional::ifPresent);

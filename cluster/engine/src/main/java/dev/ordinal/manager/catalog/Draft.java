@@ -43,7 +43,8 @@ public final class Draft extends Catalog {
   /** The scheduler that makes the changes; null: another program. */
   private final @Nullable String scheduler;
 
-  Draft(TransactionView view, Documents documents) {
+  @Internal
+  public Draft(TransactionView view, Documents documents) {
     this(view, documents, null);
   }
 
@@ -53,7 +54,8 @@ public final class Draft extends Catalog {
     this.view = view;
   }
 
-  TransactionView writes() {
+  @Internal
+  public TransactionView writes() {
     return view;
   }
 
@@ -159,16 +161,16 @@ public final class Draft extends Catalog {
   }
 
   public <T> void put(Shelf<T> shelf, String name, T record) {
-    view.put(Keys.on(shelf, name), Documents.write(record));
+    view.put(shelf.key(name), Documents.write(record));
   }
 
   public void delete(Shelf<?> shelf, String name) {
-    view.delete(Keys.on(shelf, name));
+    view.delete(shelf.key(name));
   }
 
   /** Deletes all records on the shelf and in its folders. */
   public void deleteAll(Shelf<?> shelf) {
-    view.deleteRange(Keys.all(shelf));
+    view.deleteRange(shelf.range());
   }
 
   /** Replaces the tags of a resource. Whoever creates a resource calls this, even without tags. */

@@ -11,24 +11,26 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Collects reads and writes as one group of a transaction that has several. */
-final class GroupView implements TransactionView {
+@Internal
+public final class GroupView implements TransactionView {
   private final ReadView source;
   private final Group.Builder group = Group.builder();
   private final Set<Key> keys = new HashSet<>();
   private int operations;
   private long valueBytes;
 
-  GroupView(ReadView source) {
+  public GroupView(ReadView source) {
     this.source = source;
   }
 
-  Group group() {
+  public Group group() {
     return group.build();
   }
 

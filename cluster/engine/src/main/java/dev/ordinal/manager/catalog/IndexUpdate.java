@@ -6,8 +6,8 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Touched.Assignment;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.preemption.Reservation;
-import dev.ordinal.manager.preemption.Reservations;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.scheduler.chain.Free;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -208,7 +208,8 @@ final class IndexUpdate {
 
   private @Nullable InstanceRows read(Name name) {
     Optional<Row> row = after.view().get(Keys.INSTANCES.key(name.cluster(), name.name()));
-    return row.map(it -> InstanceRows.read(after, name.cluster(), it)).orElse(null);
+    return row.map(it -> InstanceRows.read(after.view(), after.documents(), name.cluster(), it))
+        .orElse(null);
   }
 
   /** A malformed row must not keep the rest of its transaction from being indexed. */

@@ -47,8 +47,7 @@ record InstanceRows(
       List<Key> gpuKeys) {}
 
   /** Reads all rows of the instance whose record is {@code row}. */
-  static InstanceRows read(Catalog catalog, String cluster, Row row) {
-    ReadView view = catalog.view();
+  static InstanceRows read(ReadView view, Documents documents, String cluster, Row row) {
     String id = Keys.last(row.key());
     Optional<Row> agent = view.get(Keys.AGENTS.key(cluster, id));
     long version = Math.max(version(row), version(agent.orElse(null)));
@@ -57,7 +56,7 @@ record InstanceRows(
       ports.add(port(taken.key()));
       version = Math.max(version, version(taken));
     }
-    ContainerInstance instance = catalog.documents().read(row, ContainerInstance.class);
+    ContainerInstance instance = documents.read(row, ContainerInstance.class);
     List<Key> gpuKeys = new ArrayList<>();
     List<Gpu> gpus = new ArrayList<>();
     for (String gpu : instance.gpuIds()) {
@@ -71,7 +70,7 @@ record InstanceRows(
         view.get(Keys.freeMemory(cluster, id)).orElse(null),
         List.copyOf(gpus),
         placed,
-        placed.stream().map(each -> catalog.documents().read(each, Placed.class)).toList());
+        placed.stream().map(each -> documents.read(each, Placed.class)).toList());
   }
 
   static Port port(Key key) {

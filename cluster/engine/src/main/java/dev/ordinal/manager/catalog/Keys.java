@@ -134,31 +134,31 @@ public enum Keys {
     return parts.size() == 4 && parts.get(1).equals(TASKS.word);
   }
 
-  static Key count(String cluster, ClusterCounter tally) {
+  public static Key count(String cluster, ClusterCounter tally) {
     return COUNTS.key(cluster, tally.name().toLowerCase(Locale.ROOT));
   }
 
-  static Key freeCpu(String cluster, String instance) {
+  public static Key freeCpu(String cluster, String instance) {
     return FREE.key(cluster, instance, CPU);
   }
 
-  static Key freeMemory(String cluster, String instance) {
+  public static Key freeMemory(String cluster, String instance) {
     return FREE.key(cluster, instance, MEMORY);
   }
 
-  static Key port(String cluster, String instance, Port port) {
+  public static Key port(String cluster, String instance, Port port) {
     String protocol = port.protocol().name().toLowerCase(Locale.ROOT);
     return PORTS.key(cluster, instance, protocol, Integer.toString(port.number()));
   }
 
   /** The ID of a GPU is any text, so the key has its hash. */
-  static Key gpu(String cluster, String instance, String id) {
+  public static Key gpu(String cluster, String instance, String id) {
     UUID hash = UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8));
     return GPUS.key(cluster, instance, hash.toString());
   }
 
   /** The group is any text, so the key has its hash. */
-  static Key alone(String cluster, String instance, String group) {
+  public static Key alone(String cluster, String instance, String group) {
     UUID hash = UUID.nameUUIDFromBytes(group.getBytes(StandardCharsets.UTF_8));
     return ALONE.key(cluster, instance, hash.toString());
   }
@@ -169,15 +169,7 @@ public enum Keys {
         family, Strings.padStart(Integer.toString(revision), REVISION_DIGITS, '0'));
   }
 
-  static Key on(Shelf<?> shelf, String name) {
-    return Key.of(path(shelf.in(name)));
-  }
-
-  static KeyRange all(Shelf<?> shelf) {
-    return KeyRange.prefix(path(shelf) + "/");
-  }
-
-  static Key tags(ResourceName resource) {
+  public static Key tags(ResourceName resource) {
     return resource.cluster().isEmpty()
         ? TAGS.key(resource.kind().word(), resource.name())
         : TAGS.key(resource.kind().word(), resource.cluster(), resource.name());
@@ -221,12 +213,8 @@ public enum Keys {
     return text.substring(text.lastIndexOf('/') + 1);
   }
 
-  private static String path(Shelf<?> shelf) {
-    return path(shelf.name(), shelf.folders().toArray(String[]::new));
-  }
-
   /** Names come from requests and can be anything. */
-  private static String path(String kind, String... names) {
+  static String path(String kind, String... names) {
     StringBuilder path = new StringBuilder(USUAL_LENGTH).append(ROOT_TEXT).append(checked(kind));
     for (String name : names) {
       path.append('/').append(checked(name));

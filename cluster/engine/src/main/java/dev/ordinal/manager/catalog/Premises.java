@@ -49,7 +49,8 @@ public final class Premises extends Catalog {
     return true;
   }
 
-  Group group() {
+  @Internal
+  public Group group() {
     return reads.group();
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,7 +25,6 @@ import org.pcollections.TreePMap;
 @Internal
 public final class RecentFailures {
   static final RecentFailures NONE = new RecentFailures(TreePMap.empty());
-  static final String SERVICE_GROUP = "service:";
 
   /** Longer than the longest pause between two starts of a service. */
   private static final long REMEMBERED_MILLIS = 1_800_000;
@@ -116,7 +116,7 @@ public final class RecentFailures {
     }
     long ranMillis = task.stoppedMillis() - start.millis();
     return hasSucceeded(task)
-        ? task.group().startsWith(SERVICE_GROUP) && ranMillis < BEGUN_MILLIS
+        ? task.group().startsWith(Service.GROUP) && ranMillis < BEGUN_MILLIS
         : ranMillis < EARLY_MILLIS;
   }
 

@@ -1,15 +1,11 @@
 package dev.ordinal.manager.catalog;
 
-import com.google.common.collect.Lists;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.Operation;
 import dev.ordinal.client.Row;
-import dev.ordinal.client.Tenure;
-import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.preemption.Reservation;
-import dev.ordinal.manager.preemption.Reservations;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import java.nio.charset.StandardCharsets;
@@ -19,22 +15,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads and writes reservations.
- *
- * <p>Whoever writes one also changes the <em>stamp</em> of each of its instances, which lives as
- * long. Every launch guards the stamp of its instance. So no launch overlooks a reservation.
- */
+/** Reads the reservations of a cluster. */
 @Internal
 public final class ReservationRows {
-  private static final Tenure TENURE = Tenure.limited(Reservation.LIFETIME);
-
-  /** In one transaction. */
-  private static final int DELETIONS_MAX = 500;
-
   private ReservationRows() {}
 
-  /** All reservations of a cluster. A mirror's catalog has them at no cost. */
+  /** Returns all reservations of a cluster. A mirror's catalog has them in its index. */
   public static Reservations in(Catalog seen, String cluster) {
     if (seen instanceof IndexedCatalog indexed) {
       return indexed.index(cluster).reservations();
@@ -46,7 +32,7 @@ public final class ReservationRows {
     return all;
   }
 
-  /** Empty if the row is unreadable, or has another key than its content says. */
+  /** Returns nothing if the row is unreadable, or has another key than its content says. */
   static Optional<Reservation> read(Documents documents, String cluster, Row row) {
     return documents
         .tryRead(row, Reservation.class)
@@ -55,8 +41,8 @@ public final class ReservationRows {
   }
 
   /**
-   * The reservations that {@code owner} can use on an instance: none while one of its victims is
-   * there.
+   * Returns the reservations that {@code owner} can use on an instance. It can use none while one
+   * of its victims is there.
    */
   public static List<Reservation> usable(
       Catalog seen, String cluster, @Nullable String owner, String instance) {
@@ -70,7 +56,10 @@ public final class ReservationRows {
     return hasVictim ? List.of() : own;
   }
 
-  /** The instances as {@code owner} can use them. {@link Catalog#fleet} shows its room as taken. */
+  /**
+   * Returns the instances as {@code owner} can use them. {@link Catalog#fleet} shows its
+   * reservations as taken.
+   */
   public static Fleet fleetFor(Catalog seen, String cluster, String owner) {
     Fleet fleet = seen.fleet(cluster);
     for (Instance instance : instancesFor(seen, cluster, owner)) {
@@ -79,7 +68,7 @@ public final class ReservationRows {
     return fleet;
   }
 
-  /** Only the instances on which it has a reservation. */
+  /** Returns only the instances on which {@code owner} has a reservation. */
   public static List<Instance> instancesFor(Catalog seen, String cluster, String owner) {
     Reservations all = in(seen, cluster);
     return all.of(owner).stream()
@@ -91,7 +80,7 @@ public final class ReservationRows {
         .toList();
   }
 
-  /** A registered instance, with its reserved room as free. */
+  /** Returns a registered instance, with its reserved resources counted as free. */
   public static Optional<Instance> unreserved(Catalog seen, String cluster, String id) {
     return seen.instanceState(cluster, id)
         .filter(state -> state.instance().isRegistered())
@@ -101,45 +90,15 @@ public final class ReservationRows {
                 : state.forPlacement());
   }
 
-  /** The transaction conflicts if the reservation has changed or ended. */
-  public static void delete(Draft draft, String cluster, Reservation reservation) {
-    draft.writes().delete(key(cluster, reservation));
-  }
-
-  /** Deletes any number of reservations. */
-  public static void deleteAll(ClusterStore store, String cluster, List<Reservation> unwanted) {
-    for (List<Reservation> some : Lists.partition(unwanted, DELETIONS_MAX)) {
-      store.update(draft -> some.forEach(each -> delete(draft, cluster, each)));
-    }
-  }
-
-  static void put(Draft draft, String cluster, Reservation reservation) {
-    draft
-        .writes()
-        .operation(
-            Operation.put(key(cluster, reservation), Documents.write(reservation), TENURE)
-                .asBlind());
-    reservation
-        .instances()
-        .forEach(id -> stamp(draft, Keys.RESERVED.key(cluster, id), reservation));
-  }
-
-  static void stamp(Draft draft, Key key, Reservation cause) {
-    draft
-        .writes()
-        .operation(
-            Operation.put(key, Value.of(cause.id() + "@" + draft.order()), TENURE).asBlind());
-  }
-
-  static KeyRange rowsOf(String cluster, String owner) {
+  public static KeyRange rowsOf(String cluster, String owner) {
     return Keys.RESERVATIONS.under(cluster, hash(owner));
   }
 
-  private static Key key(String cluster, Reservation reservation) {
+  static Key key(String cluster, Reservation reservation) {
     return Keys.RESERVATIONS.key(cluster, hash(reservation.owner()), reservation.id());
   }
 
-  static String hash(String text) {
+  public static String hash(String text) {
     return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 }

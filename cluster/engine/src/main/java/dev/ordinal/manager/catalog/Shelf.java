@@ -43,9 +43,7 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
   /** As {@link Catalog#on}, but throws if the row is unreadable. */
   @Internal
   public Optional<T> strictly(Catalog seen, String record) {
-    return seen.view()
-        .get(Keys.on(this, record))
-        .map(row -> seen.documents().require(row, type).value());
+    return seen.view().get(key(record)).map(row -> seen.documents().require(row, type).value());
   }
 
   /** Runs {@code read}, which interprets a record. If it fails, the row counts as unreadable. */
@@ -67,7 +65,7 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
       BiConsumer<String, String> unreadable) {
     int start = prefix().length();
     seen.view()
-        .scan(Keys.all(this))
+        .scan(range())
         .forEach(row -> {
           String record = row.key().text().substring(start);
           try {
@@ -81,20 +79,36 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
   /** The order ID of a record's last change, or 0 if it does not exist. */
   @Internal
   public long version(Catalog seen, String record) {
-    return seen.view().get(Keys.on(this, record)).map(row -> row.modifiedAt().value()).orElse(0L);
+    return seen.view().get(key(record)).map(row -> row.modifiedAt().value()).orElse(0L);
   }
 
   /** Throws if the name is not valid, or the value has no JSON form that fits into a row. */
   @Internal
   public void checkStorable(String record, @Nullable T value) {
-    Key _ = Keys.on(this, record);
+    Key _ = key(record);
     if (value != null) {
       Value _ = Documents.write(value);
     }
   }
 
+  /** Returns the key of a record. */
+  @Internal
+  public Key key(String record) {
+    return Key.of(in(record).path());
+  }
+
+  /** Returns the keys of all records on the shelf and in its folders. */
+  @Internal
+  public KeyRange range() {
+    return KeyRange.prefix(path() + "/");
+  }
+
+  private String path() {
+    return Keys.path(name, folders.toArray(String[]::new));
+  }
+
   private String prefix() {
-    return Keys.all(this).start().text();
+    return range().start().text();
   }
 
   /** The names of its records that begin with {@code prefix}, in order. None is parsed. */

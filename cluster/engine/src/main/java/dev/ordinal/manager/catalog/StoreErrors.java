@@ -35,7 +35,7 @@ public final class StoreErrors {
     return failure.kind() == OrdinalException.Kind.REFUSED ? refused(why) : unavailable(why);
   }
 
-  static EcsException refused(String why) {
+  public static EcsException refused(String why) {
     return new EcsException(EcsException.Kind.SERVER, "The store refused: %s", why);
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
@@ -49,7 +50,7 @@ record TaskHead(
       case USER_INITIATED -> false;
       case TASK_FAILED_TO_START, SERVICE_SCHEDULER_INITIATED -> true;
       case ESSENTIAL_CONTAINER_EXITED ->
-          group.startsWith(RecentFailures.SERVICE_GROUP)
+          group.startsWith(Service.GROUP)
               || containers.stream().anyMatch(each -> !Objects.equals(each.exitCode(), 0));
     };
   }

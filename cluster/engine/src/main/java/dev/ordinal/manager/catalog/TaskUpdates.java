@@ -179,7 +179,7 @@ public final class TaskUpdates {
             draft.update(task, next);
             int plain = writes.operations();
             if (update.mayKeepRoom && !update.wasRefused) {
-              new ReplacementReservations(seen, draft).afterUpdate(task, next);
+              EngineForwards.ENGINE.reserveForReplacement(seen, draft, task, next);
             }
             update.keepsRoom = writes.operations() > plain;
           });
@@ -220,10 +220,11 @@ public final class TaskUpdates {
           toRepair);
     }
     if (outcome instanceof Outcome.Committed committed) {
-      store.await(committed.order()); // The next batch may have the same tasks.
+      // The next batch may have the same tasks.
+      Catalog _ = store.await(committed.order().value());
     }
     for (String cluster : toRepair) {
-      boolean _ = new CounterRepair(store, cluster).repairAndLog();
+      EngineForwards.ENGINE.repairCounters(store, cluster);
     }
   }
 

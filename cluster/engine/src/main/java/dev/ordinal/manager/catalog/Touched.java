@@ -56,7 +56,7 @@ public record Touched(
     if (others.isEmpty()) {
       return List.of();
     }
-    KeyRange range = Keys.all(shelf);
+    KeyRange range = shelf.range();
     return others.stream().filter(range::contains).map(Keys::last).toList();
   }
 }

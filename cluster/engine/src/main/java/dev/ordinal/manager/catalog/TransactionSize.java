@@ -7,6 +7,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.common.Internal;
 import java.util.List;
 
 /**
@@ -15,8 +16,9 @@ import java.util.List;
  * @param parts an upper bound for each of the numbers of reads, guards, alternatives and operations
  * @param bytes an upper bound for the encoded size
  */
-record TransactionSize(int groups, int ranges, int parts, long bytes) {
-  static final TransactionSize ZERO = new TransactionSize(0, 0, 0, 0);
+@Internal
+public record TransactionSize(int groups, int ranges, int parts, long bytes) {
+  public static final TransactionSize ZERO = new TransactionSize(0, 0, 0, 0);
 
   private static final int GROUPS_MAX = 1_024;
 
@@ -26,7 +28,7 @@ record TransactionSize(int groups, int ranges, int parts, long bytes) {
   /** Leaves room for labels and the session. */
   private static final int BYTES_MAX = Transaction.BYTES_MAX - 4_096;
 
-  static TransactionSize of(Group group) {
+  public static TransactionSize of(Group group) {
     int ranges = group.readRanges().size();
     int guards = group.guards().size();
     int operations = 0;
@@ -72,12 +74,12 @@ record TransactionSize(int groups, int ranges, int parts, long bytes) {
     return (long) PART_BYTES + key.toBytes().length;
   }
 
-  TransactionSize plus(TransactionSize other) {
+  public TransactionSize plus(TransactionSize other) {
     return new TransactionSize(
         groups + other.groups, ranges + other.ranges, parts + other.parts, bytes + other.bytes);
   }
 
-  boolean isAllowed() {
+  public boolean isAllowed() {
     return groups <= GROUPS_MAX
         && ranges <= Transaction.RANGES_MAX
         && parts <= Transaction.OPERATIONS_MAX

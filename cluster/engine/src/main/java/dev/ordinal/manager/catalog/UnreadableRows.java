@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.common.Internal;
 import dev.ordinal.common.Printable;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 
 /** Leaves out rows that cannot be read, and logs each once. Any client can write such a row. */
-final class UnreadableRows {
+@Internal
+public final class UnreadableRows {
   private static final Logger LOG = LoggerFactory.getLogger(UnreadableRows.class);
 
   /** Beyond so many rows, some are logged again. */
@@ -28,7 +30,7 @@ final class UnreadableRows {
       Caffeine.newBuilder().maximumSize(REMEMBERED_MAX).executor(Runnable::run).build();
 
   /** Runs {@code read}, which interprets the row with this key. Empty: it has failed. */
-  <T> Optional<T> tolerating(Supplier<String> key, Supplier<Optional<T>> read) {
+  public <T> Optional<T> tolerating(Supplier<String> key, Supplier<Optional<T>> read) {
     try {
       return read.get();
     } catch (RuntimeException failure) {

@@ -35,7 +35,7 @@ public final class WaitRecords {
   public static Optional<Waiting> find(Catalog catalog, String cluster, Kind kind, String name) {
     return catalog
         .view()
-        .get(Keys.on(folder(cluster, kind, name), row(name)))
+        .get(folder(cluster, kind, name).key(row(name)))
         .flatMap(row -> read(catalog, row));
   }
 
@@ -49,11 +49,7 @@ public final class WaitRecords {
   }
 
   private static List<Waiting> on(Catalog catalog, Shelf<Waiting> shelf) {
-    return catalog
-        .view()
-        .scan(Keys.all(shelf))
-        .flatMap(row -> read(catalog, row).stream())
-        .toList();
+    return catalog.view().scan(shelf.range()).flatMap(row -> read(catalog, row).stream()).toList();
   }
 
   /** A reason only explains, so one that a later release wrote must not stop a scheduler. */
@@ -134,7 +130,7 @@ public final class WaitRecords {
   }
 
   private static Key key(Waiting waiting) {
-    return Keys.on(folder(waiting.cluster(), waiting.kind(), waiting.name()), row(waiting.name()));
+    return folder(waiting.cluster(), waiting.kind(), waiting.name()).key(row(waiting.name()));
   }
 
   private static Shelf<Waiting> folder(String cluster, Kind kind, String name) {

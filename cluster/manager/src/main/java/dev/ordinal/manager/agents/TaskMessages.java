@@ -2,8 +2,8 @@ package dev.ordinal.manager.agents;
 
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.quota.ChargeCheck;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.ChargeCheck;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.json.Times;

@@ -1,10 +1,10 @@
 package dev.ordinal.manager.metrics;
 
+import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.CounterRepair;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
-import dev.ordinal.manager.preemption.Reservation;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;

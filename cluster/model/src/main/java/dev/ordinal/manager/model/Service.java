@@ -49,6 +49,9 @@ public record Service(
   /** The name under which service schedulers publish their figures. */
   public static final String SCHEDULER = "services";
 
+  /** The group of a service's tasks begins with this text. */
+  @Internal public static final String GROUP = "service:";
+
   private static final int EVENTS_MAX = 100;
 
   public Service {
@@ -123,7 +126,7 @@ public record Service(
 
   /** The group of its tasks. */
   public String group() {
-    return "service:" + serviceName;
+    return GROUP + serviceName;
   }
 
   public boolean isDaemon() {

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.workload.JobWorkloads;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -25,13 +26,13 @@ public record Job(
     List<JobTask> parts,
     @Nullable End end) {
   /** The place of jobs in the store. */
-  public static final Shelf<Job> SHELF = new Shelf<>("jobs", Job.class);
+  public static final Shelf<Job> SHELF = new Shelf<>(JobWorkloads.SHELF, Job.class);
 
   /** The name under which job schedulers publish their figures. */
   public static final String SCHEDULER = "jobs";
 
   /** How the group of a job's tasks begins. */
-  public static final String GROUP = "job:";
+  public static final String GROUP = JobWorkloads.GROUP;
 
   private static final long SECOND_MILLIS = 1_000;
 

@@ -1,6 +1,6 @@
 package dev.ordinal.batch.plan;
 
-import dev.ordinal.manager.preemption.PreemptionPlan;
+import dev.ordinal.engine.preemption.plan.PreemptionPlan;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,36 +8,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the queue's planner asks about a cluster. */
+/** Shows a cluster to the queue's planner. */
 public interface ClusterView {
-  /** Reserved room counts as taken. */
+  /** Returns the instances. Reserved resources count as taken. */
   Fleet instances();
 
-  /** The total of all instances, free or not. */
+  /** Returns the total of all instances, free or not. */
   Resources all();
 
-  /** The names of the jobs that have a reservation. */
+  /** Returns the names of the jobs that have a reservation. */
   Set<String> holders();
 
-  /** The instance of each reserved slot that a holder can use now. */
+  /** Returns the instance of each reserved slot that a holder can use now. */
   List<String> readyFor(Candidate job);
 
-  /** The number of instances on which others have reserved room. */
+  /** Counts the instances on which others have reservations. */
   int reservedAgainst(Candidate job);
 
-  /** Whether jobs may preempt. */
+  /** Returns whether jobs may preempt. */
   boolean preempts();
 
-  /** Whether the job would not fit even if nothing ran. */
+  /** Returns whether the job would not fit even if nothing ran. */
   boolean neverFits(Candidate job);
 
   /**
-   * Why a pause or a ceiling refuses the job's next start.
+   * Returns why a pause or a ceiling refuses the job's next start.
    *
    * @param planned what this pass has given to its share
    */
   Optional<WaitReason> refusal(Candidate job, Resources planned);
 
-  /** How often the definition with this ARN has failed lately, by instance. */
+  /** Returns how often the definition with this ARN has failed lately, by instance. */
   Map<String, Integer> failures(String definition);
 }

@@ -20,18 +20,20 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** The instances during one pass, with what the {@link Planner} has placed. */
+/**
+ * Places the tasks of one pass with the {@link Planner}. The engine then only checks these places.
+ */
 final class QueuePlacement {
   private final ClusterView view;
   private final RandomGenerator chance;
   private final Map<Need, Integer> waiting;
 
-  /** As in {@link Backlog}, by ID, with the tasks of this pass. */
+  /** Holds the openings of the {@link Backlog} by ID, with the tasks of this pass. */
   private final Map<String, Instance> openings;
 
   private final Set<String> changed = new TreeSet<>();
 
-  /** As in {@link ClusterView#readyFor}, by job. */
+  /** Holds the result of {@link ClusterView#readyFor} for each job. */
   private final Map<String, List<String>> ready = new HashMap<>();
 
   /** Jobs with equal demands fail alike, until the instances change. */
@@ -57,7 +59,7 @@ final class QueuePlacement {
     this.planner = new Planner(view.instances(), chance);
   }
 
-  /** The instances, with the tasks of this pass. */
+  /** Returns the instances, with the tasks of this pass. */
   Fleet fleet() {
     return planner.fleet();
   }

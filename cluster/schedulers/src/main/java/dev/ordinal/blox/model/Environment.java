@@ -3,7 +3,7 @@ package dev.ordinal.blox.model;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.services.plan.Situation;
+import dev.ordinal.workload.EnvironmentWorkloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,8 @@ public record Environment(
     String deploymentToken,
     List<DaemonDeployment> deployments) {
   /** The place of environments in the store. */
-  public static final Shelf<Environment> SHELF = new Shelf<>("environments", Environment.class);
+  public static final Shelf<Environment> SHELF =
+      new Shelf<>(EnvironmentWorkloads.SHELF, Environment.class);
 
   private static final int DEPLOYMENTS_MAX = 100;
 
@@ -37,12 +38,12 @@ public record Environment(
 
   /** The group of its tasks. */
   public String group() {
-    return Situation.ENVIRONMENT_GROUP + name;
+    return EnvironmentWorkloads.GROUP + name;
   }
 
   /** Whether the tasks of this group are daemons. */
   public static boolean isDaemon(String group) {
-    return group.startsWith(Situation.ENVIRONMENT_GROUP);
+    return group.startsWith(EnvironmentWorkloads.GROUP);
   }
 
   /** The newest deployment; empty: there is none yet. */

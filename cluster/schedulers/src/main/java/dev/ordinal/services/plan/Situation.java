@@ -34,8 +34,6 @@ public record Situation(
     SortedSet<String> busy,
     Predicate<Task> hasProtection,
     boolean isAtCeiling) {
-  /** How the group of a daemon begins if it is a Blox environment and not a service. */
-  public static final String ENVIRONMENT_GROUP = "daemon:";
 
   public Situation {
     instances = Collections.unmodifiableSortedMap(instances);

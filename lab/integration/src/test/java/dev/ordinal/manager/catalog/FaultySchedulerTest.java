@@ -7,6 +7,8 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.engine.repair.CounterAudit;
+import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.share.Resources;

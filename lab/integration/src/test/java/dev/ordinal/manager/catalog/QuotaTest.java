@@ -7,6 +7,8 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Value;
+import dev.ordinal.engine.repair.CounterAudit;
+import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Quota;
@@ -87,7 +89,7 @@ class QuotaTest {
       cluster.always(
           "ceiling",
           seen -> {
-            assertThat(Sharing.liveTasks(seen, SharedCluster.NAME)).hasSizeLessThanOrEqualTo(5);
+            assertThat(TaskIndex.live(seen, SharedCluster.NAME)).hasSizeLessThanOrEqualTo(5);
             assertThat(new CounterAudit(seen, SharedCluster.NAME).all()).isEmpty();
           });
       for (int size = 1; size <= 3; size++) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.engine.repair.CounterAudit;
+import dev.ordinal.engine.repair.Discrepancy;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Task;

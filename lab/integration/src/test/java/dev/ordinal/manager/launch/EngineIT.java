@@ -8,14 +8,26 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.LaunchPipeline;
+import dev.ordinal.engine.Round;
+import dev.ordinal.engine.RoundListener;
+import dev.ordinal.engine.commit.LaunchTransaction;
+import dev.ordinal.engine.planning.ItemPlanner;
+import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.work.EngineSettings;
+import dev.ordinal.engine.work.ItemResult;
+import dev.ordinal.engine.work.NewTask;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.LaunchTransaction;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
-import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -293,7 +305,8 @@ class EngineIT {
     PreemptionRequest request =
         new PreemptionRequest("test", task("b", 600).template(), 1, false, Where.BEST, _ -> true);
     assertThat(
-            new Preemption(engine(), cluster)
+            engine()
+                .preemption(cluster)
                 .reserve(request, new PreemptionOptions(PreemptionOptions.Scope.NONE, true)))
         .isTrue();
     Round round = round(100, 1);

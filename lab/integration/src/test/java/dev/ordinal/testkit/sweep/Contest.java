@@ -6,16 +6,16 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.engine.repair.CounterAudit;
+import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskSpec;
 import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.CounterAudit;
-import dev.ordinal.manager.catalog.CounterRepair;
-import dev.ordinal.manager.catalog.Sharing;
-import dev.ordinal.manager.catalog.SharingControl;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -195,7 +195,7 @@ public final class Contest {
     quotas.forEach((team, quota) ->
         found.addAll(
             audit.checkGuarantee(
-                team, quota.guarantee(), SLOT, task -> Sharing.resources(seen, task))));
+                team, quota.guarantee(), SLOT, task -> Charges.of(seen, task).amount())));
     return found;
   }
 

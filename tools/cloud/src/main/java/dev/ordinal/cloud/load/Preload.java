@@ -1,13 +1,13 @@
 package dev.ordinal.cloud.load;
 
 import com.google.common.collect.Lists;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Launch;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.TaskTemplate;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ReportReading;

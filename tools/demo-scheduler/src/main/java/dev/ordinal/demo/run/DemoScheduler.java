@@ -9,27 +9,27 @@ import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.Round;
+import dev.ordinal.engine.RoundListener;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.work.ItemResult;
+import dev.ordinal.engine.work.NewTask;
+import dev.ordinal.engine.work.NoPlace;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.launch.Engine;
-import dev.ordinal.manager.launch.ItemResult;
-import dev.ordinal.manager.launch.NewTask;
-import dev.ordinal.manager.launch.NoPlace;
-import dev.ordinal.manager.launch.Preemption;
-import dev.ordinal.manager.launch.PreemptionRequest;
-import dev.ordinal.manager.launch.Round;
-import dev.ordinal.manager.launch.RoundListener;
-import dev.ordinal.manager.launch.TaskTemplate;
-import dev.ordinal.manager.launch.Where;
-import dev.ordinal.manager.launch.WorkItem;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.preemption.PreemptionOptions;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
@@ -116,7 +116,7 @@ final class DemoScheduler implements RoundListener {
   /** Preempts for the waiting tasks, the highest first. Returns whether that changed anything. */
   boolean preempt() {
     Catalog _ = store.currentAtStart();
-    Preemption preemption = new Preemption(engine, EcsRecords.CLUSTER);
+    Preemption preemption = engine.preemption(EcsRecords.CLUSTER);
     Multiset<Kind> waiting =
         LinkedHashMultiset.create(
             open.stream()

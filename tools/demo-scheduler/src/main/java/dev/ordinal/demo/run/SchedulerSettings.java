@@ -2,7 +2,7 @@ package dev.ordinal.demo.run;
 
 import dev.ordinal.demo.model.CommitMode;
 import dev.ordinal.demo.model.PlanShape;
-import dev.ordinal.manager.launch.EngineSettings;
+import dev.ordinal.engine.work.EngineSettings;
 
 /**
  * How a scheduler works.

@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
-import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.TaskIndex;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
@@ -19,7 +19,7 @@ final class SimulatedNodes {
   /** Records the end of all tasks that were told to stop, and returns their IDs. */
   static List<String> endStoppingTasks(ClusterStore store) {
     List<String> stopping =
-        Sharing.liveTasks(store.currentAtStart(), EcsRecords.CLUSTER)
+        TaskIndex.live(store.currentAtStart(), EcsRecords.CLUSTER)
             .filter(task -> task.progress().isToStop())
             .map(Task::id)
             .toList();

@@ -22,7 +22,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
-import dev.ordinal.services.plan.Situation;
+import dev.ordinal.workload.EnvironmentWorkloads;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -174,7 +174,7 @@ final class ClusterRows {
     TaskLog.Request plain = new TaskLog.Request(scheduler, group, 0, demands.of(task, List.of()));
     Optional<Service> service = services.serviceOf(task);
     Optional<TaskLog.Request> ofJob = jobs.requestOf(task);
-    if (isInitial || group.startsWith(Situation.ENVIRONMENT_GROUP)) {
+    if (isInitial || group.startsWith(EnvironmentWorkloads.GROUP)) {
       tasks.startPinned(task, plain, now);
     } else if (service.isPresent()) {
       services.start(task, service.get(), now);

@@ -1,0 +1,124 @@
+package dev.ordinal.engine.commit;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multisets;
+import dev.ordinal.client.Alternative;
+import dev.ordinal.client.Guard;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the launches of an item from using what others have reserved.
+ *
+ * @param used the reservations that the item deletes
+ */
+record ReservationGuards(Catalog seen, List<Reservation> used) {
+  /**
+   * Adds the guards to an alternative. Guards do not see the operations of their own group, so they
+   * cover all its tasks on an instance together.
+   *
+   * @param tasks the place that the alternative gives each of the launches
+   */
+  Alternative addedTo(Alternative alternative, List<Launch> launches, List<Task> tasks) {
+    List<Guard> guards = new ArrayList<>(alternative.guards());
+    Map<String, List<Slot>> slots = new LinkedHashMap<>();
+    for (int index = 0; index < tasks.size(); index++) {
+      Task task = tasks.get(index);
+      Need need = launches.get(index).need();
+      Slot slot = Slot.of(task.instanceId(), need, need.gpus() == 0 ? List.of() : task.gpuIds());
+      slots.computeIfAbsent(slot.instance(), _ -> new ArrayList<>()).add(slot);
+    }
+    slots.forEach(
+        (instance, wanted) -> guard(tasks.getFirst().clusterName(), instance, wanted, guards));
+    return new Alternative(guards, alternative.operations());
+  }
+
+  private void guard(String cluster, String id, List<Slot> wanted, List<Guard> guards) {
+    Key stamp = Keys.RESERVED.key(cluster, id);
+    Optional<Row> row = seen.view().get(stamp);
+    if (row.isEmpty()) {
+      guards.add(Guard.absent(stamp));
+      return;
+    }
+    guards.add(
+        row.get().content() instanceof Value value
+            ? Guard.valueEquals(stamp, value)
+            : Guard.exists(stamp));
+    Reservations all = ReservationRows.in(seen, cluster);
+    Instance instance = ReservationRows.unreserved(seen, cluster, id).orElse(null);
+    if (instance == null || all.on(id).isEmpty()) {
+      return;
+    }
+    List<Slot> own = used.stream().flatMap(each -> each.slotsOn(id).stream()).toList();
+    if (Multisets.containsOccurrences(HashMultiset.create(own), HashMultiset.create(wanted))) {
+      return; // All other launches leave these slots.
+    }
+    Free free = instance.free();
+    Free left =
+        all.leftFor(
+                instance, each -> !used.isEmpty() && each.owner().equals(used.getFirst().owner()))
+            .free();
+    Floors floors = new Floors(guards, Guard.absent(stamp));
+    floors.keep(
+        Keys.freeCpu(cluster, id),
+        wanted.stream().mapToLong(Slot::cpu).sum(),
+        free.cpu(),
+        left.cpu());
+    floors.keep(
+        Keys.freeMemory(cluster, id),
+        wanted.stream().mapToLong(Slot::memory).sum(),
+        free.memory(),
+        left.memory());
+    for (int index = 0; index < free.devices().size(); index++) {
+      Gpu gpu = free.devices().get(index);
+      long milli =
+          wanted.stream()
+              .filter(slot -> slot.gpus().contains(gpu.id()))
+              .mapToLong(Slot::gpuMilli)
+              .sum();
+      // An unused GPU may have no counter. Rivals conflict on its row then.
+      floors.keep(
+          gpu.isUnused() && seen.view().get(Keys.gpu(cluster, id, gpu.id())).isEmpty()
+              ? null
+              : Keys.gpu(cluster, id, gpu.id()),
+          milli,
+          gpu.freeMilli(),
+          left.devices().get(index).freeMilli());
+    }
+    if (wanted.stream().anyMatch(slot -> !Collections.disjoint(slot.ports(), left.takenPorts()))) {
+      guards.add(floors.never());
+    }
+  }
+
+  /** Collects the guards of counters. The guard {@code never} always fails. */
+  private record Floors(List<Guard> guards, Guard never) {
+    /** Lets the launches use only {@code left} of the {@code free} amount. */
+    void keep(@Nullable Key counter, long wanted, long free, long left) {
+      if (wanted > left) {
+        guards.add(never);
+      } else if (counter != null && wanted > 0 && left < free) {
+        guards.add(Guard.counterAtLeast(counter, wanted + free - left));
+      }
+    }
+  }
+}

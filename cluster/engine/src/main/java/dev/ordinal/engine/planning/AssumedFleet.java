@@ -1,0 +1,216 @@
+package dev.ordinal.engine.planning;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Instance;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows the instances of a cluster with the tasks that are planned, but not in the catalog yet.
+ * Each task counts exactly once. An update costs time only for the instances that have changed.
+ *
+ * <p>Reserved resources count as taken, except for the owner whose item is being planned.
+ */
+public final class AssumedFleet {
+  private final String cluster;
+
+  /** Holds the planned launches by the ID of their first instance. No list is empty. */
+  private final Map<String, List<Launch>> assumed = new HashMap<>();
+
+  /** Holds what the planned launches add to the usage of each share. */
+  private final Map<String, Resources> charges = new HashMap<>();
+
+  /** Holds the reservations that each planned item deletes, under its first launch. */
+  private final IdentityHashMap<Launch, List<Reservation>> used = new IdentityHashMap<>();
+
+  private Catalog seen;
+  private Fleet stored;
+  private Fleet fleet;
+
+  /** These reservations remain after the planned launches. */
+  private Reservations reservations;
+
+  private @Nullable String owner;
+
+  public AssumedFleet(Catalog seen, String cluster) {
+    this.cluster = cluster;
+    this.seen = seen;
+    this.stored = seen.fleet(cluster);
+    this.fleet = stored;
+    this.reservations = ReservationRows.in(seen, cluster);
+  }
+
+  public Catalog seen() {
+    return seen;
+  }
+
+  Reservations reservations() {
+    return reservations;
+  }
+
+  Resources charges(String share) {
+    return charges.getOrDefault(share, Resources.NONE);
+  }
+
+  /**
+   * Returns the instances as this owner can use them. Null stands for an item without reservations.
+   */
+  public Fleet fleetFor(@Nullable String next) {
+    if (!Objects.equals(owner, next)) {
+      Set<String> changed = instancesOf(reservations.of(owner));
+      changed.addAll(instancesOf(reservations.of(next)));
+      owner = next;
+      changed.forEach(this::rebuild);
+    }
+    return fleet;
+  }
+
+  /** Returns the reservations that the last owner can use on an instance, in their order. */
+  List<Reservation> usable(String instance) {
+    return ReservationRows.usable(seen, cluster, owner, instance).stream()
+        .filter(reservations.all()::contains)
+        .toList();
+  }
+
+  public void follow(Catalog later) {
+    Fleet before = stored;
+    Catalog earlier = seen;
+    seen = later;
+    stored = later.fleet(cluster);
+    readReservations();
+    if (assumed.isEmpty() && reservations.of(owner).isEmpty()) {
+      fleet = stored;
+      owner = null;
+      return;
+    }
+    Set<String> changed = instancesOf(reservations.of(owner));
+    changed.removeIf(id -> isAsIn(earlier, id));
+    before.compare(stored, old -> changed.add(old.id()), now -> changed.add(now.id()));
+    changed.forEach(this::rebuild);
+  }
+
+  /** A mirror's catalogs share the objects that have not changed. */
+  @SuppressWarnings("ReferenceEquality")
+  private boolean isAsIn(Catalog earlier, String id) {
+    return earlier.instanceState(cluster, id).orElse(null)
+            == seen.instanceState(cluster, id).orElse(null)
+        && ReservationRows.in(earlier, cluster).on(id) == ReservationRows.in(seen, cluster).on(id);
+  }
+
+  private void readReservations() {
+    reservations = ReservationRows.in(seen, cluster);
+    used.values().forEach(some -> some.forEach(each -> reservations = reservations.without(each)));
+  }
+
+  /** Counts the launches of an item, and the end of the reservations that it uses. */
+  public void assume(List<Launch> launches, List<Reservation> ended) {
+    for (Launch launch : launches) {
+      String id = instanceOf(launch);
+      assumed.computeIfAbsent(id, _ -> new ArrayList<>()).add(launch);
+      fleet = fleet.with(charged(fleet.instance(id).orElseThrow(), launch));
+      charge(launch, 1);
+    }
+    if (!ended.isEmpty()) {
+      used.put(launches.getFirst(), ended);
+      ended.forEach(each -> reservations = reservations.without(each));
+      instancesOf(ended).forEach(this::rebuild);
+    }
+  }
+
+  /** Frees the resources of a launch that was refused, or that went to another instance. */
+  @SuppressWarnings("ReferenceEquality") // Comparing whole tasks is slow.
+  public void forget(Launch launch) {
+    String id = instanceOf(launch);
+    List<Launch> there = assumed.get(id);
+    if (there != null && there.removeIf(each -> each == launch)) {
+      charge(launch, -1);
+      rebuild(id);
+    }
+    List<Reservation> ended = used.remove(launch);
+    if (ended != null) {
+      ended.stream()
+          .filter(ReservationRows.in(seen, cluster).all()::contains)
+          .forEach(each -> reservations = reservations.with(each));
+      instancesOf(ended).forEach(this::rebuild);
+    }
+  }
+
+  private void charge(Launch launch, int sign) {
+    charges.merge(
+        launch.places().getFirst().entitlement().share(),
+        Resources.of(launch.need()).times(sign),
+        Resources::plus);
+  }
+
+  private void rebuild(String id) {
+    assumed.computeIfPresent(
+        id,
+        (_, there) -> {
+          there.removeIf(this::retireIfStored);
+          return there.isEmpty() ? null : there;
+        });
+    Instance instance = stored.instance(id).orElse(null);
+    if (instance == null) {
+      fleet = fleet.without(id);
+    } else if (isReserved(id)) {
+      fleet = fleet.with(reservations.leftFor(unreserved(id), usable(id)::contains));
+    } else {
+      fleet = fleet.with(withLaunches(instance));
+    }
+  }
+
+  private boolean retireIfStored(Launch launch) {
+    boolean isStored = seen.hasTask(cluster, launch.places().getFirst().id());
+    if (isStored) {
+      charge(launch, -1);
+    }
+    return isStored;
+  }
+
+  boolean isReserved(String instance) {
+    return !ReservationRows.in(seen, cluster).on(instance).isEmpty();
+  }
+
+  /** Returns an instance of the fleet, with its reserved resources counted as free. */
+  Instance unreserved(String id) {
+    return withLaunches(ReservationRows.unreserved(seen, cluster, id).orElseThrow());
+  }
+
+  private Instance withLaunches(Instance before) {
+    Instance instance = before;
+    for (Launch launch : assumed.getOrDefault(before.id(), List.of())) {
+      instance = charged(instance, launch);
+    }
+    return instance;
+  }
+
+  private static Set<String> instancesOf(Collection<Reservation> some) {
+    Set<String> ids = new LinkedHashSet<>();
+    some.forEach(each -> ids.addAll(each.instances()));
+    return ids;
+  }
+
+  static String instanceOf(Launch launch) {
+    return launch.places().getFirst().instanceId();
+  }
+
+  static Instance charged(Instance instance, Launch launch) {
+    Task task = launch.places().getFirst();
+    return instance.with(launch.need(), task.group(), task.gpuIds());
+  }
+}

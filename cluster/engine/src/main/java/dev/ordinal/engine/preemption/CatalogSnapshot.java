@@ -1,0 +1,206 @@
+package dev.ordinal.engine.preemption;
+
+import dev.ordinal.engine.preemption.plan.Allocation;
+import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
+import dev.ordinal.engine.preemption.plan.InstanceAllocations;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Charges;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.NoEffect;
+import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.workload.Workloads;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a cluster's snapshot from one catalog. It reads the tasks of an instance again only after
+ * that has changed. For one thread.
+ */
+public final class CatalogSnapshot implements ClusterSnapshot {
+  /** Agents use this timeout if a container has none. */
+  private static final int STOP_TIMEOUT_SECONDS = 30;
+
+  private final String cluster;
+  private final Catalog seen;
+  private final Moment now;
+  private final SharingPolicy policy;
+  private final Reservations reservations;
+  private final Workloads workloads;
+  private final Map<String, List<Allocation>> gangs = new HashMap<>();
+  private final Map<String, Long> spare = new HashMap<>();
+  private @Nullable List<InstanceAllocations> all;
+
+  /** {@code seen} must not record its reads. */
+  public CatalogSnapshot(Catalog seen, String cluster, Moment now) {
+    this.cluster = cluster;
+    this.seen = seen;
+    this.now = now;
+    this.workloads = new Workloads(seen, cluster);
+    this.policy = Sharing.policy(seen, cluster);
+    this.reservations = ReservationRows.in(seen, cluster);
+  }
+
+  @Override
+  public Moment now() {
+    return now;
+  }
+
+  @Override
+  public long order() {
+    return seen.order();
+  }
+
+  @Override
+  public SharingPolicy policy() {
+    return policy;
+  }
+
+  @Override
+  public Reservations reservations() {
+    return reservations;
+  }
+
+  @Override
+  public Resources usage(String share) {
+    return Sharing.usage(seen, cluster, share);
+  }
+
+  @Override
+  public List<InstanceAllocations> instances() {
+    if (all == null) {
+      all =
+          seen.instanceStatesFrom(cluster, "")
+              .filter(state -> state.instance().isRegistered())
+              .map(this::allocationsOn)
+              .toList();
+    }
+    return all;
+  }
+
+  @Override
+  public Optional<InstanceAllocations> instance(String id) {
+    return seen.instanceState(cluster, id)
+        .filter(state -> state.instance().isRegistered())
+        .map(this::allocationsOn);
+  }
+
+  private InstanceAllocations allocationsOn(InstanceState state) {
+    return seen.documents()
+        .derived(
+            state,
+            InstanceAllocations.class,
+            () ->
+                new InstanceAllocations(
+                    ReservationRows.unreserved(seen, cluster, state.id()).orElseThrow(),
+                    seen.tasksOn(cluster, state.id()).stream()
+                        .map(task -> allocation(task.value()))
+                        .toList()));
+  }
+
+  private Allocation allocation(Task task) {
+
+    return new Allocation(
+        task.id(),
+        kind(task),
+        task.group(),
+        workloads.entitlement(task),
+        Slot.of(task.instanceId(), Charges.taken(seen, task), task.gpuIds()),
+        task.createdAt(),
+        stopMillis(task),
+        task.progress().isToStop()
+            ? Objects.requireNonNullElse(task.progress().times().stoppingAt(), now)
+            : null);
+  }
+
+  /** Nothing replaces a preempted task in place, so its resources become free. */
+  private Allocation.Kind kind(Task task) {
+    return switch (task.progress().wasPreempted() ? Workloads.Kind.TASK : workloads.kind(task)) {
+      case TASK -> Allocation.Kind.TASK;
+      case GANG -> Allocation.Kind.GANG;
+      case SERVICE -> Allocation.Kind.SERVICE;
+      case DAEMON -> Allocation.Kind.DAEMON;
+    };
+  }
+
+  /** Containers that depend on each other stop one after the other. */
+  private long stopMillis(Task task) {
+    List<ContainerDefinition> containers = containers(task);
+    LongStream seconds =
+        containers.stream()
+            .mapToLong(
+                each -> Objects.requireNonNullElse(each.stopTimeout(), STOP_TIMEOUT_SECONDS));
+    boolean areOrdered =
+        containers.stream()
+            .anyMatch(each -> each.dependsOn() != null && !each.dependsOn().isEmpty());
+    return Duration.ofSeconds(
+            areOrdered ? seconds.sum() : seconds.max().orElse(STOP_TIMEOUT_SECONDS))
+        .toMillis();
+  }
+
+  private List<ContainerDefinition> containers(Task task) {
+    return Charges.definition(seen, task)
+        .map(TaskDefinition::containerDefinitions)
+        .orElse(List.of());
+  }
+
+  @Override
+  public List<Allocation> gang(String group) {
+    return gangs.computeIfAbsent(
+        group, _ -> workloads.gang(group).stream().map(this::allocation).toList());
+  }
+
+  @Override
+  public boolean isProtected(Allocation task) {
+    return seen.protection(cluster, task.id(), now).isPresent();
+  }
+
+  @Override
+  public boolean isHealthy(Allocation task) {
+    return seen.task(cluster, task.id()).map(Versioned::value).filter(this::isHealthy).isPresent();
+  }
+
+  private boolean isHealthy(Task task) {
+    return task.isRunning()
+        && !task.progress().isToStop()
+        && seen.isConnected(cluster, task.instanceId())
+        && switch (task.progress().healthStatus()) {
+          case HEALTHY -> true;
+          case UNHEALTHY -> false;
+          case UNKNOWN ->
+              NoEffect.includes(task, "healthCheck")
+                  || containers(task).stream()
+                      .noneMatch(each -> each.isEssential() && each.healthCheck() != null);
+        };
+  }
+
+  @Override
+  public long spareTasks(String group) {
+    return spare.computeIfAbsent(
+        group,
+        _ ->
+            workloads
+                .minimumHealthy(group)
+                .map(least -> healthyTasks(group) - least)
+                .orElse(Long.MAX_VALUE));
+  }
+
+  private long healthyTasks(String group) {
+    return seen.liveTasksFrom(cluster, group, "").filter(this::isHealthy).count();
+  }
+}

@@ -1,0 +1,51 @@
+package dev.ordinal.engine.preemption;
+
+import com.google.common.collect.ImmutableMultiset;
+import dev.ordinal.engine.preemption.plan.PendingTasks;
+import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Instance;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Asks for resources for equal tasks that fit nowhere.
+ *
+ * @param owner the name under which their items {@linkplain WorkItem#usingReservation use} the room
+ * @param count all that the owner lacks, including those that have a reservation
+ * @param together whether they start all or none
+ * @param where {@link Where.On} names one instance for each task here
+ * @param premise nothing is reserved once it is false. It should become false when one of the tasks
+ *     starts
+ */
+public record PreemptionRequest(
+    String owner,
+    TaskTemplate template,
+    int count,
+    boolean together,
+    Where where,
+    Predicate<Catalog> premise) {
+  PendingTasks pending(PreemptionOptions options) {
+    List<String> instances = where instanceof Where.On(List<String> ids) ? ids : List.of();
+    return new PendingTasks(
+        owner,
+        template.entitlement(),
+        Needs.of(template.definition()),
+        template.rules(),
+        count,
+        together,
+        ImmutableMultiset.copyOf(instances),
+        options);
+  }
+
+  /** Returns whether the scheduler would take an instance where a task fits. */
+  boolean accepts(Instance instance) {
+    return !(where instanceof Where.Chosen(Choice choice))
+        || choice.among(List.of(instance)).isPresent();
+  }
+}

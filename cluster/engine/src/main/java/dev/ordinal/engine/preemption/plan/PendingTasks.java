@@ -1,0 +1,83 @@
+package dev.ordinal.engine.preemption.plan;
+
+import com.google.common.collect.ImmutableMultiset;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Describes equal tasks that fit nowhere.
+ *
+ * @param owner as in {@link Reservation}
+ * @param together whether room for fewer than {@code count} is useless
+ * @param instances the instance of each task; empty: any will do
+ */
+public record PendingTasks(
+    String owner,
+    Entitlement entitlement,
+    Need need,
+    Rules rules,
+    int count,
+    boolean together,
+    ImmutableMultiset<String> instances,
+    PreemptionOptions options) {
+  /** Returns how many of the tasks must fit before any can start. */
+  int least() {
+    return together ? count : 1;
+  }
+
+  Resources amount(int tasks) {
+    return Resources.of(need).times(tasks);
+  }
+
+  PendingTasks withCount(int other) {
+    return new PendingTasks(owner, entitlement, need, rules, other, together, instances, options);
+  }
+
+  /**
+   * Returns these tasks without their owner, so that equal requests share a failed search. The
+   * group stays if the rules look at tasks.
+   */
+  PendingTasks anonymous() {
+    Rules common = rules.lookAtTasks() ? rules : new Rules("", rules.queries(), false, List.of());
+    return new PendingTasks("", entitlement, need, common, least(), together, instances, options);
+  }
+
+  /** Returns whether this task is stopping, and its resources will be free in time. */
+  boolean reliesOn(Allocation task, Moment now) {
+    return task.isStopping()
+        && !task.isOverdue(now)
+        && task.stopMillis() <= options.stopMillisMax()
+        && (!task.isLongRunning() || task.group().equals(owner));
+  }
+
+  /** Returns whether the tasks may wait for this allocation to end. */
+  boolean mayWaitFor(Allocation allocation, Moment now) {
+    return !allocation.isLongRunning()
+        && !allocation.isOverdue(now)
+        && !allocation.group().equals(owner);
+  }
+
+  boolean fits(Instance instance) {
+    return Planner.obstacle(instance, need, rules) == null;
+  }
+
+  /** Places up to {@code most} tasks on an instance. */
+  List<Slot> slotsOn(Instance instance, int most) {
+    List<Slot> slots = new ArrayList<>();
+    for (Instance left = instance;
+        slots.size() < most && fits(left);
+        left = left.with(need, rules.group())) {
+      slots.add(Slot.of(instance.id(), need, left.free().gpusFor(need.gpu())));
+    }
+    return slots;
+  }
+}

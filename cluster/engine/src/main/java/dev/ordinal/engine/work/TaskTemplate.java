@@ -1,0 +1,217 @@
+package dev.ordinal.engine.work;
+
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.placement.DefinitionRules;
+import dev.ordinal.manager.placement.NoEffect;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.query.InstanceQuery;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Holds what new tasks have in common.
+ *
+ * @param cluster its name
+ * @param definition with the resources of the overrides
+ * @param rules with the group of the tasks
+ * @param overrides with an entry for each container, as clients expect
+ * @param looksAtTasks whether a start is refused if the instance's tasks have changed since the
+ *     choice
+ * @param entitlement with what the tags of the options set
+ */
+public record TaskTemplate(
+    String cluster,
+    TaskDefinition definition,
+    Rules rules,
+    Task.Overrides overrides,
+    @Nullable String startedBy,
+    boolean looksAtTasks,
+    TaskOptions options,
+    Entitlement entitlement) {
+  private static final int OVERRIDES_LENGTH_MAX = 8_192;
+  private static final JsonMapper MAPPER = Times.SECONDS.mapper();
+
+  /** Throws {@link EcsException} if the overrides do not fit the definition. */
+  public TaskTemplate {
+    entitlement = entitlement.with(options.tags());
+    overrides = complete(overrides, definition);
+    TaskDefinition registered = definition;
+    definition = registered.with(overrides);
+    if (!definition.equals(registered)) {
+      DefinitionRules.checkResources(definition);
+    }
+  }
+
+  /** Creates a template without options, with the default precedence and share of the group. */
+  public TaskTemplate(
+      String cluster,
+      TaskDefinition definition,
+      Rules rules,
+      Task.Overrides overrides,
+      @Nullable String startedBy,
+      boolean looksAtTasks) {
+    this(
+        cluster,
+        definition,
+        rules,
+        overrides,
+        startedBy,
+        looksAtTasks,
+        TaskOptions.NONE,
+        Entitlement.ofGroup(rules.group()));
+  }
+
+  /** Creates a template without overrides. */
+  public static TaskTemplate of(
+      String cluster, TaskDefinition definition, Rules rules, @Nullable String startedBy) {
+    return new TaskTemplate(
+        cluster, definition, rules, new Task.Overrides(List.of(), null), startedBy, false);
+  }
+
+  public TaskTemplate with(Task.Overrides others) {
+    return new TaskTemplate(
+        cluster, definition, rules, others, startedBy, looksAtTasks, options, entitlement);
+  }
+
+  public TaskTemplate with(TaskOptions others) {
+    return new TaskTemplate(
+        cluster, definition, rules, overrides, startedBy, looksAtTasks, others, entitlement);
+  }
+
+  public TaskTemplate with(Entitlement other) {
+    return new TaskTemplate(
+        cluster, definition, rules, overrides, startedBy, looksAtTasks, options, other);
+  }
+
+  public TaskTemplate lookingAtTasks() {
+    return new TaskTemplate(
+        cluster, definition, rules, overrides, startedBy, true, options, entitlement);
+  }
+
+  /** Returns whether any change of the instance's tasks can make the choice wrong. */
+  public boolean dependsOnTasks() {
+    return looksAtTasks || rules.queries().stream().anyMatch(InstanceQuery::looksAtTasks);
+  }
+
+  private static Task.Overrides complete(Task.Overrides asked, TaskDefinition definition) {
+    List<Task.Overrides.OfContainer> given = asked.containerOverrides();
+    List<String> names =
+        definition.containerDefinitions().stream().map(ContainerDefinition::name).toList();
+    for (Task.Overrides.OfContainer each : given) {
+      if (each.environment() != null) {
+        DefinitionRules.checkVariables(each.environment());
+      }
+      if (!names.contains(String.valueOf(each.name()))) {
+        throw EcsException.invalid(
+            "Override for container named %s is not a container in the TaskDefinition.",
+            each.name());
+      }
+    }
+    if (!given.isEmpty() && MAPPER.writeValueAsString(given).length() > OVERRIDES_LENGTH_MAX) {
+      throw EcsException.invalid("Overrides have at most %d characters.", OVERRIDES_LENGTH_MAX);
+    }
+    List<Task.Overrides.OfContainer> all = new ArrayList<>(given);
+    for (String name : names) {
+      if (given.stream().noneMatch(each -> name.equals(each.name()))) {
+        all.add(new Task.Overrides.OfContainer(name, null, null));
+      }
+    }
+    return asked.with(all);
+  }
+
+  /**
+   * Derives the ID of the {@code index}th thing that {@code origin} creates. The same text always
+   * gives the same ID, so nothing is created twice.
+   */
+  public static String id(String origin, int index) {
+    return UUID.nameUUIDFromBytes((origin + "/" + index).getBytes(StandardCharsets.UTF_8))
+        .toString();
+  }
+
+  /** Holds the state and the time in which tasks are created. */
+  public record Occasion(Catalog seen, ArnFormat arns, Moment now) {}
+
+  /**
+   * Returns the launch of the task with this ID on one of {@code instances}, the best first.
+   *
+   * @param need that of the definition
+   */
+  public Launch launch(String id, List<String> instances, Need need, Occasion occasion) {
+    // Only what runs on the first one is guarded.
+    List<String> allowed = dependsOnTasks() ? instances.subList(0, 1) : instances;
+    return new Launch(
+        allowed.stream().map(instance -> task(id, instance, need, occasion)).toList(),
+        need,
+        rules.distinctInstance(),
+        dependsOnTasks(),
+        options.tags());
+  }
+
+  private Task task(String id, String instance, Need need, Occasion occasion) {
+    ArnFormat arns = occasion.arns();
+    String arn = arns.task(cluster, id);
+    List<Container> containers = new ArrayList<>();
+    for (ContainerDefinition container : definition.containerDefinitions()) {
+      containers.add(
+          pending(container, arns.container(cluster, id, id(id, containers.size())), arn));
+    }
+    Optional<ContainerInstance> host = occasion.seen().instance(cluster, instance);
+    return new Task(
+        arn,
+        arns.realm().arn(Realm.Kind.CLUSTER, cluster),
+        definition.taskDefinitionArn(),
+        host.map(ContainerInstance::containerInstanceArn)
+            .orElseGet(() -> arns.instance(cluster, instance)),
+        overrides,
+        startedBy,
+        rules.group(),
+        occasion.now(),
+        Long.toString(need.cpu()),
+        Long.toString(need.memory()),
+        Task.Progress.begun(containers),
+        options.setup(
+            "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
+            host.map(ContainerInstance::attributes).orElse(List.of()),
+            host.flatMap(each -> NoEffect.on(each, definition)),
+            entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement));
+  }
+
+  private static Container pending(ContainerDefinition container, String arn, String taskArn) {
+    return new Container(
+        arn,
+        taskArn,
+        container.name(),
+        TaskStatus.PENDING,
+        null,
+        null,
+        List.of(),
+        new Container.Spec(
+            container.image(),
+            String.valueOf(container.cpu()),
+            Objects.toString(container.memory(), null),
+            Objects.toString(container.memoryReservation(), null),
+            null),
+        Container.Observed.of(HealthStatus.UNKNOWN));
+  }
+}

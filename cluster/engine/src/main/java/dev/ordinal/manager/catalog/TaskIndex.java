@@ -1,0 +1,37 @@
+package dev.ordinal.manager.catalog;
+
+import com.google.common.collect.Comparators;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Task;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Finds tasks of all groups through the index, without parsing the others. */
+@Internal
+public final class TaskIndex {
+  private TaskIndex() {}
+
+  /** Returns whether the catalog has indexes. One of the past has none, and must scan its rows. */
+  public static boolean exists(Catalog seen) {
+    return seen instanceof IndexedCatalog;
+  }
+
+  /** Returns the tasks of a cluster that have not stopped. */
+  public static Stream<Task> live(Catalog seen, String cluster) {
+    return seen.tasks(
+        cluster,
+        seen.taskGroups(cluster).values().stream().flatMap(group -> group.live().stream()));
+  }
+
+  /** Returns up to {@code count} preempted tasks that have stopped, the latest first. */
+  public static Stream<Task> lastPreempted(Catalog seen, String cluster, int count) {
+    List<Map.Entry<String, Long>> last =
+        seen.taskGroups(cluster).values().stream()
+            .flatMap(group ->
+                group.preempted().stream()
+                    .map(id -> Map.entry(id, group.stopped().getOrDefault(id, 0L))))
+            .collect(Comparators.greatest(count, Map.Entry.comparingByValue()));
+    return seen.tasks(cluster, last.stream().map(Map.Entry::getKey));
+  }
+}

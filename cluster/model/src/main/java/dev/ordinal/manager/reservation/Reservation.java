@@ -1,0 +1,134 @@
+package dev.ordinal.manager.reservation;
+
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.share.Resources;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A reservation keeps resources for its owner: for one task, or for all tasks of a gang. It takes
+ * nothing from the counters, so it can cover resources that other tasks still use. Those pass to
+ * the owner when these tasks end.
+ *
+ * @param id unique in its cluster
+ * @param owner the group of a job, service or daemon, or the name of a wish or request
+ * @param since when the owner began to reserve; renewals and moves keep it
+ * @param expiresAt by the writer's clock; the store deletes the row after {@link #LIFETIME}
+ * @param amount what the tasks will add to the use of their share
+ * @param slots empty while the tasks wait at the ceiling of their share
+ * @param victims the tasks that were stopped for it
+ */
+public record Reservation(
+    String id,
+    String owner,
+    Entitlement entitlement,
+    Purpose purpose,
+    Moment since,
+    Moment expiresAt,
+    Resources amount,
+    List<Slot> slots,
+    List<Victim> victims) {
+  /** A reservation ends after this time, unless its owner renews it. */
+  public static final Duration LIFETIME = Duration.ofMinutes(2);
+
+  /**
+   * Reservations get free resources in this order. It is the same on all instances, so no two wait
+   * for each other. Those that have freed their resources themselves come first, then the higher
+   * rank, then the older.
+   */
+  public static final Comparator<Reservation> ORDER =
+      Comparator.comparing(Reservation::waits)
+          .thenComparing(Reservation::entitlement, Entitlement.BY_RANK.reversed())
+          .thenComparingLong(each -> each.since.millis())
+          .thenComparing(Reservation::owner)
+          .thenComparing(Reservation::id);
+
+  /** Says where the resources come from. */
+  public enum Purpose {
+    /** A task of the owner has freed them, or the instance is new and the owner is a daemon. */
+    REPLACEMENT,
+    /** Tasks that are stopping will free them. */
+    PREEMPTION,
+    /** Tasks will free them when they end by themselves. */
+    WAITING
+  }
+
+  /** Names a preempted task and its instance by their IDs. */
+  public record Victim(String task, String instance) {}
+
+  public Reservation {
+    Stream.of(id, owner, entitlement, purpose, since, expiresAt, amount)
+        .forEach(Objects::requireNonNull);
+    slots = List.copyOf(slots);
+    victims = List.copyOf(victims);
+  }
+
+  /** Keeps a slot for the next task of a service or daemon. */
+  public static Reservation replacing(
+      String id, String owner, Entitlement who, Slot slot, Moment now) {
+    return new Reservation(
+        id,
+        owner,
+        who,
+        Purpose.REPLACEMENT,
+        now,
+        expiry(now),
+        slot.amount(),
+        List.of(slot),
+        List.of());
+  }
+
+  public static Moment expiry(Moment written) {
+    return new Moment(written.millis() + LIFETIME.toMillis());
+  }
+
+  public boolean waits() {
+    return purpose == Purpose.WAITING;
+  }
+
+  /** Returns the IDs of its instances. */
+  public List<String> instances() {
+    return slots.stream().map(Slot::instance).distinct().toList();
+  }
+
+  public List<Slot> slotsOn(String instance) {
+    return slots.stream().filter(slot -> slot.instance().equals(instance)).toList();
+  }
+
+  /** Returns this reservation without the victims that have these IDs. */
+  public Reservation withoutVictims(Set<String> tasks) {
+    List<Victim> others = victims.stream().filter(each -> !tasks.contains(each.task())).toList();
+    return new Reservation(
+        id, owner, entitlement, purpose, since, expiresAt, amount, slots, others);
+  }
+
+  /**
+   * Returns whether tasks within the share's guarantee may overtake this reservation now. They may
+   * for one minute each time its age doubles. So endless tasks cannot keep the guarantee idle, and
+   * finite ones cannot starve the owner. These minutes coincide for all reservations.
+   */
+  public boolean yieldsAt(Moment now) {
+    long period = Long.highestOneBit(Duration.ofMillis(now.millis() - since.millis()).toMinutes());
+    return waits() && period > 1 && Duration.ofMillis(now.millis()).toMinutes() % period == 0;
+  }
+
+  public long writtenMillis() {
+    return expiresAt.millis() - LIFETIME.toMillis();
+  }
+
+  /** A replacement is never renewed, so a task that keeps failing loses its reservation. */
+  public boolean needsRenewal(Moment now) {
+    return purpose != Purpose.REPLACEMENT
+        && Math.abs(now.millis() - writtenMillis()) >= LIFETIME.toMillis() / 2;
+  }
+
+  public Reservation renewed(Moment now) {
+    return new Reservation(
+        id, owner, entitlement, purpose, since, expiry(now), amount, slots, victims);
+  }
+}
