@@ -23,7 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
     mixinStandardHelpOptions = true,
     description = {
       "Measures Ordinal, etcd and ZooKeeper side by side, on replicas that it starts.",
-      "docs/internals/benchmarks.md says what the rows and figures mean."
+      "lab/bench/README.md says what the rows and figures mean."
     },
     footer = {
       "",
