@@ -30,7 +30,12 @@ import java.util.stream.Stream;
 final class ExposedTypes {
   /** With their subpackages. */
   private static final List<String> DOCUMENTED =
-      List.of("dev.ordinal.client.", "dev.ordinal.kit.", "dev.ordinal.scheduler.chain.");
+      List.of(
+          "dev.ordinal.client.",
+          "dev.ordinal.embedded.",
+          "dev.ordinal.kit.",
+          "dev.ordinal.scheduler.chain.",
+          "dev.ordinal.testkit.");
 
   private final Set<Type> seen = new HashSet<>();
   private final Set<String> names = new TreeSet<>();

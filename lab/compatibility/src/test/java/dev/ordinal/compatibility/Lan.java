@@ -22,6 +22,9 @@ final class Lan implements AutoCloseable {
   private static final String PRELUDE =
       "cd; aws() { command aws --endpoint-url \"$AWS_ENDPOINT_URL\" \"$@\"; }; ";
 
+  /** Where each machine sees the folder of its node. */
+  private static final String MOUNTED_AT = "/run/ordinal-node";
+
   private final Path folder;
   private final Process bridge;
   private final List<Computer> computers = new ArrayList<>();
@@ -107,6 +110,10 @@ final class Lan implements AutoCloseable {
 
     void switchOn() throws IOException, InterruptedException {
       holder = Optional.of(hold("--net --uts --pid --kill-child --mount-proc", "hostname " + name));
+      // A node's files name its folder. With the same path in every run, they can be recorded.
+      run(
+          "mkdir -p %s; mount -t tmpfs none /run; mkdir %s; mount --bind %1$s %2$s"
+              .formatted(name, MOUNTED_AT));
       atBridge(
           "ip link add name port%d type veth peer name eth0 netns %d"
               .formatted(number, firstProcess()));
@@ -160,7 +167,7 @@ final class Lan implements AutoCloseable {
                   "HOME",
                   folder.toString(),
                   "ORDINAL_NODE_DIR",
-                  file("").toString(),
+                  MOUNTED_AT,
                   "ORDINAL_BRIEF",
                   "1",
                   "AWS_EC2_METADATA_DISABLED",

@@ -16,6 +16,8 @@ import java.util.zip.ZipInputStream;
 
 /** What was kept of a released version: {@code released/NAME} among the resources. */
 record Release(String name, Path folder) {
+  private static final String NODES = "nodes.tgz";
+
   /** Every release that was recorded, the oldest first. */
   static List<Release> all() {
     try {
@@ -81,6 +83,16 @@ record Release(String name, Path folder) {
   /** What {@link PastBackup} recorded. */
   void unpackBackup(Path target) throws IOException {
     unpack("backup.zip", target);
+  }
+
+  /** Releases before 0.4.0 had no nodes. */
+  boolean hasNodes() {
+    return Files.exists(folder.resolve(NODES));
+  }
+
+  /** Unpacks what {@link PastNodes} recorded, with the permissions of its keys. */
+  void unpackNodes(Path target) throws IOException, InterruptedException {
+    Program.run(0, Program.of(target, "tar", "-xzf", folder.resolve(NODES).toString()));
   }
 
   private void unpack(String archive, Path target) throws IOException {
