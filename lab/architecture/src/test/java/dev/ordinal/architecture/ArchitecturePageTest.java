@@ -1,0 +1,62 @@
+package dev.ordinal.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** ARCHITECTURE.md describes the code as it is. */
+class ArchitecturePageTest {
+  /** The page lists these with all that is below them. */
+  private static final String SUMMARIZED = "blox\\.(api|demo)|testkit\\.(?!junit).*";
+
+  @Test
+  void itNamesEachPackageOfTheClusterHalfOnce() throws Exception {
+    Set<String> packages = new TreeSet<>();
+    for (MavenModule module : MavenModule.all()) {
+      if (module.folder().startsWith("cluster/")) {
+        Path root = module.sourceRoot().resolve("dev/ordinal");
+        module
+            .sources()
+            .forEach(source ->
+                packages.add(
+                    root.relativize(source.getParent())
+                        .toString()
+                        .replace(root.getFileSystem().getSeparator(), ".")));
+      }
+    }
+    packages.removeIf(name -> name.matches(SUMMARIZED));
+
+    assertThat(find("### The cluster half", "(?m)^\\|[^|]*\\| `([a-z.]+)` \\|"))
+        .containsExactlyInAnyOrderElementsOf(packages);
+  }
+
+  @Test
+  void thePathOfATaskNamesClassesThatExist() throws IOException {
+    List<String> classes = House.production().stream().map(JavaClass::getSimpleName).toList();
+
+    assertThat(find("## The path of a task", "`([A-Z]\\w+)"))
+        .contains("SubmitVerb", "DockerSandbox")
+        .filteredOn(name -> !classes.contains(name))
+        .isEmpty();
+  }
+
+  /** Returns the first group of each match, between a heading and the next one. */
+  private static List<String> find(String heading, String pattern) throws IOException {
+    String page = Files.readString(Path.of("../../ARCHITECTURE.md"));
+    int start = page.indexOf(heading);
+    String section = page.substring(start, page.indexOf("\n#", start));
+    return Pattern.compile(pattern)
+        .matcher(section)
+        .results()
+        .map(match -> match.group(1))
+        .toList();
+  }
+}
