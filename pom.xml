@@ -46,6 +46,7 @@
     <module>tools/cli</module>
     <module>tools/replay</module>
     <module>lab/architecture</module>
+    <module>lab/ci</module>
     <module>lab/browser</module>
     <module>lab/bench</module>
     <module>lab/bench-systems</module>
@@ -122,8 +123,9 @@
     <!-- How many classes of a module are tested at a time, each in a JVM of its own: more where tests wait much. -->
     <surefire.forks>1</surefire.forks>
     <failsafe.forks>1</failsafe.forks>
-    <!-- The limit for a test method that has no @Timeout. -->
-    <test.timeout>5m</test.timeout>
+    <!-- The limits for a test method that has no @Timeout. -->
+    <surefire.methodTimeout>5m</surefire.methodTimeout>
+    <failsafe.methodTimeout>20m</failsafe.methodTimeout>
     <!-- More flags for the test JVMs, from the command line. -->
     <test.args/>
     <jacoco.agent/>
@@ -134,12 +136,17 @@
     <test.jvm>
       -Xms256m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading
-      -Djunit.jupiter.execution.timeout.default=${test.timeout}
       -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread
       -Djunit.jupiter.execution.timeout.threaddump.enabled=true
       -Djunit.jupiter.execution.timeout.mode=disabled_on_debug
-      @{jacoco.agent} ${test.args}
+      ${test.args}
     </test.jvm>
+    <surefire.jvm>
+      -XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.timeout.default=${surefire.methodTimeout} ${test.jvm}
+    </surefire.jvm>
+    <failsafe.jvm>
+      -XX:TieredStopAtLevel=${failsafe.jit} -Djunit.jupiter.execution.timeout.default=${failsafe.methodTimeout} ${test.jvm}
+    </failsafe.jvm>
     <!-- `-Dtest=NAME -am` and `-Dit.test=NAME -am` pass through modules that have no such class. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -698,7 +705,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <forkCount>${surefire.forks}</forkCount>
-            <argLine>-XX:TieredStopAtLevel=1 ${test.jvm}</argLine>
+            <argLine>@{jacoco.agent} ${surefire.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- The console gets totals, failures and skips. The rest goes to target/surefire-reports. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -716,7 +723,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <forkCount>${failsafe.forks}</forkCount>
-            <argLine>-XX:TieredStopAtLevel=${failsafe.jit} ${test.jvm}</argLine>
+            <argLine>@{jacoco.agent} ${failsafe.jvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- The console gets totals, failures and skips. The rest goes to target/failsafe-reports. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
@@ -844,7 +851,6 @@
       </modules>
       <properties>
         <excludedGroups>long,speed</excludedGroups>
-        <test.timeout>20m</test.timeout>
       </properties>
       <build>
         <plugins>
@@ -876,32 +882,41 @@
       <id>long</id>
       <properties>
         <excludedGroups/>
-        <test.timeout>60m</test.timeout>
+        <failsafe.methodTimeout>60m</failsafe.methodTimeout>
       </properties>
     </profile>
     <profile>
-      <!-- For the later passes of .ci/run: uses the classes that the first pass compiled. -->
-      <id>compiled</id>
+      <!-- For lab/ci: writes the arguments of a JVM that runs this module's integration tests as Failsafe would. -->
+      <id>queue</id>
       <activation>
+        <file>
+          <exists>${basedir}/src/test/java</exists>
+        </file>
         <property>
-          <name>compiled</name>
+          <name>queue</name>
         </property>
       </activation>
-      <properties>
-        <protobuf.skip>true</protobuf.skip>
-      </properties>
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
+            <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>default-compile</id>
-                <phase>none</phase>
-              </execution>
-              <execution>
-                <id>default-testCompile</id>
-                <phase>none</phase>
+                <id>worker-arguments</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <pathconvert property="worker.classpath" refid="maven.test.classpath">
+                      <map from="${project.build.outputDirectory}" to="${project.build.directory}/${project.build.finalName}.jar"/>
+                    </pathconvert>
+                    <echo file="${project.build.directory}/worker.args" encoding="UTF-8">
+                      -ea ${failsafe.jvm} -cp "${worker.classpath}"
+                    </echo>
+                  </target>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class TiersTest {
   private static final Path PROJECT = Path.of("..", "..");
   private static final List<String> KINDS = List.of("long", "alone", "speed");
+  private static final Pattern CAMPAIGN = Pattern.compile("(?m)^([a-z]+) ");
   private static final Pattern MODULE = Pattern.compile("<module>(.*)</module>");
   private static final Pattern TEST =
       Pattern.compile("(?m)^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
@@ -32,8 +33,7 @@ class TiersTest {
 
   @BeforeAll
   static void read() throws IOException {
-    Files.readAllLines(PROJECT.resolve(".ci/campaigns"))
-        .forEach(line -> CAMPAIGNS.add(line.split(" ", 2)[0]));
+    find(CAMPAIGN, Files.readString(PROJECT.resolve(".ci/campaigns"))).forEach(CAMPAIGNS::add);
     for (String module : find(MODULE, Files.readString(PROJECT.resolve("pom.xml"))).toList()) {
       Path sources = PROJECT.resolve(module).resolve("src/test/java");
       try (Stream<Path> files = Files.exists(sources) ? Files.walk(sources) : Stream.empty()) {

@@ -19,7 +19,7 @@ import org.junit.platform.launcher.TestIdentifier;
  */
 public final class ConsoleReport implements TestExecutionListener {
   /** Surefire redirects {@code System.err}, but passes the file descriptor on to the console. */
-  private static final PrintStream CONSOLE =
+  static final PrintStream CONSOLE =
       new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8);
 
   private static final Set<String> PRINTED_SKIPS = ConcurrentHashMap.newKeySet();

@@ -1,4 +1,4 @@
-/** What every test JVM has. JUnit finds these classes as services. */
+/** What every test JVM has. JUnit finds its listeners as services. */
 @NullMarked
 package dev.ordinal.testsupport;
 

@@ -1,0 +1,22 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.ordinal</groupId>
+    <artifactId>ordinal-parent</artifactId>
+    <version>0.5.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>ordinal-ci</artifactId>
+  <name>Ordinal: test queue</name>
+  <description>Runs the integration tests of all modules from one queue, for .ci/run</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-test-support</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

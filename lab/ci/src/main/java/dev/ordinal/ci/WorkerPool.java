@@ -1,0 +1,48 @@
+package dev.ordinal.ci;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps a few idle JVMs, because a new one spends seconds on loading and compiling classes. */
+final class WorkerPool {
+  private final int maxIdle;
+
+  /** The most recently used is the last. */
+  private final List<Worker> idle = new ArrayList<>();
+
+  WorkerPool(int maxIdle) {
+    this.maxIdle = maxIdle;
+  }
+
+  synchronized Worker take(TestModule module) throws IOException {
+    Optional<Worker> warm =
+        idle.reversed().stream().filter(worker -> worker.module().equals(module)).findFirst();
+    warm.ifPresent(idle::remove);
+    return warm.isPresent() ? warm.get() : new Worker(module);
+  }
+
+  void giveBack(Worker worker) throws InterruptedException {
+    synchronized (this) {
+      idle.add(worker);
+    }
+    shrinkTo(maxIdle);
+  }
+
+  void stopIdle() throws InterruptedException {
+    shrinkTo(0);
+  }
+
+  private void shrinkTo(int size) throws InterruptedException {
+    List<Worker> surplus = new ArrayList<>();
+    synchronized (this) {
+      while (idle.size() > size) {
+        surplus.add(idle.removeFirst());
+      }
+    }
+    for (Worker worker : surplus) {
+      worker.stop();
+    }
+  }
+}
