@@ -35,7 +35,7 @@
     <module>cluster/agent</module>
     <module>cluster/schedulers</module>
     <module>packaging/scheduler-kit</module>
-    <module>base/local-cluster</module>
+    <module>local-cluster</module>
     <module>store-embedded</module>
     <module>cluster/testkit</module>
     <module>tools/console</module>

@@ -85,6 +85,16 @@ class ModuleEdgesTest {
   }
 
   @Test
+  void theBaseNeedsNothingAboveItEvenForItsTests() {
+    assertThat(modules)
+        .filteredOn(module -> module.folder().startsWith("base/"))
+        .isNotEmpty()
+        .allSatisfy(
+            module ->
+                assertThat(builtWith(module.folder())).allMatch(to -> to.startsWith("base/")));
+  }
+
+  @Test
   void theDemoBuildsOnlyWhatItRuns() {
     assertThat(builtWith("tools/cli"))
         .contains("consensus", "cluster/engine")

@@ -6,7 +6,6 @@
     <groupId>dev.ordinal</groupId>
     <artifactId>ordinal-parent</artifactId>
     <version>0.5.0-SNAPSHOT</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordinal-local-cluster</artifactId>
   <name>Ordinal: local-cluster</name>
