@@ -20,6 +20,7 @@
     <module>proto</module>
     <module>base/common</module>
     <module>lab/test-support</module>
+    <module>base/rocksdb</module>
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
@@ -159,6 +160,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-rocksdb</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

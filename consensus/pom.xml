@@ -18,6 +18,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-rocksdb</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
     </dependency>

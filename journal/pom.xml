@@ -18,6 +18,10 @@
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-rocksdb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-proto</artifactId>
     </dependency>
     <dependency>

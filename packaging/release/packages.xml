@@ -107,6 +107,7 @@
     <publish module="cluster-engine" folder="cluster/engine"/>
     <publish module="cluster-model" folder="cluster/model"/>
     <publish module="cluster" folder="cluster/api"/>
+    <publish module="rocksdb" folder="base/rocksdb"/>
     <publish module="http" folder="base/http"/>
     <publish module="terminal" folder="base/terminal"/>
     <publish module="common" folder="base/common"/>

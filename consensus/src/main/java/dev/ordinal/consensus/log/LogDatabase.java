@@ -1,5 +1,6 @@
 package dev.ordinal.consensus.log;
 
+import dev.ordinal.rocksdb.Trouble;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,6 +7,8 @@ import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LogPoint;
 import dev.ordinal.consensus.entry.LoggedEntry;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.rocksdb.Manifest;
+import dev.ordinal.rocksdb.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.consensus.log.DirectoryRefused.Reason;
+import dev.ordinal.rocksdb.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

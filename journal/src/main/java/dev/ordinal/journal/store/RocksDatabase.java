@@ -1,5 +1,7 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.rocksdb.Manifest;
+import dev.ordinal.rocksdb.Trouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.StateRefused.Reason;
+import dev.ordinal.rocksdb.Trouble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.rocksdb.Trouble;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.rocksdb.Trouble;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -9,6 +9,7 @@ import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.rocksdb.Trouble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

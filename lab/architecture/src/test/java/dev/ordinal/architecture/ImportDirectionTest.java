@@ -168,10 +168,11 @@ class ImportDirectionTest {
   void rocksDbIsKnownOnlyWhereItIsWrapped() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("dev.ordinal.consensus.log..", "dev.ordinal.journal.store..")
+        .resideOutsideOfPackages(
+            "dev.ordinal.rocksdb..", "dev.ordinal.consensus.log..", "dev.ordinal.journal.store..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("org.rocksdb..")
+        .resideInAnyPackage("org.rocksdb..", "dev.ordinal.rocksdb..")
         .check(House.production());
   }
 

@@ -1,4 +1,4 @@
-package dev.ordinal.journal.store;
+package dev.ordinal.rocksdb;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +16,7 @@ import org.rocksdb.Status;
  * RocksDB's list of its tables. RocksDB loops for ever if a record there has the type of a recycled
  * write-ahead file, and one wrong bit can cause that. It notices all other damage itself.
  */
-final class Manifest {
+public final class Manifest {
   /** No record reaches over the end of a block. */
   private static final int BLOCK_BYTES = 32 << 10;
 
@@ -30,7 +30,7 @@ final class Manifest {
   private Manifest() {}
 
   /** Throws what RocksDB throws for damage, if it would never finish opening {@code dir}. */
-  static void check(Path dir) throws RocksDBException {
+  public static void check(Path dir) throws RocksDBException {
     try {
       String name = Files.readString(dir.resolve("CURRENT"), StandardCharsets.ISO_8859_1).strip();
       Path file = dir.resolve(name);

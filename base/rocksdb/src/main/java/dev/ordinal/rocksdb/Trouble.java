@@ -1,4 +1,4 @@
-package dev.ordinal.consensus.log;
+package dev.ordinal.rocksdb;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -11,7 +11,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** What RocksDB means by an error; its codes alone do not tell. */
-enum Trouble {
+public enum Trouble {
   /** A file is not what was written. */
   DAMAGED,
   /** A file that was written is not there. */
@@ -25,7 +25,7 @@ enum Trouble {
    * The format of all tables that this program writes, and the newest that it reads. A later
    * RocksDB would write a later one by default, and its files could not be taken back.
    */
-  static final int TABLE_FORMAT = 7;
+  public static final int TABLE_FORMAT = 7;
 
   /** The next formats. A wrong bit in the present one makes none of them, but more, or less. */
   private static final int TABLE_FORMAT_PLAUSIBLE = 14;
@@ -34,7 +34,7 @@ enum Trouble {
   private static final Pattern UNKNOWN_FORMAT =
       Pattern.compile("unsupported format_version (\\d{1,9}) ");
 
-  static Trouble of(RocksDBException error) {
+  public static Trouble of(RocksDBException error) {
     Status status = error.getStatus();
     Status.Code code = status == null ? Status.Code.Undefined : status.getCode();
     if (code == Status.Code.Corruption) {
@@ -63,7 +63,7 @@ enum Trouble {
    * already. That its lock file cannot be opened, or that the file system has no locks, sounds much
    * the same.
    */
-  static boolean isInUse(RocksDBException error, Path dir) {
+  public static boolean isInUse(RocksDBException error, Path dir) {
     String message = String.valueOf(error.getMessage());
     return message.contains("lock hold by current process")
         || (message.contains("/LOCK") && isLockedElsewhere(dir.resolve("LOCK")));
