@@ -25,7 +25,6 @@ ENTRYPOINT ["/ordinal/ordinal"]
 # `docker build --target lab` adds what tests the store, for `./ordinal chaos --image`.
 FROM production AS lab
 COPY packaging/scripts/lab /ordinal/config/
-COPY packaging/scripts/lab-jvm /ordinal/config/lab-jvm
 COPY packaging/distribution/target/ordinal/lab /ordinal/lab
 USER 0
 RUN find /ordinal ! -perm -o=r -exec chmod a+rX {} +

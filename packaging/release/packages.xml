@@ -72,7 +72,7 @@
 
     <!-- Unpacked over the other, it adds the verbs that test and measure the store. -->
     <tar destfile="${out}/ordinal-lab-${package.version}.tar.gz" compression="gzip" longfile="posix">
-      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab,lab-jvm/*"/>
+      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab"/>
       <tarfileset dir="${root}/packaging/distribution/target/ordinal" prefix="${name}" username="root" group="root"
                   includes="lab/*,bench/*"/>
     </tar>

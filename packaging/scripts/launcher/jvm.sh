@@ -6,8 +6,7 @@
 # itself, because it must drop single flags in favour of the operator's.
 flags=()
 
-# add_flags NAME: adds the flags of NAME.args. On Java 25 it also adds NAME.java25.args, if there is one: such a file tunes
-# JVM internals, whose flags later versions rename or remove, and then refuse.
+# add_flags NAME: adds the flags of jvm/NAME.args.
 add_flags() {
   local line
   while read -r line || [ -n "$line" ]; do
@@ -16,10 +15,29 @@ add_flags() {
       \"*\") flags+=("${line:1:${#line}-2}") ;;
       *) flags+=("$line") ;;
     esac
-  done <"$scripts/$1.args"
-  if [ -f "$scripts/$1.java25.args" ] && is_java_25; then add_flags "$1.java25"; fi
+  done <"$scripts/jvm/$1.args"
 }
 
+# add_heap_flags KIND: adds the collector and the heap of a kind of program that needs no argument file.
+add_heap_flags() {
+  case "$1" in
+    # An agent and `ecs-cli` hold little state, and an agent leaves the machine's memory and cores to its tasks.
+    agent) flags+=(-XX:+UseSerialGC -Xmx256m) ;;
+    # The heap holds a mirror of the cluster. A pause only delays a placement, so the collector with the least overhead will do.
+    scheduler) flags+=(-XX:+UseSerialGC -Xmx1g) ;;
+    # The serial collector leaves the other cores to the replicas that `demo` and `up` start.
+    demo) flags+=(-XX:+UseSerialGC -Xmx1g) ;;
+    # A cluster manager shares its process with schedulers, and with agents or the console. It gets twice its usual heap.
+    cloud) flags+=(-XX:+UseG1GC -Xmx2g) ;;
+  esac
+}
+
+# A short program ends before the optimising compiler would pay. Without that compiler, compiled code collects no profiles.
+skip_optimising_compiler() {
+  flags+=(-XX:TieredStopAtLevel=1)
+}
+
+# Some flags tune JVM internals. Later versions of Java rename or remove such flags, and then refuse them.
 is_java_25() {
   local line
   while IFS= read -r line; do
@@ -63,18 +81,17 @@ run_java() {
   MALLOC_ARENA_MAX=2 exec "$java_home/bin/java" "${flags[@]}" ${ORDINAL_JAVA_OPTS:-} -cp "$class_path" "$@"
 }
 
-# run_client NAME MAIN ARGUMENT...: runs a program that is not a replica, with the flags of NAME.args.
+# run_client MAIN ARGUMENT...: runs a program that is not a replica.
 run_client() {
-  add_flags jvm/client
-  add_flags "$1"
-  run_java "${@:2}"
+  add_flags client
+  run_java "$@"
 }
 
-# run_mirroring NAME MAIN ARGUMENT...: runs a program that mirrors the store. It starts from the demo's AOT cache, which has
+# run_mirroring MAIN ARGUMENT...: runs a program that mirrors the store. It starts from the demo's AOT cache, which has
 # the classes of the client, its mirror and the scheduling engine.
 run_mirroring() {
   if [ -z "${ORDINAL_LEARN:-}" ]; then add_aot_cache cli demo; fi
-  if [ "${ORDINAL_BRIEF:-}" != 1 ]; then add_flags jvm/long-running; fi
+  if [ "${ORDINAL_BRIEF:-}" != 1 ] && is_java_25; then add_flags long-running.java25; fi
   run_client "$@"
 }
 

@@ -12,13 +12,31 @@ add_memory_flags() {
   read_given
   case "${given[*]-}" in
     *+AlwaysPreTouch*)
+      # The replica takes its planned heap at the start, so no page fault lengthens a pause.
       flags+=("-Xms$((mib * 3 / 8))m")
-      add_flags jvm/replica-reserved-heap
+      # The heap grows further only for live data, such as leases, sessions and connections at their limits.
+      flags+=(-XX:GCTimeRatio=1)
+      # It keeps room for survivors instead of growing during a pause.
+      flags+=(-XX:G1ReservePercent=25)
       ;;
     # The operator has rules of their own for the size of the heap.
     *HeapFreeRatio* | *G1PeriodicGC* | *GCTimeRatio* | *ExplicitGC* | *-Xmn* | *NewSize* | *NewRatio*) ;;
-    *) add_flags jvm/replica-elastic-heap ;;
+    *) add_elastic_heap_flags ;;
   esac
+}
+
+# By default, the heap of a replica follows its data and its load.
+add_elastic_heap_flags() {
+  flags+=(-Xms64m)
+  # A small heap would otherwise be collected after every 4 MiB, and marked whenever more classes are loaded.
+  flags+=(-XX:NewSize=24m -XX:MetaspaceSize=96m)
+  # Pauses alone make G1 grow the heap only when they take half of the time.
+  flags+=(-XX:GCTimeRatio=1)
+  if is_java_25; then
+    # The replica resizes its heap with concurrent collections (ElasticHeap.java). Long pauses should not make G1 grow it.
+    flags+=(-Dordinal.heap.elastic=true -XX:+ExplicitGCInvokesConcurrent)
+    flags+=(-XX:+UnlockExperimentalVMOptions -XX:G1ExpandByPercentOfAvailable=0)
+  fi
 }
 
 # Prints the memory for these arguments, in MiB. The server refuses a size that is malformed or too small.

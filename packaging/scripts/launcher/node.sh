@@ -6,12 +6,8 @@
 run_node() {
   if [ "${1:-}" = programs ]; then
     ORDINAL_JAVA_OPTS="${ORDINAL_JAVA_OPTS:-} ${ORDINAL_PROGRAMS_JAVA_OPTS:-}"
-    if [[ $OSTYPE == linux-gnu* ]]; then add_flags jvm/node-glibc; fi
-    add_flags jvm/quick-warm-up
-    add_flags jvm/node
-    setting dir "$@"
-    if [ -f "$value/replica.conf" ]; then run_client jvm/node-server dev.ordinal.node.NodeMain "$@"; fi
-    run_client jvm/agent dev.ordinal.node.NodeMain "$@"
+    add_programs_flags "$@"
+    run_client dev.ordinal.node.NodeMain "$@"
   fi
   # Java prints the help of `run`, and says what is wrong with its arguments or its folder.
   case "$#:${1:-}:${2:-}" in
@@ -21,9 +17,31 @@ run_node() {
     *) node_dir= ;;
   esac
   if [ -n "$node_dir" ] && [ -r "$node_dir/node.conf" ]; then supervise_node; fi
-  add_flags jvm/command-short
+  skip_optimising_compiler
   add_aot_cache verb node
-  run_client jvm/command dev.ordinal.node.NodeMain "$@"
+  add_flags command
+  run_client dev.ordinal.node.NodeMain "$@"
+}
+
+# add_programs_flags ARGUMENT...: a server runs a manager, schedulers and the console in one JVM, and a worker only an agent.
+add_programs_flags() {
+  # glibc keeps the memory that the JIT compiler has freed, unless it is asked for it.
+  if [[ $OSTYPE == linux-gnu* ]]; then flags+=(-XX:TrimNativeHeapInterval=30000); fi
+  add_flags quick-warm-up
+  # The heap starts small, and stays close to what is live.
+  flags+=(-Xms16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30)
+  # Skip the jstat counters and the flight recorder's events.
+  flags+=(-XX:-UsePerfData -Dio.netty.jfr.enabled=false)
+  setting dir "$@"
+  if [ -f "$value/replica.conf" ]; then
+    add_heap_flags cloud
+    # The reason is in manager.args.
+    flags+=(-XX:MaxTenuringThreshold=1)
+    # After a quiet minute, a concurrent collection gives unused heap back.
+    flags+=(-XX:G1PeriodicGCInterval=60000)
+  else
+    add_heap_flags agent
+  fi
 }
 
 # Runs the node of `node_dir`, and exits when it is stopped or its machine was removed from the cluster.

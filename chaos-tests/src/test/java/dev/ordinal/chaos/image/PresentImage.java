@@ -32,7 +32,6 @@ final class PresentImage {
             "packaging/scripts/help.txt",
             "packaging/scripts/jvm",
             "packaging/scripts/lab",
-            "packaging/scripts/lab-jvm",
             "packaging/scripts/launcher",
             "packaging/scripts/supervise")) {
       image.withFileFromPath(file, PROJECT.resolve(file));

@@ -136,8 +136,7 @@ class PackagesIT {
         .doesNotContain("config/lab", "ordinal-bench", "ordinal-experiment");
     assertThat(Files.readString(Page.PROJECT.resolve("ordinal"))).doesNotContain("ORDINAL_PATCH");
     assertThat(names(Program.built("ordinal-lab-", ".tar.gz")))
-        .contains(
-            "config/lab-jvm/bench.args", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
+        .contains("config/lab", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
         .doesNotContain("/lib/", "/runtime/");
   }
 
