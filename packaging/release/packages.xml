@@ -72,7 +72,7 @@
 
     <!-- Unpacked over the other, it adds the verbs that test and measure the store. -->
     <tar destfile="${out}/ordinal-lab-${package.version}.tar.gz" compression="gzip" longfile="posix">
-      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab,lab-jvm/*"/>
+      <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab"/>
       <tarfileset dir="${root}/packaging/distribution/target/ordinal" prefix="${name}" username="root" group="root"
                   includes="lab/*,bench/*"/>
     </tar>
@@ -100,13 +100,14 @@
     <publish module="store-server"/>
     <publish module="consensus"/>
     <publish module="journal"/>
-    <publish module="local-cluster" folder="base/local-cluster"/>
+    <publish module="local-cluster"/>
     <publish module="cluster-manager" folder="cluster/manager"/>
     <publish module="agent" folder="cluster/agent"/>
     <publish module="schedulers" folder="cluster/schedulers"/>
     <publish module="cluster-engine" folder="cluster/engine"/>
     <publish module="cluster-model" folder="cluster/model"/>
     <publish module="cluster" folder="cluster/api"/>
+    <publish module="rocksdb" folder="base/rocksdb"/>
     <publish module="http" folder="base/http"/>
     <publish module="terminal" folder="base/terminal"/>
     <publish module="common" folder="base/common"/>
