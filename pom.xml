@@ -305,6 +305,12 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-testkit</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-replay</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -12,6 +12,10 @@
   <name>Ordinal: test kit</name>
   <description>A simulated cluster and a JUnit extension, to test schedulers</description>
 
+  <properties>
+    <failsafe.forks>2</failsafe.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -103,4 +107,25 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- lab/integration plants bugs under these workloads, and runs one on real processes. -->
+              <includes>
+                <include>**/sweep/*</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

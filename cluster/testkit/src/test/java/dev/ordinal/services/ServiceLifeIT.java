@@ -1,4 +1,4 @@
-package dev.ordinal.cloud;
+package dev.ordinal.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,6 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.testing.SimulatedEcs;
-import dev.ordinal.services.ServiceTasks;
 import dev.ordinal.services.plan.Starts;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;

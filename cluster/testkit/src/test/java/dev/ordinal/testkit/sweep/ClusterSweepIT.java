@@ -55,7 +55,7 @@ class ClusterSweepIT {
     }
     assertThat(failed)
         .as(
-            "failed seeds; repeat one with: mvn verify -Pintegration -pl lab/integration -am"
+            "failed seeds; repeat one with: mvn verify -Pintegration -pl cluster/testkit -am"
                 + " -Dit.test=ClusterSweepIT -Dsweep.seeds=1 -Dsweep.first=SEED")
         .isEmpty();
   }

@@ -1,4 +1,4 @@
-package dev.ordinal.cloud;
+package dev.ordinal.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
