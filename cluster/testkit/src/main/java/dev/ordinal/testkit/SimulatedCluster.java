@@ -319,6 +319,16 @@ public final class SimulatedCluster implements AutoCloseable {
     new TaskQueue(NAME, scheduler).submit(store, name, submission);
   }
 
+  /** Submits, cancels and inspects jobs, and changes the settings of their queue. */
+  public SimulatedJobs jobs() {
+    return new SimulatedJobs(this);
+  }
+
+  /** Sets quotas and preemption, and shows the usage of shares and the preempted tasks. */
+  public SimulatedShares shares() {
+    return new SimulatedShares(this);
+  }
+
   /** Starts one more scheduler of services. The ports of all running tasks count as open. */
   public SimulatedScheduler serviceScheduler() {
     return reconcile(

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
-import dev.ordinal.batch.model.JobState;
-import dev.ordinal.batch.model.JobTask;
-import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -15,11 +12,12 @@ import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.testing.SimulatedEcs;
 import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedJobs;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +33,7 @@ class BatchLifeIT {
   private SimulatedCluster cluster;
   private SimulatedEcs ecs;
   private ClusterStore store;
-  private Jobs jobs;
+  private SimulatedJobs jobs;
 
   @BeforeEach
   void start(SimulatedCluster simulated) {
@@ -43,17 +41,13 @@ class BatchLifeIT {
     ecs = new SimulatedEcs(cluster);
     cluster.define("grade", 512, 10);
     store = cluster.store();
-    jobs = new Jobs(store, cluster::now);
+    jobs = cluster.jobs();
   }
 
   private void startInstancesAndSchedulers() {
     cluster.addInstances(2, 1_024, 1_000);
     cluster.batchScheduler();
     cluster.batchScheduler();
-  }
-
-  private static JobRequest wish(int count, boolean gang, String share) {
-    return new JobRequest("default", "grade", List.of(), count, gang, 0, share, 0, 0);
   }
 
   private void awaitEnd() {
@@ -69,12 +63,12 @@ class BatchLifeIT {
 
   @Test
   void everyTaskRunsOnceThoughTwoSchedulersStartThemAndOneOfThemEnds() {
-    Queue strict = new Queue(false, 60, false, Collections.emptySortedMap());
-    assertThat(jobs.change("default", _ -> strict)).isEqualTo(strict);
-    jobs.submit("many", wish(6, false, "x"));
-    jobs.submit("few", wish(2, false, "y"));
-    jobs.submit("gang", wish(PLACES, true, "x"));
-    Forecast forecast = jobs.tryOut("later", wish(1, false, "x"));
+    jobs.setBackfill(false);
+    jobs.submit("many", JobSpec.of("grade", 6).withShare("x"));
+    jobs.submit("few", JobSpec.of("grade", 2).withShare("y"));
+    jobs.submit("gang", JobSpec.gang("grade", PLACES).withShare("x"));
+    JobRequest later = new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0);
+    Forecast forecast = new Jobs(store, cluster::now).tryOut("later", later);
     assertThat(forecast.reason("later")).contains(new WaitReason.Behind("many"));
     assertThat(store.current().on(Job.SHELF, "later")).as("nothing was written").isEmpty();
 
@@ -103,28 +97,26 @@ class BatchLifeIT {
 
   @Test
   void tasksMakeWayForAMoreImportantJobAndWaitForTheirNextTurn() {
-    jobs.change("default", before -> new Queue(true, 60, true, before.weights()));
+    jobs.setPreemption(true);
     startInstancesAndSchedulers();
-    jobs.submit("wide", wish(PLACES, false, "x"));
+    jobs.submit("wide", JobSpec.of("grade", PLACES).withShare("x"));
     awaitStarted("wide", PLACES);
-    JobRequest urgent =
-        new JobRequest("default", "grade", List.of(), PLACES - 1, true, 1, "x", 0, 0);
-    jobs.submit("urgent", urgent);
+    jobs.submit("urgent", JobSpec.gang("grade", PLACES - 1).withPriority(1).withShare("x"));
     awaitStarted("urgent", PLACES - 1);
-    JobState wide = jobs.job("wide");
-    assertThat(wide.count(JobTask.State.STARTED)).as("no more than has to").isEqualTo(1);
-    assertThat(wide.job().parts()).allMatch(part -> part.starts() == 1 && part.failures() == 0);
+    assertThat(jobs.progress("wide").started()).as("no more than has to").isEqualTo(1);
+    assertThat(jobs.progress("wide").failures()).isZero();
+    assertThat(jobs.tasks("wide")).as("none has started twice").hasSize(PLACES);
     assertThat(tasks(store.current())).hasSize(PLACES + PLACES - 1);
   }
 
   /** Whoever does not look at the queue would take one place after the other from it. */
   @Test
   void roomIsHeldForAGangUntilAllOfItHasAPlace() {
-    jobs.change("default", before -> new Queue(true, 0, false, before.weights()));
+    jobs.setPatience(Duration.ZERO);
     startInstancesAndSchedulers();
-    jobs.submit("wide", wish(PLACES - 1, false, "x"));
+    jobs.submit("wide", JobSpec.of("grade", PLACES - 1).withShare("x"));
     awaitStarted("wide", PLACES - 1);
-    jobs.submit("gang", wish(PLACES, true, "x"));
+    jobs.submit("gang", JobSpec.gang("grade", PLACES).withShare("x"));
     cluster.advanceUntil(() -> !ReservationRows.in(store.current(), "default").all().isEmpty());
     assertThat(ecs.call("RunTask", "{'taskDefinition': 'grade'}").toString())
         .contains("RESOURCE:CPU");
@@ -135,6 +127,6 @@ class BatchLifeIT {
   }
 
   private void awaitStarted(String job, int count) {
-    cluster.advanceUntil(() -> jobs.job(job).count(JobTask.State.STARTED) == count);
+    cluster.advanceUntil(() -> jobs.progress(job).started() == count);
   }
 }

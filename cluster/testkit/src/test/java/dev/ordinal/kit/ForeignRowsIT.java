@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
@@ -17,6 +15,7 @@ import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.HashSet;
@@ -111,8 +110,7 @@ class ForeignRowsIT {
       cluster.call(
           "CreateService",
           Map.of("serviceName", "web", "taskDefinition", "hello", "desiredCount", 1));
-      new Jobs(cluster.store(), cluster::now)
-          .submit("job", new JobRequest("default", "hello", List.of(), 1, false, 0, "x", 0, 0));
+      cluster.jobs().submit("job", JobSpec.of("hello", 1).withShare("x"));
       cluster.advance(Duration.ofMinutes(2));
 
       assertThat(cluster.store().forget(new Moment(0))).isZero();
@@ -144,9 +142,8 @@ class ForeignRowsIT {
     try (SimulatedCluster cluster = SimulatedCluster.builder().audit(false).start()) {
       cluster.addInstances(1, 1_024, 1_024);
       cluster.define("hello", 1, 8);
-      Jobs jobs = new Jobs(cluster.store(), cluster::now);
-      JobRequest retried = new JobRequest("default", "hello", List.of(), 1, false, 0, "x", 5, 0);
-      jobs.submit("damaged", retried);
+      JobSpec retried = JobSpec.of("hello", 1).withShare("x").withRetries(5);
+      cluster.jobs().submit("damaged", retried);
       cluster.settle();
       Task task = cluster.running().getFirst();
       cluster
@@ -155,7 +152,7 @@ class ForeignRowsIT {
               Transaction.blind().put(Keys.TASKS.key("default", task.id()), Value.of("?")).build())
           .orThrow();
 
-      jobs.submit("next", retried);
+      cluster.jobs().submit("next", retried);
       cluster.advance(Duration.ofMinutes(2));
 
       assertThat(cluster.running()).extracting(Task::startedBy).containsExactly("next");

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GuideTest {
   @Test
@@ -14,9 +16,14 @@ class GuideTest {
         .contains(Files.readString(Path.of("src/test/java/dev/ordinal/examples/ByType.java")));
   }
 
-  @Test
-  void thePageOnTestingShowsTheTestAsItIs() throws IOException {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "src/test/java/dev/ordinal/examples/ByTypeTest.java",
+        "../../cluster/testkit/src/test/java/dev/ordinal/examples/GuaranteeTest.java"
+      })
+  void thePageOnTestingShowsTheTestAsItIs(Path test) throws IOException {
     assertThat(Files.readString(Path.of("../../docs/develop/testing.md")))
-        .contains(Files.readString(Path.of("src/test/java/dev/ordinal/examples/ByTypeTest.java")));
+        .contains(Files.readString(test));
   }
 }

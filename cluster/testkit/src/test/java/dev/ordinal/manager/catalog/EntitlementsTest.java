@@ -3,8 +3,6 @@ package dev.ordinal.manager.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
@@ -18,6 +16,7 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.util.List;
 import java.util.Map;
@@ -43,11 +42,9 @@ class EntitlementsTest {
         "{'serviceName': 'logs', 'taskDefinition': 'part', 'schedulingStrategy': 'DAEMON'}");
     shared.call("RunTask", "{'taskDefinition': 'part', 'group': 'daemon:false'}");
     cluster.schedule("mine", _ -> List.of(SharedCluster.wish("w").withPrecedence(7)));
-    new Jobs(cluster.store(), cluster::now)
-        .submit(
-            "work",
-            new JobRequest("default", "part", List.of(), 1, false, 5, "lab", 0, 0)
-                .withPrecedence(150));
+    cluster
+        .jobs()
+        .submit("work", JobSpec.of("part", 1).withPriority(5).withShare("lab").withPrecedence(150));
     assertThat(shared.running())
         .extracting(Task::entitlement)
         .containsExactlyInAnyOrder(

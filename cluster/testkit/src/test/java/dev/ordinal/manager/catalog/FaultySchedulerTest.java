@@ -180,10 +180,10 @@ class FaultySchedulerTest {
     launchAsOldRelease(model, "above", 250);
     assertNeverRuns("above", "ceiling");
     shared.limit("default", 500);
-    shared.control().pause("run-task");
+    shared.cluster().shares().pause("run-task");
     launchAsOldRelease(model, "paused", 250);
     assertNeverRuns("paused", "is paused");
-    shared.control().resume("run-task");
+    shared.cluster().shares().resume("run-task");
     launchAsOldRelease(model, "within", 250);
     assertThat(shared.running()).hasSize(2);
     assertThat(shared.used("default").cpu()).isEqualTo(500);
@@ -239,12 +239,12 @@ class FaultySchedulerTest {
   void aServiceReplacesATaskDespiteAWrongCounter() {
     shared.serve("part", 1, "a");
     String first = shared.running().getFirst().id();
-    shared.control().pause("services");
+    shared.cluster().shares().pause("services");
     shared.write(Operation.add(cpu, 1));
 
     shared.stopAll();
     assertThat(cluster.tasks()).allMatch(task -> task.progress().isStopped());
-    shared.control().resume("services");
+    shared.cluster().shares().resume("services");
 
     cluster.advanceUntil(
         () -> cluster.running().stream().anyMatch(task -> !task.id().equals(first)));

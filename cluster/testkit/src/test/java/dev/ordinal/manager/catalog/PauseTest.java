@@ -3,10 +3,9 @@ package dev.ordinal.manager.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.JobSpec;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +21,7 @@ class PauseTest {
 
   @Test
   void aPausedSchedulerNeitherStartsNorStopsWhileOthersGoOn() {
-    shared.control().pause("mine");
+    shared.cluster().shares().pause("mine");
     shared
         .cluster()
         .schedule(
@@ -35,22 +34,21 @@ class PauseTest {
     shared.run("part", 1, "a");
     assertThat(shared.running()).extracting(Task::group).containsExactly("family:part");
     assertThat(shared.why("scheduler:mine")).contains("Scheduler mine is paused");
-    shared.control().resume("mine");
+    shared.cluster().shares().resume("mine");
     assertThat(shared.running()).extracting(Task::group).containsExactly("scheduler:mine");
   }
 
   @Test
   void servicesJobsAndRequestsSayThatTheyArePaused() {
     List<String> all = List.of("services", "jobs", "run-task");
-    all.forEach(shared.control()::pause);
+    all.forEach(shared.cluster().shares()::pause);
     shared.serve("part", 1, "a");
-    new Jobs(shared.cluster().store(), shared.cluster()::now)
-        .submit("work", new JobRequest("default", "part", List.of(), 1, false, 0, "a", 0, 0));
+    shared.cluster().jobs().submit("work", JobSpec.of("part", 1).withShare("a"));
     assertThat(shared.run("part", 1, "a").at("/failures/0/reason").asString()).isEqualTo("PAUSED");
     assertThat(shared.running()).isEmpty();
     assertThat(shared.why("web")).contains("Scheduler services is paused");
     assertThat(shared.why("work")).contains("Scheduler jobs is paused");
-    all.forEach(shared.control()::resume);
+    all.forEach(shared.cluster().shares()::resume);
     assertThat(shared.running()).hasSize(2);
   }
 
@@ -59,8 +57,8 @@ class PauseTest {
     shared.run("part", 1, "a");
     Task task = shared.running().getFirst();
     Catalog before = shared.cluster().catalog();
-    shared.control().pause("mine");
-    shared.control().pause("run-task");
+    shared.cluster().shares().pause("mine");
+    shared.cluster().shares().pause("run-task");
     ClusterStore mine = shared.cluster().store().labelling(ClusterStore.SCHEDULER_LABEL, "mine");
     assertThatThrownBy(() -> mine.update(draft -> draft.stop(task))).hasMessageContaining("paused");
     assertThat(shared.launch(before, SharedCluster.copy(task, "one"), 250)).isFalse();

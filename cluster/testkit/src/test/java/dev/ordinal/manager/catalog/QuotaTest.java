@@ -3,16 +3,15 @@ package dev.ordinal.manager.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Value;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
@@ -48,12 +47,12 @@ class QuotaTest {
       shared.limit("a", 500);
       assertThat(shared.used("a")).isEqualTo(new Resources(750, 30, 0));
       assertThat(shared.run("part", 1, "a").path("tasks").size()).isZero();
-      shared.control().removeQuota("a");
+      shared.cluster().shares().removeQuota("a");
       shared.run("part", 1, "a");
       shared.cluster().advance(Duration.ofMinutes(2));
       shared.limit("a", 500);
       assertThat(shared.used("a").cpu()).isEqualTo(1_000);
-      shared.control().removeQuota("a");
+      shared.cluster().shares().removeQuota("a");
       shared.stopAll();
       shared.cluster().advance(Duration.ofMinutes(2));
       assertThat(shared.cluster().catalog().view().scan(Keys.USAGE.under())).isEmpty();
@@ -110,9 +109,7 @@ class QuotaTest {
     try (SharedCluster shared =
         SharedCluster.start(
             SimulatedCluster.builder(), InstanceSpec.of(4_000, 1_000).withGpus(2))) {
-      shared
-          .control()
-          .setQuota("mine", new Quota(Resources.NONE, new Resources(4_000, 1_000, 800)));
+      shared.cluster().shares().setQuota("mine", Amounts.NONE, Amounts.UNLIMITED.withGpuMilli(800));
       shared
           .cluster()
           .schedule(
@@ -158,9 +155,9 @@ class QuotaTest {
               Value.of("{\"id\":\"old\",\"url\":\"http://old\",\"publicKey\":\"\"}")));
       assertThat(Sharing.isSupported(shared.cluster().catalog())).isFalse();
       assertThatThrownBy(() -> shared.limit("a", 1)).hasMessageContaining("http://old");
-      assertThatThrownBy(() -> shared.control().setPreemption(true))
+      assertThatThrownBy(() -> shared.cluster().shares().setPreemption(true))
           .hasMessageContaining("Upgrade");
-      shared.control().setPreemption(false);
+      shared.cluster().shares().setPreemption(false);
     }
   }
 
@@ -168,8 +165,7 @@ class QuotaTest {
   void aJobWaitsAtTheCeilingUntilItIsRaised() {
     try (SharedCluster shared = SharedCluster.start(4_000)) {
       shared.limit("a", 500);
-      new Jobs(shared.cluster().store(), shared.cluster()::now)
-          .submit("work", new JobRequest("default", "part", List.of(), 3, false, 0, "a", 0, 0));
+      shared.cluster().jobs().submit("work", JobSpec.of("part", 3).withShare("a"));
       assertThat(shared.running()).hasSize(2);
       assertThat(shared.why("work")).contains("Share a would exceed its ceiling");
       shared.limit("a", 750);

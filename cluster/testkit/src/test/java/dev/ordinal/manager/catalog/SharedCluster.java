@@ -8,9 +8,9 @@ import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
-import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.util.List;
@@ -33,17 +33,11 @@ record SharedCluster(SimulatedCluster cluster) implements AutoCloseable {
     return new SharedCluster(cluster);
   }
 
-  SharingControl control() {
-    return new SharingControl(cluster.store(), NAME);
-  }
-
   void limit(String share, long cpu) {
-    control()
-        .setQuota(
-            share,
-            new Quota(Resources.NONE, new Resources(cpu, Resources.NO_LIMIT, Resources.NO_LIMIT)));
+    cluster.shares().setQuota(share, Amounts.NONE, Amounts.UNLIMITED.withCpu(cpu));
   }
 
+  /** Reads the counters in the store, which a fault can set apart from the tasks. */
   Resources used(String share) {
     return Sharing.usage(cluster.catalog(), NAME, share);
   }

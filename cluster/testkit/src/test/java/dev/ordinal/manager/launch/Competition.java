@@ -1,13 +1,10 @@
 package dev.ordinal.manager.launch;
 
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.JobRequest;
-import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.catalog.SharingControl;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.preemption.Reservation;
 import dev.ordinal.manager.testing.SimulatedEcs;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
@@ -21,32 +18,17 @@ record Competition(SimulatedCluster cluster) {
     }
   }
 
-  SharingControl control() {
-    return new SharingControl(cluster.store(), cluster.name());
-  }
-
-  Jobs jobs() {
-    return new Jobs(cluster.store(), cluster::now);
-  }
-
-  void queue(long patienceSeconds, boolean preemption) {
-    jobs()
-        .change(cluster.name(), old -> new Queue(true, patienceSeconds, preemption, old.weights()));
-  }
-
+  /** Submits a job in a share of its own. */
   void job(String name, String family, int count, int priority) {
-    submit(
-        name,
-        new JobRequest(cluster.name(), family, List.of(), count, false, priority, name, 0, 0));
+    submit(name, JobSpec.of(family, count).withPriority(priority).withShare(name));
   }
 
   void gang(String name, String family, int count, int priority) {
-    submit(
-        name, new JobRequest(cluster.name(), family, List.of(), count, true, priority, name, 0, 0));
+    submit(name, JobSpec.gang(family, count).withPriority(priority).withShare(name));
   }
 
-  void submit(String name, JobRequest request) {
-    jobs().submit(name, request);
+  void submit(String name, JobSpec job) {
+    cluster.jobs().submit(name, job);
     pass(3);
   }
 
@@ -87,10 +69,7 @@ record Competition(SimulatedCluster cluster) {
 
   /** The group of each preempted task. */
   List<String> victims() {
-    return cluster.tasks().stream()
-        .filter(task -> task.progress().wasPreempted())
-        .map(Task::group)
-        .toList();
+    return cluster.shares().preempted().stream().map(each -> each.task().group()).toList();
   }
 
   List<Reservation> reservations() {

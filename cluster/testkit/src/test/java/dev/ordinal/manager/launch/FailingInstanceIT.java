@@ -2,14 +2,13 @@ package dev.ordinal.manager.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Submission;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.TaskBehavior;
@@ -69,11 +68,7 @@ class FailingInstanceIT {
                     "app",
                     "placementStrategy",
                     List.of(Map.of("type", "binpack", "field", "cpu"))));
-        case "job" ->
-            new Jobs(cluster.store(), cluster::now)
-                .submit(
-                    name,
-                    new JobRequest(cluster.name(), "app", List.of(), 1, false, 0, "team", 0, 0));
+        case "job" -> cluster.jobs().submit(name, JobSpec.of("app", 1).withShare("team"));
         default -> cluster.submit(starter, name, Submission.of("app"));
       }
       cluster.advance(Duration.ofSeconds(2));

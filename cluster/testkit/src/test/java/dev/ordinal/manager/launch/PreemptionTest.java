@@ -2,15 +2,16 @@ package dev.ordinal.manager.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.share.Quota;
-import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
@@ -34,7 +35,7 @@ class PreemptionTest {
     cluster = simulated;
     all = new Competition(cluster);
     cluster.addInstance(InstanceSpec.of(1_024, 1_000).withGpus(1));
-    all.control().setPreemption(true);
+    cluster.shares().setPreemption(true);
   }
 
   @Test
@@ -44,10 +45,10 @@ class PreemptionTest {
     all.job("low", "c256", 4, 1);
     all.job("urgent", "c1024", 1, 9);
     assertThat(all.victims()).hasSize(4).containsOnly("job:low");
-    all.jobs().cancel("urgent");
+    cluster.jobs().cancel("urgent");
     all.pass(3);
     assertThat(all.live("job:low")).hasSize(4);
-    assertThat(all.jobs().job("low").failures()).isZero();
+    assertThat(cluster.jobs().progress("low").failures()).isZero();
     assertThat(all.reservations()).isEmpty();
   }
 
@@ -96,8 +97,8 @@ class PreemptionTest {
 
   @Test
   void theSettingOfTheQueueConcernsOnlyJobsAndTheirRoomIsSafe() {
-    all.control().setPreemption(false);
-    all.queue(60, true);
+    cluster.shares().setPreemption(false);
+    cluster.jobs().setPreemption(true);
     all.job("low", "c256", 4, 0);
     all.service("web", "c256", "'desiredCount': 1");
     assertThat(all.victims()).isEmpty();
@@ -176,7 +177,7 @@ class PreemptionTest {
   @Test
   void aShareTakesBackItsGuaranteeFromAHigherRankAndNoMore() {
     for (String share : List.of("red", "blue")) {
-      all.control().setQuota(share, new Quota(new Resources(512, 0, 0), Resources.UNLIMITED));
+      cluster.shares().setQuota(share, Amounts.NONE.withCpu(512), Amounts.UNLIMITED);
     }
     all.job("red", "c256", 10, 9);
     all.job("blue", "c256", 10, 0);
@@ -188,12 +189,11 @@ class PreemptionTest {
 
   @Test
   void aGangThatWaitsForAnEndlessTaskDoesNotKeepItsShareBelowTheGuarantee() {
-    all.queue(0, false);
-    all.control()
-        .setQuota("team", new Quota(new Resources(512, 0, 0), new Resources(512, 1_000, 0)));
-    all.submit("endless", new JobRequest("default", "c256", List.of(), 1, false, 0, "team", 0, 0));
-    all.submit("gang", new JobRequest("default", "c256", List.of(), 2, true, 0, "team", 0, 0));
-    all.submit("small", new JobRequest("default", "c256", List.of(), 2, false, 0, "team", 0, 0));
+    cluster.jobs().setPatience(Duration.ZERO);
+    cluster.shares().setQuota("team", Amounts.NONE.withCpu(512), new Amounts(512, 1_000, 0));
+    all.submit("endless", JobSpec.of("c256", 1).withShare("team"));
+    all.submit("gang", JobSpec.gang("c256", 2).withShare("team"));
+    all.submit("small", JobSpec.of("c256", 2).withShare("team"));
     assertThat(all.live("job:small")).isEmpty();
 
     all.pass(300);
@@ -203,11 +203,12 @@ class PreemptionTest {
 
   @Test
   void nothingIsPreemptedAboveACeilingOrInADryRun() {
-    all.control().setQuota("capped", new Quota(Resources.NONE, new Resources(256, 1_000, 0)));
+    cluster.shares().setQuota("capped", Amounts.NONE, new Amounts(256, 1_000, 0));
     all.job("low", "c256", 4, 0);
     all.job("capped", "c256", 4, 9);
     JobRequest tried = new JobRequest("default", "c512", List.of(), 1, false, 5, "x", 0, 0);
-    assertThat(all.jobs().tryOut("tried", tried).turn("tried").orElseThrow().room().get().victims())
+    Jobs jobs = new Jobs(cluster.store(), cluster::now);
+    assertThat(jobs.tryOut("tried", tried).turn("tried").orElseThrow().room().get().victims())
         .hasSize(2);
     assertThat(all.victims()).hasSize(1);
   }
@@ -233,21 +234,21 @@ class PreemptionTest {
             ? TaskBehavior.exitsAfter(Duration.ofSeconds(1), 1)
             : TaskBehavior.endless());
     all.job("low", "c1024", 1, 0);
-    all.submit("broken", new JobRequest("default", "c1024", List.of(), 1, false, 9, "x", 100, 0));
+    all.submit("broken", JobSpec.of("c1024", 1).withPriority(9).withShare("x").withRetries(100));
     all.pass(60);
     assertThat(all.victims()).hasSizeBetween(1, 7);
   }
 
   @Test
   void aBorrowerTakesNoTaskThatIsPartlyGuaranteed() {
-    all.control().setQuota("red", new Quota(new Resources(600, 0, 0), Resources.UNLIMITED));
+    cluster.shares().setQuota("red", Amounts.NONE.withCpu(600), Amounts.UNLIMITED);
     all.job("red", "c512", 2, 0);
     assertThat(all.run("c256", URGENT)).isEmpty();
   }
 
   @Test
   void besideAnOldManagerOnlyJobsPreemptEachOther() {
-    all.queue(60, true);
+    cluster.jobs().setPreemption(true);
     cluster
         .store()
         .update(draft ->
@@ -325,10 +326,10 @@ class PreemptionTest {
     cluster.taskBehavior(_ -> TaskBehavior.endless().stopsIn(Duration.ofSeconds(10)));
     cluster.addInstances(1, 1_024, 1_000);
     for (String share : List.of("red", "blue", "green")) {
-      all.control().setQuota(share, new Quota(new Resources(1_024, 0, 0), Resources.UNLIMITED));
+      cluster.shares().setQuota(share, Amounts.NONE.withCpu(1_024), Amounts.UNLIMITED);
     }
     all.job("red", "c1024", 2, 0);
-    all.control().setPreemption(false);
+    cluster.shares().setPreemption(false);
     for (String share : List.of("blue", "green")) {
       Choice own =
           fitting ->
@@ -338,7 +339,7 @@ class PreemptionTest {
       cluster.schedule(share, (Policy) _ -> List.of(Wish.run("w", "c1024", own).withShare(share)));
     }
     all.pass(3);
-    all.control().setPreemption(true);
+    cluster.shares().setPreemption(true);
     all.pass(30);
     assertThat(all.victims()).containsExactly("job:red");
   }

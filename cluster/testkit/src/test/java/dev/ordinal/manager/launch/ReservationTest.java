@@ -2,7 +2,6 @@ package dev.ordinal.manager.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.blox.model.Environment;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
@@ -19,10 +18,10 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.preemption.Reservation;
-import dev.ordinal.manager.share.Quota;
-import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
@@ -97,7 +96,7 @@ class ReservationTest {
 
   @Test
   void aGangCollectsTheRoomOfOtherSchedulersAndKeepsItsAge() {
-    all.queue(1, false);
+    cluster.jobs().setPatience(Duration.ofSeconds(1));
     String first = all.run("c256", "").getFirst();
     all.gang("gang", "c256", 4, 0);
     Moment since = all.reservations().getFirst().since();
@@ -111,7 +110,7 @@ class ReservationTest {
 
   @Test
   void aHigherRankPassesAWaitingReservation() {
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     all.run("c256", "");
     all.gang("gang", "c256", 4, 0);
     all.job("equal", "c256", 1, 0);
@@ -124,7 +123,7 @@ class ReservationTest {
 
   @Test
   void aReservationExpiresWithoutItsScheduler() {
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     all.run("c256", "");
     all.gang("gang", "c256", 4, 0);
     cluster.schedulers().forEach(SimulatedScheduler::stop);
@@ -149,10 +148,10 @@ class ReservationTest {
 
   @Test
   void aGangDoesNotStarveAtItsCeiling() {
-    all.queue(5, false);
-    all.control().setQuota("team", new Quota(Resources.NONE, new Resources(512, 1_000, 0)));
+    cluster.jobs().setPatience(Duration.ofSeconds(5));
+    cluster.shares().setQuota("team", Amounts.NONE, Amounts.NONE.withCpu(512).withMemory(1_000));
     runStream("team");
-    all.submit("gang", new JobRequest("default", "c256", List.of(), 2, true, 1, "team", 0, 0));
+    all.submit("gang", JobSpec.gang("c256", 2).withPriority(1).withShare("team"));
     all.job("other", "c256", 2, 0);
     assertThat(all.live("job:other")).hasSize(2);
     all.pass(30);
@@ -161,7 +160,7 @@ class ReservationTest {
 
   @Test
   void aLaunchThatWasPlannedBeforeAReservationOrIgnoresItIsRefused() {
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     all.run("c256", "");
     Catalog before = cluster.catalog();
     TaskDefinition small = before.usableDefinition("c256");
@@ -190,7 +189,7 @@ class ReservationTest {
     cluster.addInstance(InstanceSpec.of(1_024, 1_000).withGpus(1));
     all.define("large", "'cpu': 1024, 'resourceRequirements': [{'type': 'GPU', 'value': '0.5'}]");
     all.define("small", "'resourceRequirements': [{'type': 'GPU', 'value': '0.2'}]");
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     String blocker = all.run("c256", "").getFirst();
     all.job("large", "large", 1, 0);
     assertThat(all.run("small", ", 'count': 5")).hasSize(2);
@@ -201,7 +200,7 @@ class ReservationTest {
 
   @Test
   void aReservationMovesAwayFromATaskThatNeverEnds() {
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     all.run("c256", "");
     all.gang("gang", "c1024", 1, 0);
     cluster.schedulers().forEach(SimulatedScheduler::stop);
@@ -217,12 +216,12 @@ class ReservationTest {
 
   @Test
   void aPauseReleasesTheRoomOfItsScheduler() {
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     all.run("c256", "");
     all.gang("gang", "c256", 4, 0);
-    all.control().pause("services");
+    cluster.shares().pause("services");
     assertThat(all.run("c256", "")).isEmpty();
-    all.control().pause("jobs");
+    cluster.shares().pause("jobs");
     assertThat(all.run("c256", "")).hasSize(1);
   }
 
@@ -241,7 +240,7 @@ class ReservationTest {
 
   @Test
   void tasksStartAndEndAndInstancesRegisterWhenNoLeaseIsLeft() {
-    all.queue(0, false);
+    cluster.jobs().setPatience(Duration.ZERO);
     all.service("logs", "c256", "'schedulingStrategy': 'DAEMON'");
     all.run("c256", "");
     Task crashed = all.live("service:logs").getFirst();

@@ -27,7 +27,7 @@ class RoomFindingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"service:web", "job:web", "scheduler:web"})
   void aPreemptorWaitsForItsVictimsAndOthersLearnItsName(String name) {
-    all.control().setPreemption(true);
+    all.cluster().shares().setPreemption(true);
     all.job("low", "c256", 3, 0);
     ask(name);
     assertThat(why(name))
@@ -40,14 +40,13 @@ class RoomFindingsTest {
   @ParameterizedTest
   @ValueSource(strings = {"service:web", "job:web", "scheduler:web"})
   void workThatCannotPreemptWaitsForRunningTasks(String name) {
-    all.queue(60, false);
     all.run("c256", ", 'tags': [{'key': 'ordinal:precedence', 'value': '900'}]");
     ask(name);
     all.pass(90);
     assertThat(why(name))
         .contains("It has reserved room, and waits for running tasks to end.")
         .doesNotContain("reserved for", "Preemption");
-    all.control().setPreemption(true);
+    all.cluster().shares().setPreemption(true);
     all.pass(3);
     assertThat(why(name)).contains("made no room", "equal or higher precedence", "cluster shares");
   }

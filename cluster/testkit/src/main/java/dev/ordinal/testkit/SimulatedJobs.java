@@ -1,0 +1,121 @@
+package dev.ordinal.testkit;
+
+import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.manager.model.Task;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * The job queue of a {@link SimulatedCluster}. Its methods do what {@code ordinal batch} does. The
+ * job scheduler acts on a change when time passes.
+ */
+public final class SimulatedJobs {
+  private final SimulatedCluster cluster;
+  private final Jobs jobs;
+
+  SimulatedJobs(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.jobs = new Jobs(cluster.store(), cluster::now);
+  }
+
+  /**
+   * Adds a job to the queue.
+   *
+   * @throws IllegalArgumentException if the name or a value of the job is not valid
+   * @throws dev.ordinal.manager.model.EcsException if the name is taken, or the task definition
+   *     does not exist
+   */
+  public void submit(String name, JobSpec job) {
+    jobs.submit(name, job.request(cluster.name()));
+  }
+
+  /**
+   * Cancels a job and stops its tasks. A job that has ended stays as it is.
+   *
+   * @throws IllegalArgumentException if there is no such job
+   */
+  public void cancel(String name) {
+    jobs.cancelAll(List.of(find(name)), Jobs.Progress.NONE);
+  }
+
+  /**
+   * Returns the present state of a job. No time passes.
+   *
+   * @throws IllegalArgumentException if there is no such job
+   */
+  public JobProgress progress(String name) {
+    return JobProgress.of(find(name));
+  }
+
+  /**
+   * Returns the tasks of a job, also those that have stopped. No time passes.
+   *
+   * @throws IllegalArgumentException if there is no such job
+   */
+  public List<Task> tasks(String name) {
+    Job job = find(name).job();
+    return cluster.tasks().stream().filter(task -> task.group().equals(job.group())).toList();
+  }
+
+  private JobState find(String name) {
+    return JobRows.find(cluster.catalog(), name)
+        .orElseThrow(() ->
+            new IllegalArgumentException("there is no job %s; submit it first".formatted(name)));
+  }
+
+  /** Sets whether jobs may start while an earlier one does not fit. The default is true. */
+  public void setBackfill(boolean isOn) {
+    change(old -> new Queue(isOn, old.patienceSeconds(), old.preemption(), old.weights()));
+  }
+
+  /**
+   * Sets the age at which a job that does not fit reserves instances. The default is 60 s.
+   *
+   * @throws IllegalArgumentException unless the age is a whole number of seconds, at least 0
+   */
+  public void setPatience(Duration age) {
+    long seconds = wholeSeconds("the patience", age, 0);
+    change(old -> new Queue(old.backfill(), seconds, old.preemption(), old.weights()));
+  }
+
+  /**
+   * Sets whether a job preempts jobs of lower rank. The default is false. {@link
+   * SimulatedShares#setPreemption} covers the tasks of all schedulers.
+   */
+  public void setPreemption(boolean isOn) {
+    change(old -> new Queue(old.backfill(), old.patienceSeconds(), isOn, old.weights()));
+  }
+
+  /**
+   * Sets the weight of a share in the fair division of the cluster. The default is 1.
+   *
+   * @throws IllegalArgumentException if the weight is below 1
+   */
+  public void setWeight(String share, int weight) {
+    change(old -> {
+      SortedMap<String, Integer> weights = new TreeMap<>(old.weights());
+      weights.put(share, weight);
+      return new Queue(old.backfill(), old.patienceSeconds(), old.preemption(), weights);
+    });
+  }
+
+  private void change(UnaryOperator<Queue> change) {
+    jobs.change(cluster.name(), change);
+  }
+
+  static long wholeSeconds(String what, Duration time, long secondsMin) {
+    if (time.toNanosPart() != 0 || time.toSeconds() < secondsMin) {
+      throw new IllegalArgumentException(
+          "%s must be a whole number of seconds, %s or more, but was %s"
+              .formatted(what, secondsMin, time));
+    }
+    return time.toSeconds();
+  }
+}
