@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.SimulatedFleet;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.blox.BloxMain;
+import dev.ordinal.cloud.testbed.Testbed;
 import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.local.Launcher;
@@ -16,13 +16,11 @@ import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
-import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.server.ServerMain;
 import dev.ordinal.services.SchedulerMain;
 import dev.ordinal.testkit.sweep.Contest;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,24 +29,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
-/**
- * Three replicas, two managers and two copies of each shipped scheduler as processes, and agents in
- * this JVM.
- */
+/** Runs a {@link Contest} on the testbed of {@code cloud together}. */
 final class RealStage implements Contest.Stage, AutoCloseable {
-  static final String CLUSTER = "default";
+  static final String CLUSTER = Testbed.CLUSTER;
   static final Realm REALM = new Realm("us-east-1", "000000000000");
   static final String WISHES = "wishes";
 
-  private final HttpClient http = HttpClient.newHttpClient();
-  private final ProgramProcesses programs;
-  private final ClusterStore store;
-  private final ManagerClient manager;
-  private final SimulatedFleet fleet;
+  private final Testbed testbed;
 
   RealStage(Path folder, String... flags) throws IOException, InterruptedException {
+    testbed =
+        Testbed.start(
+            launcher(flags),
+            folder,
+            Integer.MAX_VALUE,
+            task -> life(task.family(), task.hashCode()).of(task));
+  }
+
+  private static ContainerLifetime life(String family, int hash) {
+    return family.equals(Contest.BRIEF)
+        ? ContainerLifetime.lasting(Duration.ofMillis(2_000 + Math.floorMod(hash, 3_000)))
+        : ContainerLifetime.ENDLESS;
+  }
+
+  /** Returns a launcher that runs {@link #main} with these JVM flags. */
+  static Launcher launcher(String... flags) {
     List<String> options = new ArrayList<>(List.of(flags));
     options.addAll(
         List.of(
@@ -56,20 +62,7 @@ final class RealStage implements Contest.Stage, AutoCloseable {
             "-XX:+UseSerialGC",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow"));
-    programs = new ProgramProcesses(Launcher.ofThisJvm(RealStage.class.getName(), options), folder);
-    programs.startManagers(2, Integer.MAX_VALUE);
-    store = ClusterStore.connect(programs.store(), "test");
-    manager = new ManagerClient(http, programs.managers().reversed());
-    fleet =
-        new SimulatedFleet(
-            CLUSTER,
-            programs.managers(),
-            task ->
-                (task.family().equals(Contest.BRIEF)
-                        ? ContainerLifetime.lasting(
-                            Duration.ofMillis(2_000 + Math.floorMod(task.hashCode(), 3_000)))
-                        : ContainerLifetime.ENDLESS)
-                    .of(task));
+    return Launcher.ofThisJvm(RealStage.class.getName(), options);
   }
 
   /** Stands in for the script {@code ordinal}, whose distribution is built after these tests. */
@@ -86,34 +79,33 @@ final class RealStage implements Contest.Stage, AutoCloseable {
 
   /** Starts the schedulers and the agents. */
   void start(int instances) throws IOException, InterruptedException {
-    programs.startSchedulers();
-    call("CreateCluster", Map.of("clusterName", CLUSTER));
-    IntStream.range(0, instances).forEach(_ -> fleet.add("t2.micro", "us-east-1a"));
+    testbed.startCluster();
+    testbed.addInstances(instances);
     await()
         .until(() ->
-            store.current().instanceStates(CLUSTER).stream()
+            store().current().instanceStates(CLUSTER).stream()
                     .filter(InstanceState::agentConnected)
                     .count()
                 == instances);
   }
 
   List<String> addresses() {
-    return programs.store();
+    return testbed.programs().store();
   }
 
   @Override
   public ClusterStore store() {
-    return store;
+    return testbed.store();
   }
 
   @Override
   public void call(String operation, Map<String, ?> request) {
-    assertThatCode(() -> manager.call(operation, request)).doesNotThrowAnyException();
+    assertThatCode(() -> testbed.manager().call(operation, request)).doesNotThrowAnyException();
   }
 
   @Override
   public void wish(String name, Submission submission) {
-    new TaskQueue(CLUSTER, WISHES).submit(store, name, submission);
+    new TaskQueue(CLUSTER, WISHES).submit(store(), name, submission);
   }
 
   /** Kills the leader after the second step, and one copy of each program after the sixth. */
@@ -122,9 +114,9 @@ final class RealStage implements Contest.Stage, AutoCloseable {
     for (int step = 1; step <= steps.size(); step++) {
       steps.get(step - 1).run();
       if (step == 2) {
-        assertThatCode(programs::loseLeader).doesNotThrowAnyException();
+        assertThatCode(testbed.programs()::loseLeader).doesNotThrowAnyException();
       } else if (step == 6) {
-        programs.loseCopies();
+        testbed.programs().loseCopies();
       }
     }
   }
@@ -135,7 +127,7 @@ final class RealStage implements Contest.Stage, AutoCloseable {
     await(rule.name())
         .atMost(Duration.ofMinutes(5))
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(() -> assertThat(check.apply(Contest.audit(store.current()))).isEmpty());
+        .untilAsserted(() -> assertThat(check.apply(Contest.audit(store().current()))).isEmpty());
   }
 
   @Override
@@ -150,10 +142,6 @@ final class RealStage implements Contest.Stage, AutoCloseable {
 
   @Override
   public void close() {
-    try (programs;
-        store;
-        fleet) {
-      http.shutdownNow();
-    }
+    testbed.close();
   }
 }

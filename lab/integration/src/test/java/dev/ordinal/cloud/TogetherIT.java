@@ -20,11 +20,11 @@ class TogetherIT {
   @Test
   void allSchedulersShareOneClusterWhileAgentsProgramsAndTheLeaderFail() throws Exception {
     Queue<String> said = new ConcurrentLinkedQueue<>();
-    try (ProgramsHere programs = new ProgramsHere(folder)) {
-      Result result = new Together(programs, INSTANCES, Duration.ofMinutes(5), said::add).run();
-      assertThat(result.violations()).isEmpty();
-      assertThat(result.isDone()).as(String.join("\n", said)).isTrue();
-      assertThat(result.yielded()).as("nothing else has made room").isPositive();
-    }
+    Result result =
+        new Together(INSTANCES, Duration.ofMinutes(5), said::add)
+            .run(RealStage.launcher("-XX:TieredStopAtLevel=1"), folder);
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.isDone()).as(String.join("\n", said)).isTrue();
+    assertThat(result.yielded()).as("nothing else has made room").isPositive();
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.cloud.load.LoadPlan;
 import dev.ordinal.cloud.load.LoadPlan.Phase;
 import dev.ordinal.cloud.load.LoadPlan.Strategy;
 import dev.ordinal.cloud.load.LoadRun;
+import dev.ordinal.cloud.testbed.ProgramProcesses;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;

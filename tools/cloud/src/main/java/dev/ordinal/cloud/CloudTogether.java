@@ -48,15 +48,11 @@ final class CloudTogether extends Verb {
   public Integer call() throws InterruptedException, IOException {
     Path output = Files.createTempDirectory("ordinal-together");
     System.out.println("the output of all programs is in " + output);
-    try (ProgramProcesses programs = new ProgramProcesses(launcher.launcher(), output)) {
-      programs.startManagers(2, 2 * agents);
-      programs.startSchedulers();
-      Result result =
-          new Together(programs, agents, Duration.ofSeconds(patienceSeconds), System.out::println)
-              .run();
-      tell(result);
-      return result.isGood() ? 0 : 1;
-    }
+    Result result =
+        new Together(agents, Duration.ofSeconds(patienceSeconds), System.out::println)
+            .run(launcher.launcher(), output);
+    tell(result);
+    return result.isGood() ? 0 : 1;
   }
 
   private static void tell(Result result) {

@@ -2,14 +2,16 @@ package dev.ordinal.cloud.together;
 
 import dev.ordinal.agent.SimulatedFleet;
 import dev.ordinal.batch.JobRows;
-import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.cloud.testbed.Testbed;
+import dev.ordinal.local.Launcher;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.program.Auditor;
-import java.net.http.HttpClient;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,56 +34,55 @@ public final class Together {
   private static final int LOOK_MILLIS = 250;
   private static final double NANOS_A_SECOND = 1e9;
 
-  private final Programs programs;
   private final int instances;
   private final Duration patience;
   private final Consumer<String> say;
-  private final long begunNanos = System.nanoTime();
   private final CompletableFuture<Integer> released = new CompletableFuture<>();
+  private long begunNanos;
 
   /**
    * Creates a run.
    *
-   * @param programs on an empty store
    * @param instances at least 20
    * @param patience the time limit for each of the five steps
    * @param say receives the progress, line by line
    */
-  public Together(Programs programs, int instances, Duration patience, Consumer<String> say) {
-    this.programs = programs;
+  public Together(int instances, Duration patience, Consumer<String> say) {
     this.instances = instances;
     this.patience = patience;
     this.say = say;
   }
 
-  /** Returns when everything runs as requested, or a step has taken too long. */
-  public Result run() throws InterruptedException {
-    try (OrdinalClient client = OrdinalClient.connect(programs.store());
-        Auditor auditor = Auditor.start(client, new Promised(Workload.gang(instances)));
-        ClusterStore store = new ClusterStore(client);
-        HttpClient http = HttpClient.newHttpClient();
-        SimulatedFleet fleet =
-            new SimulatedFleet(Workload.CLUSTER, programs.managers(), Workload.life(released))) {
-      ManagerClient manager = new ManagerClient(http, programs.managers().reversed());
-      Workload workload = new Workload(manager, store, instances);
+  /**
+   * Starts all programs. Returns when everything runs as requested, or a step has taken too long.
+   *
+   * @param output the folder for the data and the output of all programs
+   */
+  public Result run(Launcher launcher, Path output) throws IOException, InterruptedException {
+    try (Testbed testbed = Testbed.start(launcher, output, 2 * instances, Workload.life(released));
+        Auditor auditor =
+            Auditor.start(testbed.store().client(), new Promised(Workload.gang(instances)))) {
+      testbed.startCluster();
+      begunNanos = System.nanoTime();
+      ClusterStore store = testbed.store();
+      Workload workload = new Workload(testbed.manager(), store, instances);
       workload.prepare();
       boolean isDone =
-          join(store, fleet)
+          join(testbed)
               && fill(store, workload)
-              && makeRoom(store, workload)
-              && loseAgents(store, manager, fleet)
-              && finish(store);
+              && makeRoom(testbed, workload)
+              && loseAgents(store, testbed.manager(), testbed.fleet())
+              && finish(testbed);
       Catalog last = store.current();
       return new Result(
           isDone, auditor.violations(), auditor.passed(), yielded(last), last.schedulers());
     }
   }
 
-  private boolean join(ClusterStore store, SimulatedFleet fleet) throws InterruptedException {
-    for (int i = 0; i < instances; i++) {
-      fleet.add("t2.micro", "us-east-1" + "abc".charAt(i % 3));
-    }
-    return reach(store, "all instances join", seen -> Stream.of(seen.instances(instances)));
+  private boolean join(Testbed testbed) throws InterruptedException {
+    testbed.addInstances(instances);
+    return reach(
+        testbed.store(), "all instances join", seen -> Stream.of(seen.instances(instances)));
   }
 
   /** Fills the cluster. No task ends by itself before that. */
@@ -94,11 +95,11 @@ public final class Together {
         seen -> Stream.concat(seen.kept(), Stream.of(seen.lasting(full))));
   }
 
-  private boolean makeRoom(ClusterStore store, Workload workload) throws InterruptedException {
+  private boolean makeRoom(Testbed testbed, Workload workload) throws InterruptedException {
     workload.change();
-    programs.loseLeader();
+    testbed.programs().loseLeader();
     return reach(
-        store,
+        testbed.store(),
         "a job displaces others, under another leader",
         seen -> Stream.of(seen.done(Workload.URGENT)));
   }
@@ -128,11 +129,11 @@ public final class Together {
         seen -> Stream.concat(Stream.of(seen.instances(instances), seen.ended(lost)), seen.kept()));
   }
 
-  private boolean finish(ClusterStore store) throws InterruptedException {
-    programs.loseCopies();
+  private boolean finish(Testbed testbed) throws InterruptedException {
+    testbed.programs().loseCopies();
     released.complete(0);
     return reach(
-        store,
+        testbed.store(),
         "everything finishes without one copy of each program",
         seen ->
             Stream.of(

@@ -6,6 +6,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.blox.model.Environment;
+import dev.ordinal.cloud.testbed.Testbed;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.client.ManagerClient;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** The requests to the cluster: two services, a daemon, and more jobs than fit. */
 final class Workload {
-  static final String CLUSTER = "default";
+  static final String CLUSTER = Testbed.CLUSTER;
 
   /** The prefix of jobs whose tasks run until they are released. */
   static final String LASTING = "lasting";
@@ -86,9 +87,8 @@ final class Workload {
     return Math.clamp(instances / 4, 2, JobRequest.GANG_MAX);
   }
 
-  /** Creates the cluster and the task definitions. */
+  /** Registers the task definitions, and lets jobs preempt each other. */
   void prepare() throws InterruptedException {
-    manager.call("CreateCluster", Map.of("clusterName", CLUSTER));
     define(LASTING, CPU_OF_JOBS, List.of());
     define(GANG, CPU_OF_JOBS, List.of());
     defineWhatIsKept();

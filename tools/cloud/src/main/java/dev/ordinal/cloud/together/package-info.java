@@ -1,7 +1,4 @@
-/**
- * Runs all schedulers on one cluster, with failures. The command uses real processes, the test does
- * not.
- */
+/** Runs all schedulers on one cluster, with failures. */
 @NullMarked
 package dev.ordinal.cloud.together;
 

@@ -1,4 +1,4 @@
-package dev.ordinal.cloud;
+package dev.ordinal.cloud.testbed;
 
 import dev.ordinal.local.EndedOnce;
 import java.io.IOException;

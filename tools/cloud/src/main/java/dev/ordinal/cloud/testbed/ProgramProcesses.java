@@ -1,8 +1,7 @@
-package dev.ordinal.cloud;
+package dev.ordinal.cloud.testbed;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.cloud.load.LoadTarget;
-import dev.ordinal.cloud.together.Programs;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.Leaders;
 import dev.ordinal.local.LocalCluster;
@@ -20,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Runs each program in its own process, which can be killed. */
-final class ProgramProcesses implements Programs, LoadTarget {
+public final class ProgramProcesses implements LoadTarget, AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final List<Part> SCHEDULERS = List.of(Part.SERVICES, Part.DAEMONS, Part.JOBS);
 
@@ -36,7 +35,7 @@ final class ProgramProcesses implements Programs, LoadTarget {
   /**
    * Starts a new store of three replicas; the programs will write into the folder {@code output}.
    */
-  ProgramProcesses(Launcher launcher, Path output) throws IOException, InterruptedException {
+  public ProgramProcesses(Launcher launcher, Path output) throws IOException, InterruptedException {
     Path data = Files.createTempDirectory(output, "store");
     this.launcher = launcher;
     this.store = LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(data, 3), true);
@@ -44,7 +43,7 @@ final class ProgramProcesses implements Programs, LoadTarget {
   }
 
   /** They may not answer yet; clients retry. {@code instancesMax} is the limit of a cluster. */
-  void startManagers(int count, int instancesMax) throws IOException {
+  public void startManagers(int count, int instancesMax) throws IOException {
     for (int port : Ports.free(count)) {
       String address = "127.0.0.1:" + port;
       List<String> verb =
