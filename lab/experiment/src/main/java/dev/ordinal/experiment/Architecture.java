@@ -5,7 +5,6 @@ import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
-import dev.ordinal.experiment.cell.Discipline;
 import dev.ordinal.experiment.cell.JobClass;
 import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
@@ -55,7 +54,7 @@ enum Architecture {
    */
   Setup setup(double serviceSeconds, int jobs) {
     Behaviour behaviour =
-        new Behaviour(new PlacementPolicy.AnyFit(), SHAPE, Discipline.ROUND_ROBIN, isWithOffers());
+        new Behaviour(new PlacementPolicy.AnyFit(), SHAPE, isWithOffers());
     return new Setup(MACHINES, behaviour, teams(serviceSeconds), jobs);
   }
 

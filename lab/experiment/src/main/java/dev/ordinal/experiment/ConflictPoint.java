@@ -5,7 +5,6 @@ import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
-import dev.ordinal.experiment.cell.Discipline;
 import dev.ordinal.experiment.cell.JobClass;
 import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
@@ -64,7 +63,7 @@ record ConflictPoint(String policy, Way way, int schedulers) {
     JobClass only = new JobClass(new Kind("job", THINKING), jobsPerSecond, TASKS, taskSeconds);
     return new Setup(
         MACHINES,
-        new Behaviour(PlacementPolicy.named(policy), way.shape(100), Discipline.ROUND_ROBIN, false),
+        new Behaviour(PlacementPolicy.named(policy), way.shape(100), false),
         List.of(new Team(schedulers, List.of(only))),
         jobs);
   }

@@ -38,10 +38,6 @@ public final class ExperimentMain extends Verb {
   /** The longest runs need 600 MB each, and the launcher allows 3 GB. */
   private static final int THREADS_USUALLY_MAX = 4;
 
-  private static final String WITHOUT_TRACE =
-      "packing and replay are left out: --openb or ORDINAL_OPENB must name a folder with the"
-          + " openb trace";
-
   @Option(names = "--quick", description = "Fewer and shorter runs: seconds instead of minutes.")
   private boolean quick;
 
@@ -80,7 +76,8 @@ public final class ExperimentMain extends Verb {
       names = "--openb",
       paramLabel = "FOLDER",
       defaultValue = "${env:ORDINAL_OPENB}",
-      description = "The folder with the openb trace; default is ORDINAL_OPENB.")
+      description = "Adds no tables: it only checks the folder, and names the commands that use the openb"
+ + " trace. Default is ORDINAL_OPENB.")
   private @Nullable Path openb;
 
   private ExperimentMain() {}
@@ -103,7 +100,6 @@ public final class ExperimentMain extends Verb {
     chapters.add(Architectures.measure(extent, workers));
     chapters.add(OmegaRuns.measure(extent, workers));
     chapters.add(Remedies.measure(extent, workers));
-    addTrace(chapters, extent, workers);
     Path page = new Report(command(), chapters).write(report);
     for (Chapter chapter : chapters) {
       out().println(chapter.title());
@@ -117,26 +113,14 @@ public final class ExperimentMain extends Verb {
   private void requireFolders() throws IOException {
     if (openb != null && !Files.isDirectory(openb)) {
       throw usage("--openb or ORDINAL_OPENB must name a folder, and there is none at " + openb);
+    } else if (openb != null) {
+      err()
+          .printf(
+              "The report does not use the trace in %s (--openb or ORDINAL_OPENB). Give its files"
+                  + " to 'ordinal experiment packing' or 'ordinal replay'.%n",
+              openb);
     }
     Files.createDirectories(report);
-  }
-
-  private void addTrace(List<Chapter> chapters, Extent extent, Workers workers)
-      throws IOException, InterruptedException {
-    Path folder = openb;
-    if (folder == null) {
-      err().println(WITHOUT_TRACE);
-      return;
-    }
-    Openb trace = new Openb(folder);
-    if (!trace.missing().isEmpty()) {
-      err().printf("the trace is left out: %s has no %s%n", folder, trace.missing());
-      return;
-    }
-    chapters.add(PackingCounts.measure(trace));
-    chapters.add(PackingLoad.measure(trace, extent.seeds(), workers));
-    chapters.add(ReplayQueues.measure(trace, workers));
-    chapters.add(ReplayArchitectures.measure(trace, workers));
   }
 
   private Extent extent() {

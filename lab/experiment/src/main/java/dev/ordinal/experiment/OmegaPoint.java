@@ -2,7 +2,6 @@ package dev.ordinal.experiment;
 
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
-import dev.ordinal.experiment.cell.Discipline;
 import dev.ordinal.experiment.cell.JobClass;
 import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
@@ -54,7 +53,6 @@ record OmegaPoint(
         new Behaviour(
             new PlacementPolicy.AnyFit(),
             way.shape(ALTERNATIVES_MAX / way.alternatives()),
-            Discipline.ROUND_ROBIN,
             false,
             holdAfter),
         teams(),

@@ -50,6 +50,14 @@ class ExperimentMainTest {
   }
 
   @Test
+  void aTraceIsAnsweredWithTheCommandsThatUseIt(@TempDir Path folder) throws IOException {
+    // A file in place of the report's folder ends the command before its long runs.
+    Path file = Files.createFile(folder.resolve("file"));
+    assertThat(run("--openb", folder.toString(), "--report", file.toString())).isEqualTo(2);
+    assertThat(err.toString()).contains("does not use the trace in " + folder, "ordinal replay");
+  }
+
+  @Test
   void aRunWithTooLargeJobsIsRefusedBeforeAnyReplicaStarts() {
     assertThat(run("c2m", "--tasks", "1001")).isEqualTo(2);
     assertThat(err.toString()).contains("--tasks must be 1 to 1000, was 1001");

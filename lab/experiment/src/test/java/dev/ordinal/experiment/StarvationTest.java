@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StarvationTest {
-  private static final Seconds NONE = new Seconds(0, 0, 0, 0, 0, 0);
+  private static final Seconds NONE = new Seconds(0, 0, 0);
 
   @Test
   void attemptsAreCountedByTheSizeOfAJobAlsoOfOneThatIsNeverPlaced() {

@@ -2,7 +2,6 @@ package dev.ordinal.experiment.cell;
 
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.experiment.placement.ClusterView;
-import java.util.ArrayList;
 import java.util.List;
 
 /** What a scheduler can see and use, and when. */
@@ -19,23 +18,8 @@ interface Access {
   /** Tells that a task placed through this access has ended. */
   void ended(Placement placement);
 
-  /** Runs {@code notice} whenever there may be more free resources. */
-  void watch(Runnable notice);
-
   /** Every scheduler sees the whole state at any time. */
-  final class Shared implements Access {
-    private final ClusterView view;
-    private final List<Runnable> notices = new ArrayList<>();
-
-    Shared(ClusterView view) {
-      this.view = view;
-    }
-
-    @Override
-    public ClusterView view() {
-      return view;
-    }
-
+  record Shared(ClusterView view) implements Access {
     @Override
     public void request(Runnable look) {
       look.run();
@@ -45,13 +29,6 @@ interface Access {
     public void settle(List<Placement> placements) {}
 
     @Override
-    public void ended(Placement placement) {
-      notices.forEach(Runnable::run);
-    }
-
-    @Override
-    public void watch(Runnable notice) {
-      notices.add(notice);
-    }
+    public void ended(Placement placement) {}
   }
 }

@@ -12,12 +12,12 @@ import dev.ordinal.experiment.placement.PlacementPolicy;
  *     thinks
  */
 public record Behaviour(
-    PlacementPolicy policy, PlanShape shape, Discipline discipline, boolean offers, int holdAfter) {
+    PlacementPolicy policy, PlanShape shape, boolean offers, int holdAfter) {
   /** A value for {@code holdAfter} that no job reaches. */
   public static final int NEVER = Integer.MAX_VALUE;
 
   /** Schedulers that never reserve room. */
-  public Behaviour(PlacementPolicy policy, PlanShape shape, Discipline discipline, boolean offers) {
-    this(policy, shape, discipline, offers, NEVER);
+  public Behaviour(PlacementPolicy policy, PlanShape shape, boolean offers) {
+    this(policy, shape, offers, NEVER);
   }
 }

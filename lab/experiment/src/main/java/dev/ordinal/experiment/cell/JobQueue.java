@@ -5,16 +5,15 @@ import dev.ordinal.experiment.placement.NodeChoice;
 import dev.ordinal.experiment.placement.Placer;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 
-/** The jobs waiting for one scheduler. */
+/** The jobs waiting for one scheduler: first come, first served. */
 final class JobQueue {
   private final Behaviour behaviour;
   private final Placer placer;
 
   /** Includes the job that the scheduler is thinking about. */
-  private final Set<Job> jobs = new LinkedHashSet<>();
+  private final SequencedSet<Job> jobs = new LinkedHashSet<>();
 
   /**
    * The next job.
@@ -37,28 +36,18 @@ final class JobQueue {
     jobs.add(job);
   }
 
-  /** Chooses the next job by what is free now; empty if the scheduler must wait for more room. */
-  Optional<Turn> next() {
+  /** Plans the first job on what is free now. The queue must not be empty. */
+  Turn next() {
+    Job job = jobs.getFirst();
     boolean together = behaviour.shape().commit() == CommitMode.GANG;
-    for (Job job : jobs) {
-      List<NodeChoice> plan =
-          placer.plan(job.open(), behaviour.shape().alternatives(), together, _ -> {});
-      if (!plan.isEmpty() || behaviour.discipline() == Discipline.ROUND_ROBIN) {
-        return Optional.of(new Turn(job, plan, job.attempts() >= behaviour.holdAfter()));
-      }
-      if (behaviour.discipline() == Discipline.STRICT) {
-        return Optional.empty();
-      }
-    }
-    return Optional.empty();
+    List<NodeChoice> plan =
+        placer.plan(job.open(), behaviour.shape().alternatives(), together, _ -> {});
+    return new Turn(job, plan, job.attempts() >= behaviour.holdAfter());
   }
 
-  /** Handles a job that was not placed completely. */
+  /** Moves a job that was not placed completely to the end. */
   void keep(Job job) {
-    if (behaviour.discipline() == Discipline.ROUND_ROBIN) {
-      jobs.remove(job);
-      jobs.add(job);
-    }
+    jobs.addLast(job);
   }
 
   /** Removes a job that was placed or given up. */

@@ -8,7 +8,6 @@ import dev.ordinal.experiment.placement.ClusterView;
 import dev.ordinal.experiment.stored.StoreLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 
@@ -25,7 +24,6 @@ final class Offers {
   private final ClusterView pool;
 
   private final Deque<Runnable> waiting = new ArrayDeque<>();
-  private final List<Runnable> notices = new ArrayList<>();
 
   private record Part(Node node, NodeResource resource) {
     static List<Part> of(NodePool cluster) {
@@ -75,22 +73,12 @@ final class Offers {
       placements.forEach(offered::claim);
       move(offered, pool);
       offer();
-      // An offer that was not used took no time, so nobody has missed it.
-      if (!placements.isEmpty()) {
-        notifyAllInTurn();
-      }
     }
 
     @Override
     public void ended(Placement placement) {
       pool.release(placement);
       offer();
-      notifyAllInTurn();
-    }
-
-    @Override
-    public void watch(Runnable notice) {
-      notices.add(notice);
     }
   }
 
@@ -98,12 +86,6 @@ final class Offers {
     if (!waiting.isEmpty() && parts.stream().anyMatch(part -> part.free(pool) > 0)) {
       waiting.remove().run();
     }
-  }
-
-  /** Notifies the schedulers in rotating order, as the first one gets the offer. */
-  private void notifyAllInTurn() {
-    Collections.rotate(notices, 1);
-    notices.forEach(Runnable::run);
   }
 
   private static ClusterView emptied(NodePool cluster, List<Part> parts) {

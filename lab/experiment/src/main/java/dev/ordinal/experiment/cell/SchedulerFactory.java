@@ -29,9 +29,6 @@ final class SchedulerFactory {
     Placer placer = new Placer(access.view(), behaviour.policy(), draws.split());
     JobQueue queue = new JobQueue(behaviour, placer);
     PlanWriter writer = new PlanWriter("s" + created, behaviour.shape());
-    VirtualScheduler scheduler =
-        new VirtualScheduler(cell, agenda, access, queue, writer, draws.split());
-    access.watch(scheduler::notice);
-    return scheduler;
+    return new VirtualScheduler(cell, agenda, access, queue, writer, draws.split());
   }
 }

@@ -4,7 +4,6 @@ import dev.ordinal.demo.model.Placement;
 import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
@@ -50,14 +49,6 @@ final class VirtualScheduler {
     think();
   }
 
-  /** Looks again, as more may be free. */
-  void notice() {
-    if (!thinking && !queue.isEmpty()) {
-      // Runs after all other events of this moment, which may free more room.
-      agenda.after(0, this::think);
-    }
-  }
-
   private void think() {
     if (!thinking && !queue.isEmpty()) {
       thinking = true;
@@ -65,17 +56,9 @@ final class VirtualScheduler {
     }
   }
 
+  /** Thinking takes time even if nothing fits, as in the Omega paper. */
   private void look() {
-    Optional<JobQueue.Turn> turn = queue.next();
-    if (turn.isPresent()) {
-      begin(turn.get());
-    } else {
-      access.settle(List.of());
-      thinking = false;
-    }
-  }
-
-  private void begin(JobQueue.Turn turn) {
+    JobQueue.Turn turn = queue.next();
     Job job = turn.job();
     if (job.attempts() == 0) {
       job.tally().begun(agenda.now() - job.submittedMicros());

@@ -38,7 +38,7 @@ class TallyTest {
     tally.begun(2_000_000);
     tally.decided(100, 4, 2);
     ClassFigures figures = tally.figures(200);
-    assertThat(figures.waited()).isEqualTo(new Seconds(1, 1, 2, 2, 2, 2));
+    assertThat(figures.waited()).isEqualTo(new Seconds(1, 2, 2));
     assertThat(figures.placedShare()).isEqualTo(0.5);
   }
 }
