@@ -1,9 +1,11 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.engine.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.JobSpec;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.engine.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,6 +8,10 @@ import dev.ordinal.client.Value;
 import dev.ordinal.engine.repair.CounterAudit;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.TaskIndex;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.GpuNeed;

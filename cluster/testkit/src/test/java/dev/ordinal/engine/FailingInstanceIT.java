@@ -1,4 +1,4 @@
-package dev.ordinal.manager.launch;
+package dev.ordinal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

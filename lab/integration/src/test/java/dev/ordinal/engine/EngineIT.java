@@ -1,4 +1,4 @@
-package dev.ordinal.manager.launch;
+package dev.ordinal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,10 +8,6 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.engine.Engine;
-import dev.ordinal.engine.LaunchPipeline;
-import dev.ordinal.engine.Round;
-import dev.ordinal.engine.RoundListener;
 import dev.ordinal.engine.commit.LaunchTransaction;
 import dev.ordinal.engine.planning.ItemPlanner;
 import dev.ordinal.engine.preemption.PreemptionRequest;

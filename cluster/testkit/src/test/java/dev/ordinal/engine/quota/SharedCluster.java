@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.engine.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,9 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.engine.repair.CounterAudit;
 import dev.ordinal.engine.repair.Discrepancy;
 import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;

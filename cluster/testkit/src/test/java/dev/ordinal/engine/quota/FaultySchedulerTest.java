@@ -1,4 +1,4 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.engine.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,13 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.engine.repair.CounterAudit;
 import dev.ordinal.engine.repair.CounterRepair;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Charges;
+import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.catalog.Documents;
+import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.Placed;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.share.Resources;

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.launch;
+package dev.ordinal.engine.preemption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OrdinalTest
-class RoomFindingsTest {
+class ReservationFindingsTest {
   private Competition all;
 
   @BeforeEach

@@ -1,4 +1,4 @@
-package dev.ordinal.manager.launch;
+package dev.ordinal.engine.preemption;
 
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.model.Task;
