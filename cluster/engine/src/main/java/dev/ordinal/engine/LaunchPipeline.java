@@ -228,7 +228,7 @@ public final class LaunchPipeline {
   }
 
   /** Returns whether an item waits to be planned. */
-  public boolean hasQueue() {
+  boolean hasQueue() {
     return !waiting.isEmpty();
   }
 
@@ -241,7 +241,7 @@ public final class LaunchPipeline {
    * Returns the order ID that the catalog must reach next. It is empty until the oldest transaction
    * in flight is answered.
    */
-  public OptionalLong awaitedOrder() {
+  OptionalLong awaitedOrder() {
     Batch oldest = inFlight.peek();
     return oldest == null || oldest.judgedAt == Long.MAX_VALUE
         ? OptionalLong.empty()

@@ -132,6 +132,7 @@ public final class Round {
 
   /** Returns all results, without waiting for the local copy. */
   List<ItemResult> awaitResults() {
+    pipeline.flush();
     run(Until.ENDED);
     return List.copyOf(results.values());
   }
@@ -139,13 +140,14 @@ public final class Round {
   /** Runs the pass. A scheduler may then ask {@link Preemption} about the blocked items. */
   private void run(Until goal) {
     while (true) {
-      // 1. Read the store's answers. A committed item ends. A refused one returns to the queue.
+      // 1. Read the store's answers. A committed item ends. A refused one waits for step 2.
       readAnswers();
       if (results.size() == offered) {
         return;
       }
 
-      // 2. Take a snapshot: the newest catalog, plus this round's launches that it lacks.
+      // 2. Take a snapshot: the newest catalog, plus this round's launches that it lacks. A refused
+      //    item returns to the queue once the catalog shows the cause.
       pipeline.observe(store.latest());
 
       // 3. Plan the queued items in their order. For each, ItemPlanner checks the premises and the

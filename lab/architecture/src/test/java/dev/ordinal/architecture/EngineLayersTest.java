@@ -10,8 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schedulers use the engine, and the engine uses the catalog. Nothing points back. */
 class EngineLayersTest {
@@ -20,6 +18,9 @@ class EngineLayersTest {
   private static final String CATALOG = "dev.ordinal.manager.catalog..";
   private static final String ENGINE = "dev.ordinal.engine..";
   private static final String WORKLOADS = "dev.ordinal.workload..";
+
+  private static final String OF_SCHEDULERS =
+      "\"(job:|daemon:|scheduler:|jobs\"|environments\")|OF_JOB|OF_DAEMON|OF_SERVICE|\\wWorkloads";
 
   private static final String[] SCHEDULERS = {
     "dev.ordinal.batch..", "dev.ordinal.blox..", "dev.ordinal.kit..", "dev.ordinal.services..",
@@ -58,20 +59,21 @@ class EngineLayersTest {
   }
 
   /** The compiler copies constants, so only the sources show their use. */
-  @ParameterizedTest
-  @ValueSource(strings = {"engine", "manager/catalog"})
-  void theGroupsAndRowsOfSchedulersAreNotNamed(String folder) throws IOException {
+  @Test
+  void theGroupsAndRowsOfSchedulersAreNotNamed() throws IOException {
+    assertNoSourceMatches("engine", OF_SCHEDULERS + "|\"service:|Service\\.GROUP");
+    // A service is a record of ECS, which the catalog stores.
+    assertNoSourceMatches("manager/catalog", OF_SCHEDULERS);
+  }
+
+  private static void assertNoSourceMatches(String folder, String pattern) throws IOException {
     List<Path> sources;
     try (Stream<Path> files = Files.walk(SOURCES.resolve(folder))) {
       sources = files.filter(Files::isRegularFile).toList();
     }
     assertThat(sources)
         .isNotEmpty()
-        .allSatisfy(source ->
-            assertThat(source)
-                .content()
-                .doesNotContainPattern("\"(job:|daemon:|scheduler:|jobs\"|environments\")")
-                .doesNotContainPattern("OF_JOB|OF_DAEMON|OF_SERVICE|\\wWorkloads"));
+        .allSatisfy(source -> assertThat(source).content().doesNotContainPattern(pattern));
   }
 
   @Test

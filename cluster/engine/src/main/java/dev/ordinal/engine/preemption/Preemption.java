@@ -49,7 +49,7 @@ public final class Preemption {
   private static final int ATTEMPTS_MAX = 4;
 
   /**
-   * Waiting reservations begin at most once in this interval, because each takes a lease and the
+   * Waiting reservations begin once in this interval on average, because each takes a lease and the
    * store limits leases. A queue that moves faster starves nothing.
    */
   private static final long WAIT_INTERVAL_MILLIS = 500;

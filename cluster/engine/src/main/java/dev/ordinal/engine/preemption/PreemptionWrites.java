@@ -29,13 +29,12 @@ import java.util.stream.Stream;
  *
  * @param seen the state of the plan; it does not record its reads
  */
-public record PreemptionWrites(
-    Catalog seen, String cluster, PendingTasks pending, PreemptionPlan plan) {
+record PreemptionWrites(Catalog seen, String cluster, PendingTasks pending, PreemptionPlan plan) {
   /**
    * Stops the victims and writes the reservations. Victims that do not fit into the transaction are
    * left to the next plan.
    */
-  public void addTo(Draft draft) {
+  void addTo(Draft draft) {
     var _ = Sharing.policy(draft, cluster);
     var _ = draft.view().scan(ReservationRows.rowsOf(cluster, pending.owner()));
     Entitlement who = pending.entitlement();

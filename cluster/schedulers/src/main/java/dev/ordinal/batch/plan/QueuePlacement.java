@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Places the tasks of one pass with the {@link Planner}. The engine then only checks these places.
+ * Places the tasks of one pass with the {@link Planner}. The engine keeps these places, unless a
+ * rival has filled one.
  */
 final class QueuePlacement {
   private final ClusterView view;

@@ -9,8 +9,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
-import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Documents;
+import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Preemptor;
@@ -189,7 +188,7 @@ class EntitlementsTest {
             assertThat(ShareReport.of(seen, "default"))
                 .usingRecursiveComparison()
                 .ignoringCollectionOrder()
-                .isEqualTo(ShareReport.of(new Catalog(seen.view(), new Documents()), "default")));
+                .isEqualTo(ShareReport.of(SnapshotCatalog.of(seen.view()), "default")));
     shared.run("part", 3, "a");
     shared.serve("part", 2, "b");
     cluster.schedule(

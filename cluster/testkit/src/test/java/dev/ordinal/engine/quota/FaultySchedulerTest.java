@@ -86,9 +86,11 @@ class FaultySchedulerTest {
               Operation.delete(Keys.port(NAME, instance, new Port(Port.Protocol.TCP, 80))));
       case DEFINITION_TEXT ->
           shared.write(
-              Operation.put(Keys.definition("full", 1), Value.of("x")), Operation.add(cpu, 1));
+              Operation.put(Keys.DEFINITIONS.key("full", "0000000001"), Value.of("x")),
+              Operation.add(cpu, 1));
       case DEFINITION_DELETED ->
-          shared.write(Operation.delete(Keys.definition("full", 1)), Operation.add(cpu, 1));
+          shared.write(
+              Operation.delete(Keys.DEFINITIONS.key("full", "0000000001")), Operation.add(cpu, 1));
     }
   }
 
