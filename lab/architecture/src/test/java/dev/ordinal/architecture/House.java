@@ -22,7 +22,7 @@ final class House {
     "dev.ordinal.demo.model..",
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.experiment.cell..",
-    "dev.ordinal.experiment.placement..",
+    "dev.ordinal.experiment.plan..",
     "dev.ordinal.journal.backup..",
     "dev.ordinal.journal.merging..",
     "dev.ordinal.manager.secrets.syntax..",

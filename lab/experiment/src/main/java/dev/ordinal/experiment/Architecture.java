@@ -3,6 +3,7 @@ package dev.ordinal.experiment;
 import dev.ordinal.demo.model.CommitMode;
 import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
 import dev.ordinal.experiment.cell.JobClass;
@@ -10,7 +11,6 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
 import dev.ordinal.experiment.cell.Setup;
 import dev.ordinal.experiment.cell.Team;
-import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -53,8 +53,7 @@ enum Architecture {
    * each task.
    */
   Setup setup(double serviceSeconds, int jobs) {
-    Behaviour behaviour =
-        new Behaviour(new PlacementPolicy.AnyFit(), SHAPE, isWithOffers());
+    Behaviour behaviour = new Behaviour(DemoPolicy.RANDOM, SHAPE, isWithOffers());
     return new Setup(MACHINES, behaviour, teams(serviceSeconds), jobs);
   }
 

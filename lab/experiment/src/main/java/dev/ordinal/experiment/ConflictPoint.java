@@ -3,6 +3,7 @@ package dev.ordinal.experiment;
 import dev.ordinal.demo.model.CommitMode;
 import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
 import dev.ordinal.experiment.cell.JobClass;
@@ -10,7 +11,6 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
 import dev.ordinal.experiment.cell.Setup;
 import dev.ordinal.experiment.cell.Team;
-import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.util.List;
 import java.util.Locale;
 
@@ -63,7 +63,7 @@ record ConflictPoint(String policy, Way way, int schedulers) {
     JobClass only = new JobClass(new Kind("job", THINKING), jobsPerSecond, TASKS, taskSeconds);
     return new Setup(
         MACHINES,
-        new Behaviour(PlacementPolicy.named(policy), way.shape(100), false),
+        new Behaviour(DemoPolicy.named(policy), way.shape(100), false),
         List.of(new Team(schedulers, List.of(only))),
         jobs);
   }

@@ -76,8 +76,9 @@ public final class ExperimentMain extends Verb {
       names = "--openb",
       paramLabel = "FOLDER",
       defaultValue = "${env:ORDINAL_OPENB}",
-      description = "Adds no tables: it only checks the folder, and names the commands that use the openb"
- + " trace. Default is ORDINAL_OPENB.")
+      description =
+          "Adds no tables: it only checks the folder, and names the commands that use the openb"
+              + " trace. Default is ORDINAL_OPENB.")
   private @Nullable Path openb;
 
   private ExperimentMain() {}

@@ -9,7 +9,7 @@ import java.util.List;
  * @param conflictJobs the jobs in a run that counts conflicts; the model has 4,000
  * @param waitJobs the jobs in a run that measures waits; 0.15 arrive a second
  * @param schedulers the numbers of competing schedulers, ascending
- * @param policies by name, see {@link dev.ordinal.experiment.placement.PlacementPolicy#named}
+ * @param policies by name, see {@link dev.ordinal.demo.run.DemoPolicy#named}
  * @param omega the extent of the Omega paper's own runs
  */
 record Extent(

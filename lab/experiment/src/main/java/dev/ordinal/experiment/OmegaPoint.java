@@ -1,5 +1,6 @@
 package dev.ordinal.experiment;
 
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.experiment.cell.Behaviour;
 import dev.ordinal.experiment.cell.DecisionTime;
 import dev.ordinal.experiment.cell.JobClass;
@@ -7,7 +8,6 @@ import dev.ordinal.experiment.cell.Kind;
 import dev.ordinal.experiment.cell.Machines;
 import dev.ordinal.experiment.cell.Setup;
 import dev.ordinal.experiment.cell.Team;
-import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.util.List;
 
 /**
@@ -51,10 +51,7 @@ record OmegaPoint(
     return new Setup(
         MACHINES,
         new Behaviour(
-            new PlacementPolicy.AnyFit(),
-            way.shape(ALTERNATIVES_MAX / way.alternatives()),
-            false,
-            holdAfter),
+            DemoPolicy.RANDOM, way.shape(ALTERNATIVES_MAX / way.alternatives()), false, holdAfter),
         teams(),
         (int) (jobsPerSecond * hours * HOUR_SECONDS));
   }

@@ -8,10 +8,10 @@ import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.ResourceRequest;
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.demo.run.SchedulerListener;
 import dev.ordinal.experiment.load.PlacementLoad;
 import dev.ordinal.experiment.load.SharedCluster;
-import dev.ordinal.experiment.placement.PlacementPolicy;
 import dev.ordinal.experiment.stored.ClusterRegistration;
 import java.util.Collections;
 import java.util.List;
@@ -90,7 +90,7 @@ final class Schedulers implements RowLoad, SchedulerListener {
   }
 
   private void schedule(String name, int inFlight) {
-    PlacementPolicy policy = PlacementPolicy.named("random");
+    DemoPolicy policy = DemoPolicy.RANDOM;
     try (OrdinalClient client = OrdinalClient.builder(addresses).name(name).build()) {
       for (int list = 0; !threads.isShutdown(); list++) {
         String prefix = "%d/%s/%d/".formatted(begun.value(), name, list);

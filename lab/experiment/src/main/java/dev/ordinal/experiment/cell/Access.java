@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.plan.ClusterView;
 import java.util.List;
 
 /** What a scheduler can see and use, and when. */

@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
 import dev.ordinal.demo.model.PlanShape;
-import dev.ordinal.experiment.placement.PlacementPolicy;
+import dev.ordinal.demo.run.DemoPolicy;
 
 /**
  * How all schedulers of a run behave.
@@ -11,13 +11,12 @@ import dev.ordinal.experiment.placement.PlacementPolicy;
  * @param holdAfter the number of attempts after which a scheduler reserves room for a job before it
  *     thinks
  */
-public record Behaviour(
-    PlacementPolicy policy, PlanShape shape, boolean offers, int holdAfter) {
+public record Behaviour(DemoPolicy policy, PlanShape shape, boolean offers, int holdAfter) {
   /** A value for {@code holdAfter} that no job reaches. */
   public static final int NEVER = Integer.MAX_VALUE;
 
   /** Schedulers that never reserve room. */
-  public Behaviour(PlacementPolicy policy, PlanShape shape, boolean offers) {
+  public Behaviour(DemoPolicy policy, PlanShape shape, boolean offers) {
     this(policy, shape, offers, NEVER);
   }
 }

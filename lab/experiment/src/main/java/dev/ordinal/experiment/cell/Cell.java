@@ -9,8 +9,8 @@ import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeResource;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.experiment.placement.ClusterView;
-import dev.ordinal.experiment.placement.NodeChoice;
+import dev.ordinal.experiment.plan.ClusterView;
+import dev.ordinal.experiment.plan.NodeChoice;
 import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.experiment.plan.ReadPoint;
 import dev.ordinal.experiment.store.SoleStore;
@@ -54,10 +54,7 @@ public final class Cell {
     ClusterRegistration.transactions(cluster).forEach(this::mustCommit);
   }
 
-  /**
-   * The current free resources. A caller may claim some to plan, but must give them back before it
-   * returns.
-   */
+  /** The current free resources. Callers must not change them. */
   public ClusterView view() {
     return view;
   }

@@ -6,9 +6,9 @@ import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.demo.model.ResourceRequest;
-import dev.ordinal.experiment.placement.NodeChoice;
-import dev.ordinal.experiment.placement.PlacementPolicy;
-import dev.ordinal.experiment.placement.Placer;
+import dev.ordinal.demo.run.DemoPolicy;
+import dev.ordinal.experiment.plan.JobPlanner;
+import dev.ordinal.experiment.plan.NodeChoice;
 import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.ArrayList;
@@ -57,13 +57,13 @@ public final class CellRun {
 
   /** Fills the machines at random with tasks that never end. */
   private void take(SplittableRandom draws) {
-    Placer placer = new Placer(cell.view(), new PlacementPolicy.AnyFit(), draws.split());
+    JobPlanner planner = new JobPlanner(cell.view(), DemoPolicy.RANDOM, draws.split());
     PlanWriter writer = new PlanWriter("before", PlanShape.single());
     int cores = (int) (setup.machines().allCores() * setup.machines().taken());
     int sizeMax = setup.behaviour().shape().batch();
     for (int from = 0; from < cores; from += sizeMax) {
       int size = Math.min(sizeMax, cores - from);
-      List<NodeChoice> plan = placer.plan(tasks("before-" + from, size), 1, false, _ -> {});
+      List<NodeChoice> plan = planner.plan(tasks("before-" + from, size), 1, false, _ -> {});
       List<Placement> placements = cell.commit(writer, plan, cell.lastOrder());
       checkState(placements.size() == size, "%s of %s fit", placements.size(), size);
     }

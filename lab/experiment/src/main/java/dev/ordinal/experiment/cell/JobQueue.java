@@ -1,8 +1,8 @@
 package dev.ordinal.experiment.cell;
 
 import dev.ordinal.demo.model.CommitMode;
-import dev.ordinal.experiment.placement.NodeChoice;
-import dev.ordinal.experiment.placement.Placer;
+import dev.ordinal.experiment.plan.JobPlanner;
+import dev.ordinal.experiment.plan.NodeChoice;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -10,7 +10,7 @@ import java.util.SequencedSet;
 /** The jobs waiting for one scheduler: first come, first served. */
 final class JobQueue {
   private final Behaviour behaviour;
-  private final Placer placer;
+  private final JobPlanner planner;
 
   /** Includes the job that the scheduler is thinking about. */
   private final SequencedSet<Job> jobs = new LinkedHashSet<>();
@@ -23,9 +23,9 @@ final class JobQueue {
    */
   record Turn(Job job, List<NodeChoice> plan, boolean held) {}
 
-  JobQueue(Behaviour behaviour, Placer placer) {
+  JobQueue(Behaviour behaviour, JobPlanner planner) {
     this.behaviour = behaviour;
-    this.placer = placer;
+    this.planner = planner;
   }
 
   boolean isEmpty() {
@@ -41,7 +41,7 @@ final class JobQueue {
     Job job = jobs.getFirst();
     boolean together = behaviour.shape().commit() == CommitMode.GANG;
     List<NodeChoice> plan =
-        placer.plan(job.open(), behaviour.shape().alternatives(), together, _ -> {});
+        planner.plan(job.open(), behaviour.shape().alternatives(), together, _ -> {});
     return new Turn(job, plan, job.attempts() >= behaviour.holdAfter());
   }
 

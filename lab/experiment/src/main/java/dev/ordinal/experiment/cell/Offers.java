@@ -4,7 +4,7 @@ import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeResource;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.plan.ClusterView;
 import dev.ordinal.experiment.stored.StoreLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ordinal.experiment.cell;
 
-import dev.ordinal.experiment.placement.Placer;
+import dev.ordinal.experiment.plan.JobPlanner;
 import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.SplittableRandom;
@@ -26,8 +26,8 @@ final class SchedulerFactory {
   VirtualScheduler create(SplittableRandom draws) {
     created++;
     Access access = behaviour.offers() ? offers.new Framework() : shared;
-    Placer placer = new Placer(access.view(), behaviour.policy(), draws.split());
-    JobQueue queue = new JobQueue(behaviour, placer);
+    JobPlanner planner = new JobPlanner(access.view(), behaviour.policy(), draws.split());
+    JobQueue queue = new JobQueue(behaviour, planner);
     PlanWriter writer = new PlanWriter("s" + created, behaviour.shape());
     return new VirtualScheduler(cell, agenda, access, queue, writer, draws.split());
   }

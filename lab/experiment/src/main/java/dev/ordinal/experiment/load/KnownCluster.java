@@ -11,7 +11,7 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.plan.ClusterView;
 import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.experiment.plan.ReadPoint;
 import dev.ordinal.experiment.stored.StoreLayout;

@@ -14,12 +14,12 @@ import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.demo.run.SchedulerListener;
 import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.demo.run.Tally;
-import dev.ordinal.experiment.placement.NodeChoice;
-import dev.ordinal.experiment.placement.PlacementPolicy;
-import dev.ordinal.experiment.placement.Placer;
+import dev.ordinal.experiment.plan.JobPlanner;
+import dev.ordinal.experiment.plan.NodeChoice;
 import dev.ordinal.experiment.plan.PlanWriter;
 import dev.ordinal.experiment.stored.StoreLayout;
 import dev.ordinal.experiment.stored.TaskRecord;
@@ -47,7 +47,7 @@ public final class PlacementLoad {
   private final OrdinalClient client;
   private final Mirror mirror;
   private final KnownCluster known;
-  private final Placer placer;
+  private final JobPlanner planner;
   private final PlanWriter writer;
   private final Tally tally;
   private final Deque<Batch> queue = new ArrayDeque<>();
@@ -72,8 +72,7 @@ public final class PlacementLoad {
    * @param batch tasks in one transaction
    * @param inFlightMax unanswered transactions
    */
-  public record Settings(
-      String name, PlacementPolicy policy, int batch, int inFlightMax, long seed) {}
+  public record Settings(String name, DemoPolicy policy, int batch, int inFlightMax, long seed) {}
 
   /** The tasks of one transaction. They are {@code uncertain} if an earlier answer was lost. */
   private record Batch(List<PendingTask> tasks, int attempts, boolean uncertain) {}
@@ -86,8 +85,8 @@ public final class PlacementLoad {
     this.client = client;
     this.mirror = cluster.mirror();
     this.known = new KnownCluster(cluster);
-    this.placer =
-        new Placer(known.view(), settings.policy(), new SplittableRandom(settings.seed()));
+    this.planner =
+        new JobPlanner(known.view(), settings.policy(), new SplittableRandom(settings.seed()));
     this.writer =
         new PlanWriter(
             settings.name(),
@@ -135,7 +134,7 @@ public final class PlacementLoad {
       return;
     }
     long startNanos = System.nanoTime();
-    List<NodeChoice> choices = placer.plan(tasks, 1, false, this::misfit);
+    List<NodeChoice> choices = planner.plan(tasks, 1, false, this::misfit);
     if (!choices.isEmpty()) {
       Plan plan =
           new Plan(

@@ -1,34 +1,22 @@
 package dev.ordinal.experiment.packing;
 
-import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodePool;
-import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
-import dev.ordinal.demo.model.ResourceRequest;
-import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.experiment.plan.Planning;
+import dev.ordinal.experiment.plan.SchedulerCache;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Gpu;
-import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
-import dev.ordinal.scheduler.chain.Packer;
 import dev.ordinal.scheduler.chain.Planner;
-import dev.ordinal.scheduler.chain.Ranking;
-import dev.ordinal.scheduler.chain.RankingCache;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Fills a cluster with the shipped planner, without a store. All schedulers plan a batch on the
@@ -52,29 +40,18 @@ final class PackingRun {
   }
 
   PackingRun(NodePool nodes, Rules rules, RandomGenerator chance) {
-    this.stored = Fleet.of(nodes.nodes().stream().map(PackingRun::instance).toList());
+    this.stored = Planning.emptyFleet(nodes);
     this.rules = rules;
     this.chance = chance;
-  }
-
-  private static Instance instance(Node node) {
-    NodeShape shape = node.shape();
-    return new Instance(
-        node.name(),
-        true,
-        new Instance.Agent(true, "", "", 0),
-        new Free(shape.cpuMilli(), shape.memoryMib(), new TreeSet<>(), shape.gpus()),
-        new TreeMap<>(Map.of(Gpu.MODEL, shape.model())),
-        new TreeMap<>());
   }
 
   /** The planner learns only from the tasks that it has placed: it does not see the queue. */
   void place(List<PendingTask> tasks, int schedulers, int batch) {
     Deque<PendingTask> queue = new ArrayDeque<>(tasks);
-    List<OwnCache> caches = Stream.generate(OwnCache::new).limit(schedulers).toList();
+    List<SchedulerCache> caches = Stream.generate(SchedulerCache::new).limit(schedulers).toList();
     while (!queue.isEmpty()) {
       List<List<Placed>> launches = new ArrayList<>();
-      for (OwnCache cache : caches) {
+      for (SchedulerCache cache : caches) {
         Planner planner = new Planner(stored.caching(cache), chance);
         for (int planned = 0; planned < batch && !queue.isEmpty(); planned++) {
           launches.add(plan(planner, queue.remove(), schedulers == 1 ? 1 : PLACES));
@@ -92,21 +69,10 @@ final class PackingRun {
   }
 
   private List<Placed> plan(Planner planner, PendingTask task, int placesMax) {
-    ResourceRequest request = task.request();
-    GpuNeed gpu = new GpuNeed(request.gpus(), request.gpuMilli(), request.models());
-    Need need =
-        new Need(request.cpuMilli(), request.memoryMib(), List.of(), List.of(), gpu, List.of());
-    Choice choice = planner.choice(rules);
-    List<Instance> places = new ArrayList<>();
-    Optional<Instance> next = planner.tryPlace(need, rules, choice);
-    while (next.isPresent()) {
-      places.add(next.get());
-      next =
-          places.size() < placesMax
-              ? planner.choose(need, rules, choice, places)
-              : Optional.empty();
-    }
-    return places.stream().map(instance -> new Placed(task, need, instance)).toList();
+    Need need = Planning.need(task.request());
+    return Planning.place(planner, need, rules, placesMax).stream()
+        .map(instance -> new Placed(task, need, instance))
+        .toList();
   }
 
   /**
@@ -144,26 +110,5 @@ final class PackingRun {
 
   long refused() {
     return refused;
-  }
-
-  /** What one scheduler keeps from one plan to the next. */
-  private static final class OwnCache implements RankingCache {
-    private final Map<Ranking.Criteria, Ranking> rankings = new HashMap<>();
-    private final Packer packer = new Packer();
-
-    @Override
-    public @Nullable Ranking get(Ranking.Criteria criteria) {
-      return rankings.get(criteria);
-    }
-
-    @Override
-    public void put(Ranking.Criteria criteria, Ranking ranking) {
-      rankings.put(criteria, ranking);
-    }
-
-    @Override
-    public Packer borrowPacker() {
-      return packer;
-    }
   }
 }

@@ -12,7 +12,6 @@ import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
-import dev.ordinal.experiment.placement.NodeChoice;
 import dev.ordinal.experiment.stored.StoreLayout;
 import dev.ordinal.experiment.stored.TaskRecord;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-/** What a plan looks like as a transaction, and what makes two of them conflict. */
+/** Plans with the shipped planner, and writes the plans as transactions. PURE. */
 @NullMarked
 package dev.ordinal.experiment.plan;
 

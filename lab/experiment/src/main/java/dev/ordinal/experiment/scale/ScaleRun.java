@@ -10,10 +10,10 @@ import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.run.Concurrently;
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.experiment.load.PlacementLoad;
 import dev.ordinal.experiment.load.SharedCluster;
-import dev.ordinal.experiment.placement.PlacementPolicy;
 import dev.ordinal.experiment.stored.ClusterRegistration;
 import dev.ordinal.experiment.stored.StoredPlacements;
 import dev.ordinal.local.Digests;
@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
  * @param schedulers the number of schedulers; each gets every n-th job
  * @param inFlight the number of unanswered transactions of each scheduler
  */
-record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, PlacementPolicy policy) {
+record ScaleRun(EqualJobs jobs, int schedulers, int inFlight, DemoPolicy policy) {
   private static final int DIFFERENCES_MAX = 10;
 
   /** A replica may be several transactions behind, each with a thousand tasks. */

@@ -1,6 +1,6 @@
 package dev.ordinal.experiment.scale;
 
-import dev.ordinal.experiment.placement.PlacementPolicy;
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -62,7 +62,9 @@ public final class ScaleVerb extends Verb {
       names = "--policy",
       paramLabel = "POLICY",
       defaultValue = "random",
-      description = "random, fullest-of-8, first-fit or best-fit; default is ${DEFAULT-VALUE}.")
+      description =
+          "random, fullest-of-8, first-fit, best-fit or least-fragmented;"
+              + " default is ${DEFAULT-VALUE}.")
   private String policy = "";
 
   @Option(
@@ -91,7 +93,7 @@ public final class ScaleVerb extends Verb {
   private ScaleRun run() {
     try {
       EqualJobs load = new EqualJobs(jobs, tasks, instances);
-      return new ScaleRun(load, schedulers, inFlight, PlacementPolicy.named(policy));
+      return new ScaleRun(load, schedulers, inFlight, DemoPolicy.named(policy));
     } catch (IllegalArgumentException e) {
       throw usage(e.getMessage());
     }

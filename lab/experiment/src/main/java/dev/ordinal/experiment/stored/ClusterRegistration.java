@@ -9,7 +9,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeResource;
-import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.plan.ClusterView;
 import java.util.ArrayList;
 import java.util.List;
 

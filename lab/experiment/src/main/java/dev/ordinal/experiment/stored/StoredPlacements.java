@@ -12,7 +12,7 @@ import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeResource;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.experiment.placement.ClusterView;
+import dev.ordinal.experiment.plan.ClusterView;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -22,7 +22,6 @@ import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.demo.model.ResourceRequest;
-import dev.ordinal.experiment.placement.NodeChoice;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

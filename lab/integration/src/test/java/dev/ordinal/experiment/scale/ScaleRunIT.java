@@ -2,8 +2,8 @@ package dev.ordinal.experiment.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.embedded.EmbeddedStore;
-import dev.ordinal.experiment.placement.PlacementPolicy;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class ScaleRunIT {
   void competingSchedulersPlaceEveryTaskAndTheStoreHoldsWhatTheyWereTold() throws Exception {
     try (EmbeddedStore store = EmbeddedStore.start(folder, 1)) {
       ScaleResult result =
-          new ScaleRun(JOBS, 3, 2, new PlacementPolicy.FirstFit())
+          new ScaleRun(JOBS, 3, 2, DemoPolicy.FIRST_FIT)
               .on(store.addresses(), new PrintWriter(new StringWriter()));
       assertThat(result.faults()).isEmpty();
       assertThat(result.placed()).isEqualTo(2_000);

@@ -7,17 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The nodes in order, with figures derived from their capacities. Immutable. */
 public final class NodePool {
   private final List<Node> nodes;
   private final Map<String, Node> nodesByName = new HashMap<>();
 
-  /** Number of each node's model, by position. */
-  private final int[] models;
-
-  private final Map<String, Integer> modelNumbers = new TreeMap<>();
   private final long largestCpuMilli;
   private final long largestMemoryMib;
   private final long largestGpuMilli;
@@ -31,8 +26,7 @@ public final class NodePool {
   public NodePool(List<Node> nodes) {
     checkArgument(!nodes.isEmpty(), "a cluster needs a node");
     this.nodes = List.copyOf(nodes);
-    this.models = new int[nodes.size()];
-    for (int position = 0; position < models.length; position++) {
+    for (int position = 0; position < nodes.size(); position++) {
       Node node = this.nodes.get(position);
       checkArgument(
           node.position() == position,
@@ -42,8 +36,6 @@ public final class NodePool {
           node.position());
       checkArgument(
           nodesByName.put(node.name(), node) == null, "two nodes are named %s", node.name());
-      models[position] =
-          modelNumbers.computeIfAbsent(node.shape().model(), model -> modelNumbers.size());
     }
     this.largestCpuMilli = this.nodes.stream().mapToLong(n -> n.shape().cpuMilli()).max().orElse(0);
     this.largestMemoryMib =
@@ -63,7 +55,7 @@ public final class NodePool {
   }
 
   public int size() {
-    return models.length;
+    return nodes.size();
   }
 
   public Node node(int position) {
@@ -72,20 +64,6 @@ public final class NodePool {
 
   public Optional<Node> node(String name) {
     return Optional.ofNullable(nodesByName.get(name));
-  }
-
-  /** The number of the node's model among the models of this cluster. */
-  public int model(int position) {
-    return models[position];
-  }
-
-  /** For each model number, whether {@code wanted} contains it. An empty list allows all. */
-  public boolean[] modelsIn(List<String> wanted) {
-    boolean[] allowed = new boolean[modelNumbers.size()];
-    for (Map.Entry<String, Integer> model : modelNumbers.entrySet()) {
-      allowed[model.getValue()] = wanted.isEmpty() || wanted.contains(model.getKey());
-    }
-    return allowed;
   }
 
   /** At least 1, so that it is safe as a divisor. */

@@ -37,9 +37,4 @@ public record ResourceRequest(
   public long gpuTotalMilli() {
     return (long) gpus * gpuMilli;
   }
-
-  /** Whether the task takes a part of one device and leaves the rest to others. */
-  public boolean sharesDevice() {
-    return gpus == 1 && gpuMilli < DeviceSet.DEVICE_MILLI;
-  }
 }

@@ -31,7 +31,9 @@ class BuiltInWorkloadTest {
         .isEqualTo(6_212);
     assertThat(builtIn.tasks()).hasSize(8_152);
     assertThat(builtIn.tasks().stream().map(PendingTask::request).distinct()).hasSize(151);
-    assertThat(builtIn.tasks().stream().filter(task -> task.request().sharesDevice()))
+    assertThat(
+            builtIn.tasks().stream()
+                .filter(task -> task.request().gpus() == 1 && task.request().gpuMilli() < 1_000))
         .hasSize(3_078);
   }
 

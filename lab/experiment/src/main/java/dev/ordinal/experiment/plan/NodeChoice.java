@@ -1,4 +1,4 @@
-package dev.ordinal.experiment.placement;
+package dev.ordinal.experiment.plan;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
