@@ -30,7 +30,7 @@ final class House {
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.engine.preemption.plan..",
     "dev.ordinal.experiment.cell..",
-    "dev.ordinal.experiment.placement..",
+    "dev.ordinal.experiment.plan..",
     "dev.ordinal.journal.backup..",
     "dev.ordinal.journal.merging..",
     "dev.ordinal.manager.secrets.syntax..",
