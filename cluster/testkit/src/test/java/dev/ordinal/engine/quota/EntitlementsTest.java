@@ -9,7 +9,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
-import dev.ordinal.manager.catalog.SnapshotCatalog;
+import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Preemptor;
@@ -181,6 +181,7 @@ class EntitlementsTest {
 
   @Test
   void theReportFromTheIndexesEqualsThatOfAScan() {
+    // Premises have no indexes.
     cluster.addInstance(InstanceSpec.of(4_000, 1_000));
     cluster.always(
         "equal",
@@ -188,7 +189,7 @@ class EntitlementsTest {
             assertThat(ShareReport.of(seen, "default"))
                 .usingRecursiveComparison()
                 .ignoringCollectionOrder()
-                .isEqualTo(ShareReport.of(SnapshotCatalog.of(seen.view()), "default")));
+                .isEqualTo(ShareReport.of(new Premises(seen), "default")));
     shared.run("part", 3, "a");
     shared.serve("part", 2, "b");
     cluster.schedule(
