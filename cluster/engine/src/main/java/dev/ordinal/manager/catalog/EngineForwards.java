@@ -19,7 +19,8 @@ public interface EngineForwards {
           .findFirst()
           .orElseThrow(() ->
               new IllegalStateException(
-                  "META-INF/services/%s is missing; keep the service files of ordinal-cluster-engine when you repackage it"
+                  ("META-INF/services/%s is missing; keep the service files"
+                          + " of ordinal-cluster-engine when you repackage it")
                       .formatted(EngineForwards.class.getName())));
 
   /** Commits launches, and returns whether all were placed. {@code before} writes other rows. */
