@@ -89,9 +89,8 @@ class ModuleEdgesTest {
     assertThat(modules)
         .filteredOn(module -> module.folder().startsWith("base/"))
         .isNotEmpty()
-        .allSatisfy(
-            module ->
-                assertThat(builtWith(module.folder())).allMatch(to -> to.startsWith("base/")));
+        .allSatisfy(module ->
+            assertThat(builtWith(module.folder())).allMatch(to -> to.startsWith("base/")));
   }
 
   @Test

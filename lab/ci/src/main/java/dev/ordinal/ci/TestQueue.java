@@ -151,7 +151,7 @@ final class TestQueue {
         results.add(result.get());
       }
     } catch (ExecutionException e) {
-      throw new IOException(e.getCause().getMessage(), e.getCause());
+      throw new IOException(e.getCause());
     }
     return results;
   }

@@ -22,13 +22,6 @@ class TestQueueTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final String EVERYTHING = ".=any() | none()";
   private static final String PASSES = "@Test void passes() {}";
-  private static final String POM =
-      """
-      <project xmlns="http://maven.apache.org/POM/4.0.0"><build><plugins><plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration><environmentVariables><NAME>%s</NAME></environmentVariables></configuration>
-      </plugin></plugins></build></project>
-      """;
 
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
   private final PrintStream out = new PrintStream(printed, true, UTF_8);
@@ -140,7 +133,17 @@ class TestQueueTest {
   }
 
   private void add(String module, String name, String body) throws IOException {
-    write(module + "/pom.xml", POM.formatted(module));
+    write(
+        module + "/pom.xml",
+        """
+        <project xmlns="http://maven.apache.org/POM/4.0.0"><build><plugins><plugin>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <configuration>
+            <environmentVariables><NAME>%s</NAME></environmentVariables>
+          </configuration>
+        </plugin></plugins></build></project>
+        """
+            .formatted(module));
     write(
         module + "/" + TestModule.ARGUMENTS,
         "-ea -XX:TieredStopAtLevel=1 -Dname=%s -cp \"target/test-classes:%s\""
