@@ -33,7 +33,7 @@ class TouchedTest {
         manual  tutorials | docs
         """);
     write("client/Client.java", "class Client {}");
-    write("docs/start.md", "Start");
+    write("docs/start.txt", "Start");
     write(STORE_IT, "");
     git("init");
     commit();
@@ -41,7 +41,7 @@ class TouchedTest {
 
   @Test
   void committedChangedAndNewFilesCount() throws Exception {
-    write("docs/start.md", "Begin");
+    write("docs/start.txt", "Begin");
     assertThat(touched("HEAD").lines).containsExactly(".=manual");
 
     commit();
