@@ -9,7 +9,7 @@ import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.experiment.plan.JobPlanner;
 import dev.ordinal.experiment.plan.NodeChoice;
-import dev.ordinal.experiment.plan.PlanWriter;
+import dev.ordinal.experiment.stored.PlanWriter;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.ArrayList;
 import java.util.List;

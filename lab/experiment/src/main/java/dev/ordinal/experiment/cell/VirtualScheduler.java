@@ -1,7 +1,7 @@
 package dev.ordinal.experiment.cell;
 
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.experiment.plan.PlanWriter;
+import dev.ordinal.experiment.stored.PlanWriter;
 import dev.ordinal.simulation.world.Agenda;
 import java.util.List;
 import java.util.SplittableRandom;

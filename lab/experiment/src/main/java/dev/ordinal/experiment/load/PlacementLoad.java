@@ -20,7 +20,7 @@ import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.demo.run.Tally;
 import dev.ordinal.experiment.plan.JobPlanner;
 import dev.ordinal.experiment.plan.NodeChoice;
-import dev.ordinal.experiment.plan.PlanWriter;
+import dev.ordinal.experiment.stored.PlanWriter;
 import dev.ordinal.experiment.stored.StoreLayout;
 import dev.ordinal.experiment.stored.TaskRecord;
 import java.util.ArrayDeque;

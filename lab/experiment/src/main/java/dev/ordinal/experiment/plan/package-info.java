@@ -1,4 +1,4 @@
-/** Plans with the shipped planner, and writes the plans as transactions. PURE. */
+/** Plans the tasks of jobs with the shipped planner. PURE. */
 @NullMarked
 package dev.ordinal.experiment.plan;
 

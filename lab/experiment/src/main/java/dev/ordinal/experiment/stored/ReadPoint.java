@@ -1,4 +1,4 @@
-package dev.ordinal.experiment.plan;
+package dev.ordinal.experiment.stored;
 
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.OrderId;

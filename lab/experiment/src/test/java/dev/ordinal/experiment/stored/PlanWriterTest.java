@@ -1,4 +1,4 @@
-package dev.ordinal.experiment.plan;
+package dev.ordinal.experiment.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +22,7 @@ import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.demo.model.ResourceRequest;
+import dev.ordinal.experiment.plan.NodeChoice;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;

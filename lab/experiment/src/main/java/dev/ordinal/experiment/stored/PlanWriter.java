@@ -1,4 +1,4 @@
-package dev.ordinal.experiment.plan;
+package dev.ordinal.experiment.stored;
 
 import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Group;
@@ -12,8 +12,7 @@ import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
-import dev.ordinal.experiment.stored.StoreLayout;
-import dev.ordinal.experiment.stored.TaskRecord;
+import dev.ordinal.experiment.plan.NodeChoice;
 import java.util.ArrayList;
 import java.util.List;
 
