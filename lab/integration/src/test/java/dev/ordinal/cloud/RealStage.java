@@ -16,6 +16,7 @@ import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.server.ServerMain;
 import dev.ordinal.services.SchedulerMain;
@@ -115,6 +116,8 @@ final class RealStage implements Contest.Stage, AutoCloseable {
       steps.get(step - 1).run();
       if (step == 2) {
         assertThatCode(testbed.programs()::loseLeader).doesNotThrowAnyException();
+        // The steps do not retry, and an election on a busy machine can outlast one request.
+        await("a new leader").ignoreException(EcsException.class).untilAsserted(store()::current);
       } else if (step == 6) {
         testbed.programs().loseCopies();
       }
