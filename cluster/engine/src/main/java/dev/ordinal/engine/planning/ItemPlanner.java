@@ -113,6 +113,9 @@ public final class ItemPlanner {
   }
 
   /**
+   * Plans an item in four steps: it checks the premises, checks the quota, chooses an instance for
+   * each task, and encodes the writes.
+   *
    * @param attempts how often the item was refused
    * @param assumed the cluster, with the launches in flight
    */
