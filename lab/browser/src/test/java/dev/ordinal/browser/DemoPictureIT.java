@@ -1,7 +1,5 @@
 package dev.ordinal.browser;
 
-import static org.awaitility.Awaitility.await;
-
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,12 +17,6 @@ class DemoPictureIT {
     Chromium.assumeInstalled();
     try (Chromium browser = new Chromium(System.getProperty("ordinal.console"))) {
       browser.open("/cluster", "Instances", "1,523");
-      browser.clickFirst("canvas");
-      await()
-          .atMost(Chromium.PATIENCE)
-          .pollInSameThread()
-          .until(() -> browser.page().contains("instance="));
-      browser.open(browser.page(), "attributes");
       browser.photograph(Path.of("../../docs/images/console-demo.png"));
     }
   }
