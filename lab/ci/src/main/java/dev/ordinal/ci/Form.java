@@ -10,7 +10,7 @@ enum Form {
   final String tags;
   final String suffix;
 
-  /** A class hangs if it takes longer. The limit of one method, in the parent POM, is lower. */
+  /** A class hangs if it takes longer. The parent POM also limits each method. */
   final Duration limit;
 
   Form(String tags, String suffix, Duration limit) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -54,7 +55,16 @@ final class TestQueue {
       throw new IOException(
           "no module in " + project + " has " + TestModule.ARGUMENTS + "; build with -Dqueue");
     }
-    WorkerPool pool = new WorkerPool(workers);
+    AtomicInteger crashes = new AtomicInteger();
+    WorkerPool pool =
+        new WorkerPool(
+            workers,
+            worker -> {
+              crashes.incrementAndGet();
+              out.printf(
+                  "FAILED: a JVM of %s crashed after its last class%n", worker.module().name());
+              worker.takePrinted().forEach(line -> out.println("    " + line));
+            });
     try {
       List<List<Job>> found =
           inParallel(modules, module -> () -> find(candidates(module, selections, forms), pool));
@@ -71,7 +81,8 @@ final class TestQueue {
         existing.addAll(module.integrationClasses());
       }
       durations.write(project.resolve(RENEWED_DURATIONS), existing);
-      return progress.finish();
+      pool.stopIdle();
+      return progress.finish().plus(new Tally(0, crashes.get(), 0));
     } finally {
       pool.stopIdle();
     }
@@ -137,7 +148,7 @@ final class TestQueue {
       pool.giveBack(worker);
     } else {
       // The threads of a failed test may still run.
-      worker.stop();
+      boolean _ = worker.stop();
     }
     return tally;
   }

@@ -79,8 +79,8 @@ final class Worker {
     return lines;
   }
 
-  /** Lets the JVM run its shutdown hooks, and waits for its end. */
-  void stop() throws InterruptedException {
+  /** Lets the JVM run its shutdown hooks, and waits for its end. Returns whether it has crashed. */
+  boolean stop() throws InterruptedException {
     try {
       process.getOutputStream().close();
     } catch (IOException _) {
@@ -88,7 +88,9 @@ final class Worker {
     }
     if (!process.waitFor(EXIT_LIMIT)) {
       kill();
+      return false;
     }
+    return process.exitValue() != 0;
   }
 
   private void kill() throws InterruptedException {

@@ -4,15 +4,23 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Keeps a few idle JVMs, because a new one spends seconds on loading and compiling classes. */
 final class WorkerPool {
   private final int maxIdle;
+  private final Consumer<Worker> crashed;
 
   /** The most recently used is the last. */
   private final List<Worker> idle = new ArrayList<>();
 
-  WorkerPool(int maxIdle) {
+  /**
+   * Makes an empty pool.
+   *
+   * @param crashed gets each JVM that has crashed after its last class
+   */
+  WorkerPool(int maxIdle, Consumer<Worker> crashed) {
+    this.crashed = crashed;
     this.maxIdle = maxIdle;
   }
 
@@ -42,7 +50,9 @@ final class WorkerPool {
       }
     }
     for (Worker worker : surplus) {
-      worker.stop();
+      if (worker.stop()) {
+        crashed.accept(worker);
+      }
     }
   }
 }

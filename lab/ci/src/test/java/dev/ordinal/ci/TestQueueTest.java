@@ -70,6 +70,20 @@ class TestQueueTest {
   }
 
   @Test
+  void aJvmThatCrashesAfterItsLastClassFailsTheRun() throws Exception {
+    add(
+        "a",
+        "LateIT",
+        """
+        @Test void passes() { Runtime jvm = Runtime.getRuntime();
+            jvm.addShutdownHook(new Thread(() -> jvm.halt(134))); }
+        """);
+
+    assertThat(run("1", "short", EVERYTHING)).isEqualTo(1);
+    assertThat(lines()).contains("FAILED: a JVM of a crashed after its last class");
+  }
+
+  @Test
   void aClassThatHangsFails() throws Exception {
     add("a", "HangsIT", "@Test void hangs() throws Exception { Thread.currentThread().join(); }");
 

@@ -31,6 +31,7 @@ class TouchedTest {
         *       | pom.xml
         chaos   faults | store client
         manual  tutorials | docs
+        +store  | proto
         """);
     write("client/Client.java", "class Client {}");
     write("docs/start.txt", "Start");
@@ -69,6 +70,23 @@ class TouchedTest {
     write(STORE_IT, "class StoreIT {}");
     write("store/src/test/java/StoreTest.java", "");
     assertThat(touched("HEAD").lines).containsExactly(STORE_IT + "=any() | none()");
+  }
+
+  @Test
+  void aChangeOfWhatAModuleTestsAddsItsClassesWithoutACampaign() throws Exception {
+    write("proto/store.proto", "");
+    assertThat(touched("HEAD").lines).containsExactly("store=!(chaos|manual)");
+  }
+
+  @Test
+  void aFixtureOrABaseClassTouchesAllClassesOfItsModule() throws Exception {
+    write(STORE_IT, "class StoreIT extends BaseTest {}");
+    commit();
+    for (String shared : List.of("Fixture", "BaseTest")) {
+      write("store/src/test/java/" + shared + ".java", "");
+      assertThat(touched("HEAD").lines).containsExactly(".=chaos", "store=any() | none()");
+      commit();
+    }
   }
 
   @Test
