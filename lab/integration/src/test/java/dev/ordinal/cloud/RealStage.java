@@ -80,7 +80,8 @@ final class RealStage implements Contest.Stage, AutoCloseable {
 
   /** Starts the schedulers and the agents. */
   void start(int instances) throws IOException, InterruptedException {
-    testbed.startCluster();
+    testbed.startSchedulers();
+    testbed.createCluster();
     testbed.addInstances(instances);
     await()
         .until(() ->

@@ -53,9 +53,12 @@ public final class Testbed implements AutoCloseable {
     }
   }
 
-  /** Starts the schedulers, and creates the cluster. */
-  public void startCluster() throws IOException, InterruptedException {
+  /** Starts the schedulers, and waits until they are ready. */
+  public void startSchedulers() throws IOException, InterruptedException {
     programs.startSchedulers();
+  }
+
+  public void createCluster() throws InterruptedException {
     manager.call("CreateCluster", Map.of("clusterName", CLUSTER));
   }
 

@@ -62,8 +62,9 @@ public final class Together {
     try (Testbed testbed = Testbed.start(launcher, output, 2 * instances, Workload.life(released));
         Auditor auditor =
             Auditor.start(testbed.store().client(), new Promised(Workload.gang(instances)))) {
-      testbed.startCluster();
+      testbed.startSchedulers();
       begunNanos = System.nanoTime();
+      testbed.createCluster();
       ClusterStore store = testbed.store();
       Workload workload = new Workload(testbed.manager(), store, instances);
       workload.prepare();
