@@ -30,7 +30,7 @@ class ConsolePicturesIT {
       List.of("m7g.medium", "c7g.medium", "m7g.medium", "r7g.medium");
   private static final String ANYWHERE = "attribute:ecs.instance-type != t3.large";
   private static final Set<String> IN_MANUAL =
-      Set.of("overview", "cluster", "service", "schedulers", "difference");
+      Set.of("overview", "service", "schedulers", "difference");
   private static final Path ALL = Path.of("target/pictures");
   private static final String REQUESTS =
       "n=0; while true; do n=$((n+1)); echo \"GET /cart/$((n*37%900+100)) 200 $((n*13%40+3))"
