@@ -27,8 +27,8 @@ class ReleasedNodesIT {
       Computer server = lan.add(PastNodes.SERVER);
       Computer worker = lan.add(PastNodes.WORKER);
 
-      server.run("ordinal node start --timeout 3m");
-      worker.run("ordinal node start --timeout 3m");
+      server.run("ordinal node start");
+      worker.run("ordinal node start");
       server.asAdmin(
           "aws ecs update-service --service web --desired-count 2 --query service.status");
 
