@@ -43,6 +43,7 @@ final class House {
     "dev.ordinal.journal.transaction..",
     "dev.ordinal.journal.validation..",
     "dev.ordinal.manager.access..",
+    "dev.ordinal.manager.attempt..",
     "dev.ordinal.manager.audit..",
     "dev.ordinal.manager.diagnosis..",
     "dev.ordinal.manager.model..",

@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.TaskSetup;
 import dev.ordinal.manager.placement.NoEffect;
@@ -57,7 +58,8 @@ public record TaskOptions(
       @Nullable String attachmentId,
       List<Attribute> host,
       Optional<String> noEffect,
-      @Nullable Entitlement entitlement) {
+      @Nullable Entitlement entitlement,
+      TaskLimits limits) {
     boolean onFargate =
         capacityProviderName != null && CapacityProvider.BUILT_IN.contains(capacityProviderName);
     return new TaskSetup(
@@ -74,7 +76,8 @@ public record TaskOptions(
                 noEffect.map(fields -> Attribute.of(NoEffect.ATTRIBUTE, fields)).stream())
             .toList(),
         Objects.requireNonNullElse(request, TaskRequest.NONE),
-        entitlement);
+        entitlement,
+        limits);
   }
 
   private static Stream<Attribute> named(List<Attribute> attributes, String name) {

@@ -2,6 +2,7 @@ package dev.ordinal.engine.work;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Container;
@@ -14,6 +15,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.placement.DefinitionRules;
 import dev.ordinal.manager.placement.NoEffect;
@@ -55,6 +57,7 @@ public record TaskTemplate(
   /** Throws {@link EcsException} if the overrides do not fit the definition. */
   public TaskTemplate {
     entitlement = entitlement.with(options.tags());
+    var _ = limits(options, entitlement, TaskLimits.NONE);
     overrides = complete(overrides, definition);
     TaskDefinition registered = definition;
     definition = registered.with(overrides);
@@ -194,7 +197,17 @@ public record TaskTemplate(
             "awsvpc".equals(definition.networkMode()) ? id(id + "/network", 0) : null,
             host.map(ContainerInstance::attributes).orElse(List.of()),
             host.flatMap(each -> NoEffect.on(each, definition)),
-            entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement));
+            entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement,
+            limits(occasion.seen())));
+  }
+
+  private TaskLimits limits(Catalog seen) {
+    return limits(options, entitlement, LimitRows.of(seen, cluster).ofTasks());
+  }
+
+  /** Services and daemons have none. They must go on serving while their agent is cut off. */
+  private static TaskLimits limits(TaskOptions options, Entitlement who, TaskLimits defaults) {
+    return who.runsToEnd() ? LimitTags.of(options.tags()).or(defaults) : TaskLimits.NONE;
   }
 
   private static Container pending(ContainerDefinition container, String arn, String taskArn) {

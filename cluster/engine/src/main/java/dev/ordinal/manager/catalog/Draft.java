@@ -59,11 +59,12 @@ public final class Draft extends Catalog {
     return view;
   }
 
-  /** A cluster that is deleted loses its quotas and pauses. */
+  /** A cluster that is deleted loses its quotas, pauses and limits. */
   public void put(Cluster cluster) {
     view.put(Keys.CLUSTERS.key(cluster.clusterName()), Documents.write(cluster));
     if (!cluster.isActive()) {
       view.delete(Keys.SHARING.key(cluster.clusterName()));
+      delete(LimitRows.SHELF, cluster.clusterName());
     }
   }
 

@@ -71,7 +71,8 @@ final class Payloads {
         task.group().startsWith(SERVICE) ? task.group().substring(SERVICE.length()) : null,
         task.setup().launchType(),
         task.setup().availabilityZone(),
-        task.setup().enableExecuteCommand());
+        task.setup().enableExecuteCommand(),
+        task.limits().lostAfterSeconds());
   }
 
   private static Stream<Association> gpus(Container container) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -39,6 +40,9 @@ public final class Capabilities {
 
   /** The {@link DockerLabels} that give a container names, and its ports addresses. */
   public static final String NETWORK_LABELS = NEW + "ordinal.network-labels";
+
+  /** The agent stops tasks when it has been cut off for their {@link TaskLimits}. */
+  @Internal public static final String FENCING = NEW + "ordinal.fencing";
 
   /** The attribute with the name of the machine that runs the tasks. */
   public static final String HOSTNAME = "ecs.ordinal.hostname";
@@ -112,6 +116,7 @@ public final class Capabilities {
             NAMESPACES,
             TASK_NETWORK,
             REGISTRY_CREDENTIALS,
+            FENCING,
             volumeDriver("local")),
         LOG_DRIVERS.stream().map(Capabilities::logDriver));
   }

@@ -64,6 +64,11 @@ public record Entitlement(int precedence, int priority, String share, String sch
     return service.isDaemon() ? usual(Precedence.DAEMON, Service.SCHEDULER) : OF_SERVICE;
   }
 
+  /** Whether its tasks are meant to end, unlike those of services and daemons. */
+  public boolean runsToEnd() {
+    return !scheduler.equals(OF_SERVICE.scheduler) && !scheduler.equals(OF_DAEMON.scheduler);
+  }
+
   /** Whether its rank is strictly higher. */
   public boolean outranks(Entitlement other) {
     return BY_RANK.compare(this, other) > 0;

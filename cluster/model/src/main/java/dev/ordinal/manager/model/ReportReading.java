@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,7 +13,9 @@ import java.util.stream.Stream;
  */
 public record ReportReading(TaskDefinition definition) {
   private static final String FAILED_TO_START = "Task failed to start";
-  private static final String LOST = "Task was lost by its agent";
+
+  /** The reason of a task whose containers its restarted agent did not find. */
+  @Internal public static final String LOST = "Task was lost by its agent";
 
   /** Returns the progress of a task after {@code report}. */
   public Task.Progress after(Task.Progress before, TaskReport report, Moment now) {
@@ -46,7 +49,9 @@ public record ReportReading(TaskDefinition definition) {
     boolean ran =
         before.startedAt() != null || essential.stream().allMatch(ReportReading::hasExited);
     String reason = report.reason() == null || report.reason().isBlank() ? null : report.reason();
-    if (!ran) {
+    if (reason != null && reason.startsWith(Task.CUT_OFF)) {
+      return after.stoppedFor(Task.StopCode.SERVICE_SCHEDULER_INITIATED, reason);
+    } else if (!ran) {
       return after.stoppedFor(
           Task.StopCode.TASK_FAILED_TO_START,
           reason == null || reason.equals(FAILED_TO_START) ? failedToStart(essential) : reason);

@@ -42,6 +42,12 @@ public record Task(
   @Internal
   public static final String DEREGISTERED = "Container instance deregistration forced by user";
 
+  /** How the reason begins if the task was stopped because its agent was cut off for too long. */
+  @Internal public static final String CUT_OFF = "Instance was cut off";
+
+  /** How the reason begins if the task has run or waited for longer than it may. */
+  @Internal public static final String OVER_LIMIT = "Task exceeded its limit";
+
   static final String STOPPED_BY_USER = "Task stopped by user";
   static final String CONTAINER_EXITED = "Essential container in task exited";
 
@@ -312,6 +318,8 @@ public record Task(
       }
       return reason.startsWith(STOPPED_BY_SCHEDULER)
               || reason.startsWith(FAILED_CHECKS)
+              || reason.startsWith(CUT_OFF)
+              || reason.startsWith(OVER_LIMIT)
               || Preemptor.in(reason).isPresent()
           ? StopCode.SERVICE_SCHEDULER_INITIATED
           : StopCode.USER_INITIATED;
@@ -391,6 +399,12 @@ public record Task(
   public Entitlement entitlement() {
     Entitlement stored = setup.entitlement();
     return stored == null ? Entitlement.ofGroup(group) : stored;
+  }
+
+  /** The times after which it is stopped. */
+  @Internal
+  public TaskLimits limits() {
+    return Objects.requireNonNullElse(setup.limits(), TaskLimits.NONE);
   }
 
   public boolean isRunning() {

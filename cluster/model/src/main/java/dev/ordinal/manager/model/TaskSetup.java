@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param availabilityZone that of its instance
  * @param attributes the CPU architecture of its instance, if known
  * @param entitlement null: the default of its group; is stored, but not described
+ * @param limits null: none; is stored, but not described
  */
 public record TaskSetup(
     String launchType,
@@ -22,7 +23,8 @@ public record TaskSetup(
     List<Attachment> attachments,
     List<Attribute> attributes,
     @JsonUnwrapped TaskRequest request,
-    @Nullable Entitlement entitlement) {
+    @Nullable Entitlement entitlement,
+    @Nullable TaskLimits limits) {
   /** Of a task whose request said nothing about it. */
   public static final TaskSetup DEFAULT =
       new TaskSetup("EC2", null, null, null, false, List.of(), List.of(), TaskRequest.NONE);
@@ -31,6 +33,32 @@ public record TaskSetup(
     launchType = Objects.requireNonNullElse(launchType, "EC2");
     attachments = Lists.copyOrEmpty(attachments);
     attributes = Lists.copyOrEmpty(attributes);
+    limits = TaskLimits.NONE.equals(limits) ? null : limits;
+  }
+
+  /** Without limits. */
+  @Released
+  public TaskSetup(
+      String launchType,
+      @Nullable String platformVersion,
+      @Nullable String capacityProviderName,
+      @Nullable String availabilityZone,
+      boolean enableExecuteCommand,
+      List<Attachment> attachments,
+      List<Attribute> attributes,
+      TaskRequest request,
+      @Nullable Entitlement entitlement) {
+    this(
+        launchType,
+        platformVersion,
+        capacityProviderName,
+        availabilityZone,
+        enableExecuteCommand,
+        attachments,
+        attributes,
+        request,
+        entitlement,
+        null);
   }
 
   /** With the default precedence and share. */
@@ -58,7 +86,10 @@ public record TaskSetup(
 
   TaskSetup after(Task.Progress progress) {
     return with(
-        attachments.stream().map(each -> each.after(progress)).toList(), request, entitlement);
+        attachments.stream().map(each -> each.after(progress)).toList(),
+        request,
+        entitlement,
+        limits);
   }
 
   /** Without what only the manager needs. */
@@ -66,13 +97,15 @@ public record TaskSetup(
     return with(
         attachments,
         new TaskRequest(null, request.referenceId(), request.networkConfiguration()),
+        null,
         null);
   }
 
   private TaskSetup with(
       List<Attachment> newAttachments,
       TaskRequest newRequest,
-      @Nullable Entitlement newEntitlement) {
+      @Nullable Entitlement newEntitlement,
+      @Nullable TaskLimits newLimits) {
     return new TaskSetup(
         launchType,
         platformVersion,
@@ -82,6 +115,7 @@ public record TaskSetup(
         newAttachments,
         attributes,
         newRequest,
-        newEntitlement);
+        newEntitlement,
+        newLimits);
   }
 }

@@ -70,13 +70,16 @@ public record PayloadMessage(
    *
    * @param cluster its name
    * @param serviceName null: the task belongs to no service
+   * @param lostAfterSeconds see {@code TaskLimits}; null: the task runs on while its agent is cut
+   *     off
    */
   public record OfLaunch(
       String cluster,
       @Nullable String serviceName,
       String launchType,
       @Nullable String availabilityZone,
-      boolean enableExecuteCommand) {}
+      boolean enableExecuteCommand,
+      @Nullable Long lostAfterSeconds) {}
 
   /** A device, by its ID, and the containers that use it. */
   public record Association(String name, String type, List<String> containers) {

@@ -1,0 +1,10 @@
+/**
+ * PURE. The life of work that runs to its end: why an attempt has ended, what that costs, and when
+ * a machine counts as lost. docs/containers/task-life.md states these rules for users.
+ */
+@Internal
+@NullMarked
+package dev.ordinal.manager.attempt;
+
+import dev.ordinal.common.Internal;
+import org.jspecify.annotations.NullMarked;
