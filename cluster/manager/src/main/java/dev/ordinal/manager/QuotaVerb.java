@@ -1,6 +1,6 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;

@@ -1,7 +1,7 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
-import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Phrases;

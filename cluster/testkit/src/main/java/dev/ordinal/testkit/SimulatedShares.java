@@ -1,6 +1,6 @@
 package dev.ordinal.testkit;
 
-import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.TaskIndex;

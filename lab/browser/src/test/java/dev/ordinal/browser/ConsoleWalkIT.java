@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
-import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.kit.SharingControl;
 import dev.ordinal.local.Leaders;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.share.Quota;

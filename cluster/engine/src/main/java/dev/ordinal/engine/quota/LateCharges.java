@@ -19,14 +19,14 @@ import java.util.Optional;
  * Charges tasks to their shares after their launch. They started before the quota was set, or a
  * program of an older release wrote their rows.
  */
-record LateCharges(ClusterStore store, String cluster) {
+public record LateCharges(ClusterStore store, String cluster) {
   /** One transaction charges at most so many tasks. */
   private static final int TASKS_MAX = 200;
 
   private static final int ATTEMPTS_MAX = 30;
 
   /** Charges all uncharged tasks of a share, even above its ceiling. */
-  void chargeAll(String share) {
+  public void chargeAll(String share) {
     Catalog seen = store.current();
     List<Task> due =
         TaskIndex.live(seen, cluster)

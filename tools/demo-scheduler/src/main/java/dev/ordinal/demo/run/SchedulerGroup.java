@@ -4,7 +4,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.stored.ClusterSetup;
 import dev.ordinal.demo.stored.EcsRecords;
-import dev.ordinal.engine.quota.SharingControl;
+import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;

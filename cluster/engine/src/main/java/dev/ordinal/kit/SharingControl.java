@@ -1,10 +1,12 @@
-package dev.ordinal.engine.quota;
+package dev.ordinal.kit;
 
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
+import dev.ordinal.engine.quota.LateCharges;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  * throw {@link EcsException} if the cluster does not exist, or if a manager is too old for a new
  * rule.
  */
+@Internal
 public record SharingControl(ClusterStore store, String cluster) {
   private static final int ATTEMPTS_MAX = 30;
 
