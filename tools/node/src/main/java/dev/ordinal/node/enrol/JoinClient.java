@@ -11,13 +11,17 @@ import dev.ordinal.node.registry.JoinToken;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +33,10 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JoinClient implements AutoCloseable {
   private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(3);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** The first handshake of a JVM can outlast {@link #CONNECT_PATIENCE} on a busy machine. */
+  private static final int ROUNDS_MAX = 4;
+
   private static final int ANSWER_BYTES_MAX = 1 << 20;
   private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
@@ -57,26 +65,25 @@ public final class JoinClient implements AutoCloseable {
 
   /** Fetches the authority that {@code token} pins. It sends nothing of the token. */
   static String authority(List<String> servers, JoinToken token) throws InterruptedException {
-    List<String> failures = new ArrayList<>();
-    for (String server : servers) {
-      try (HttpClient plain = builder().build()) {
-        String text =
-            send(plain, HttpRequest.newBuilder(URI.create("http://" + server + Messages.AUTHORITY)))
-                .body();
-        if (!JoinToken.pinOf(new Pem(Path.of("the answer"), text)).equals(token.pin())) {
-          throw EcsException.client(
-              "%s has another authority than the token pins, so the token was not sent; check"
-                  + " the token for a typo, and that both belong to one cluster",
-              server);
-        }
-        return text;
-      } catch (IOException e) {
-        failures.add(server + ": " + words(e));
-      } catch (IllegalArgumentException noCertificate) {
-        failures.add(server + ": this is no join port");
+    return firstAnswer(servers, server -> authority(server, token));
+  }
+
+  private static String authority(String server, JoinToken token)
+      throws IOException, InterruptedException {
+    try (HttpClient plain = builder().build()) {
+      String text =
+          send(plain, HttpRequest.newBuilder(URI.create("http://" + server + Messages.AUTHORITY)))
+              .body();
+      if (!JoinToken.pinOf(new Pem(Path.of("the answer"), text)).equals(token.pin())) {
+        throw EcsException.client(
+            "%s has another authority than the token pins, so the token was not sent; check"
+                + " the token for a typo, and that both belong to one cluster",
+            server);
       }
+      return text;
+    } catch (IllegalArgumentException noCertificate) {
+      throw new IOException("this is no join port", noCertificate);
     }
-    throw unanswered(failures);
   }
 
   Messages.Welcome join(List<String> servers, Messages.Join request) throws InterruptedException {
@@ -111,26 +118,47 @@ public final class JoinClient implements AutoCloseable {
   private <T> T call(List<String> servers, String path, Object request, Class<T> answer)
       throws InterruptedException {
     var body = HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(request));
-    List<String> failures = new ArrayList<>();
-    for (String server :
-        servers.stream()
-            .sorted(Comparator.comparing(each -> !each.equals(answeredLast)))
-            .toList()) {
-      try {
-        HttpResponse<String> response =
-            send(http, HttpRequest.newBuilder(URI.create("https://" + server + path)).POST(body));
-        if (response.statusCode() == OK) {
-          answeredLast = server;
-          return JsonMapper.shared().readValue(response.body(), answer);
-        } else if (response.statusCode() < SERVER_ERROR) {
-          throw EcsException.client("%s", response.body().strip());
+    List<String> ordered =
+        servers.stream().sorted(Comparator.comparing(each -> !each.equals(answeredLast))).toList();
+    return firstAnswer(
+        ordered,
+        server -> {
+          HttpResponse<String> response =
+              send(http, HttpRequest.newBuilder(URI.create("https://" + server + path)).POST(body));
+          if (response.statusCode() == OK) {
+            answeredLast = server;
+            return JsonMapper.shared().readValue(response.body(), answer);
+          } else if (response.statusCode() < SERVER_ERROR) {
+            throw EcsException.client("%s", response.body().strip());
+          }
+          throw new IOException(response.body().strip());
+        });
+  }
+
+  private interface Question<T> {
+    T ask(String server) throws IOException, InterruptedException;
+  }
+
+  /** Asks the servers in turn. One that was only too slow to connect is asked again at the end. */
+  private static <T> T firstAnswer(List<String> servers, Question<T> question)
+      throws InterruptedException {
+    Map<String, String> failures = new LinkedHashMap<>();
+    List<String> open = servers;
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+      List<String> slow = new ArrayList<>();
+      for (String server : open) {
+        try {
+          return question.ask(server);
+        } catch (HttpConnectTimeoutException e) {
+          failures.put(server, server + ": " + words(e));
+          slow.add(server);
+        } catch (IOException e) {
+          failures.put(server, server + ": " + words(e));
         }
-        failures.add(server + ": " + response.body().strip());
-      } catch (IOException e) {
-        failures.add(server + ": " + words(e));
       }
+      open = slow;
     }
-    throw unanswered(failures);
+    throw unanswered(failures.values());
   }
 
   /** The timeout of a request would not cover the body of its answer. */
@@ -156,7 +184,7 @@ public final class JoinClient implements AutoCloseable {
     return Objects.requireNonNullElse(failure.getMessage(), "no connection");
   }
 
-  private static EcsException unanswered(List<String> failures) {
+  private static EcsException unanswered(Collection<String> failures) {
     return new EcsException(
         EcsException.Kind.SERVER,
         "no server can answer (%s); check the address and the firewall, and that most servers run",

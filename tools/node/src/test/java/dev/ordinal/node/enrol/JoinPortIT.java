@@ -16,6 +16,7 @@ import dev.ordinal.server.config.Profile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +85,29 @@ class JoinPortIT {
         assertThatThrownBy(() -> setup.init("default", new Realm("r", "1"), LIFE, Profile.SMALL))
             .hasMessageContaining("--port " + port);
       }
+    }
+  }
+
+  @Test
+  void aServerThatIsTooSlowForTheFirstHandshakeIsAskedAgain() throws Exception {
+    int port = endpoints.port(Port.JOIN);
+    try (JoinClient client = new JoinClient(folder);
+        ServerAccess server = new ServerAccess(folder);
+        ServerSocket silent = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      FutureTask<Messages.Progress> removal =
+          new FutureTask<>(() -> client.remove("no name", false));
+      Thread.ofVirtual().start(removal);
+      try (var _ = accepted(silent);
+          var _ = JoinHandler.listen(server)) {
+        assertThatThrownBy(removal::get).hasMessageContaining("no name");
+      }
+    }
+  }
+
+  /** Accepts one connection, and frees the port. */
+  private static Socket accepted(ServerSocket listener) throws IOException {
+    try (listener) {
+      return listener.accept();
     }
   }
 
