@@ -79,6 +79,7 @@ tests:
       - {series: 'ordinal_tasks_container_restarts_total{cluster="bad",service="web"}', values: 0+1x40}
       - {series: 'ordinal_tasks_container_restarts_total{cluster="good",service="web"}', values: 9+0x40}
       - {series: 'ordinal_instance_impaired{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_instance_quarantines{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_disconnected{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_unknown_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_draining_tasks{cluster="good",container_instance="b"}', values: 0+0x40}
@@ -86,4 +87,4 @@ tests:
       - expr: count by (cluster) (ALERTS{alertstate="firing"})
         eval_time: 35m
         exp_samples:
-          - {labels: '{cluster="bad"}', value: 10}
+          - {labels: '{cluster="bad"}', value: 11}

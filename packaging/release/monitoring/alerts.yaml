@@ -168,6 +168,13 @@ groups:
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} cannot run tasks."
           manual: ../containers/instance-health.md
+      - alert: OrdinalInstanceQuarantined
+        expr: max by (cluster, container_instance) (max_over_time(ordinal_instance_quarantines[5m])) > 0
+        for: 6m
+        labels: {severity: warning}
+        annotations:
+          summary: "Tasks fail to start on instance {{ $labels.container_instance }} of {{ $labels.cluster }}, or on one of its GPUs."
+          manual: ../containers/instance-health.md
       - alert: OrdinalInstanceDisconnected
         expr: max by (cluster, container_instance) (ordinal_instance_disconnected) > 0
         for: 5m

@@ -42,6 +42,7 @@ final class PolicyReconciler implements Reconciler {
   private final WishPreemption preemption;
   private final Name group;
   private final QueueReader queue;
+  private final QueueAttempts attempts;
   private volatile Map<String, WaitReason> waiting = Map.of();
 
   /** When this copy records its reasons again; 0: in this pass. */
@@ -57,7 +58,9 @@ final class PolicyReconciler implements Reconciler {
     this.store = store;
     this.self = self;
     this.policy = policy;
-    this.queue = new QueueReader(new TaskQueue(self.cluster(), self.name()));
+    TaskQueue own = new TaskQueue(self.cluster(), self.name());
+    this.queue = new QueueReader(own);
+    this.attempts = new QueueAttempts(store, self, own);
     this.engine = new Engine(store, self.realm());
     this.preemption = new WishPreemption(engine, self);
     this.group = new Name(self.cluster(), self.group());
@@ -70,17 +73,22 @@ final class PolicyReconciler implements Reconciler {
 
   @Override
   public List<Name> all(Catalog seen) {
+    attempts.readAll(seen);
     fulfilled = Set.of();
     return List.of(group);
   }
 
   @Override
   public List<Name> affected(Catalog seen, Touched change) {
+    boolean hasAttempts = attempts.note(change);
     if (change.groups().contains(group)
         && change.tasks().stream().anyMatch(task -> !seen.hasTask(task.cluster(), task.name()))) {
-      return all(seen);
+      fulfilled = Set.of();
+      return List.of(group);
     }
-    return policy.isAffectedBy(change) || queue.isAffectedBy(change) ? List.of(group) : List.of();
+    return hasAttempts || policy.isAffectedBy(change) || queue.isAffectedBy(change)
+        ? List.of(group)
+        : List.of();
   }
 
   /** A policy may wait for a time, so it is asked once a second. */
@@ -90,7 +98,8 @@ final class PolicyReconciler implements Reconciler {
   }
 
   @Override
-  public Revisit reconcile(Catalog seen, Name item, Shares shares) {
+  public Revisit reconcile(Catalog before, Name item, Shares shares) {
+    Catalog seen = attempts.review(before) ? store.latest() : before;
     List<Task> unwanted = new ArrayList<>();
     List<Wish.Run> open = new ArrayList<>();
     Set<Tasks> done = new HashSet<>();

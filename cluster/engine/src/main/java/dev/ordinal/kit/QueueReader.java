@@ -20,14 +20,14 @@ final class QueueReader {
   private static final Comparator<Entry> URGENT_FIRST =
       Comparator.comparingInt((Entry each) -> each.task().priority())
           .reversed()
-          .thenComparingLong(Entry::version);
+          .thenComparingLong(Entry::position);
 
   private final TaskQueue queue;
 
   /** The valid rows of the last pass. An unchanged row is parsed into the same object. */
   private IdentityHashMap<SubmissionRow, Entry> known = new IdentityHashMap<>();
 
-  private record Entry(WaitingTask task, long version, Optional<TaskDefinition> definition) {}
+  private record Entry(WaitingTask task, long position, Optional<TaskDefinition> definition) {}
 
   QueueReader(TaskQueue queue) {
     this.queue = queue;
@@ -49,7 +49,7 @@ final class QueueReader {
         .forEach(
             seen,
             (name, row) -> {
-              Entry entry = entry(name, row, templates);
+              Entry entry = entry(seen, name, row, templates);
               present.put(row.value(), entry);
               entries.add(entry);
             },
@@ -59,7 +59,8 @@ final class QueueReader {
     return entries.stream().map(Entry::task).toList();
   }
 
-  private Entry entry(String name, Versioned<SubmissionRow> row, Templates templates) {
+  private Entry entry(
+      Catalog seen, String name, Versioned<SubmissionRow> row, Templates templates) {
     Entry last = known.get(row.value());
     Submission asked = last == null ? row.value().submission() : last.task().submission();
     Optional<TaskDefinition> definition = templates.definition(asked.definition());
@@ -68,7 +69,10 @@ final class QueueReader {
     }
     return switch (templates.resolve(asked.definition(), asked.spec())) {
       case Templates.Valid(_, Need need) ->
-          new Entry(new WaitingTask(queue, name, asked, need), row.version(), definition);
+          new Entry(
+              new WaitingTask(queue, name, asked, need),
+              seen.on(queue.attempts(), name).map(AttemptRow::position).orElse(row.version()),
+              definition);
       case Templates.Invalid(String problem) -> throw new IllegalArgumentException(problem);
     };
   }

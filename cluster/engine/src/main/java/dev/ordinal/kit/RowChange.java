@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record RowChange<T>(Shelf<T> shelf, String name, @Nullable T value) {
   public RowChange {
-    if (!shelf.isOfUser() && !shelf.name().equals(TaskQueue.SHELF.name())) {
+    if (!shelf.isOfUser()
+        && !shelf.type().equals(SubmissionRow.class)
+        && !shelf.type().equals(AttemptRow.class)) {
       throw new IllegalArgumentException(
           "a wish cannot change rows under ecs/%s/; keep yours on a shelf of Shelf.user"
               .formatted(shelf.name()));

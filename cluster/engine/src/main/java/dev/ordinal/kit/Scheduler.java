@@ -59,6 +59,14 @@ public final class Scheduler implements AutoCloseable {
       return TaskTemplate.id(
           String.format(Locale.ROOT, "%s/%s/%s/%d", group(), cluster, wish, index), 0);
     }
+
+    /**
+     * The same in a later attempt of a {@link Submission}, which returns to its queue if it is
+     * preempted or loses its machine. The first attempt has the number 0.
+     */
+    public String taskId(String wish, int index, int attempt) {
+      return attempt == 0 ? taskId(wish, index) : TaskTemplate.id(taskId(wish, index), attempt);
+    }
   }
 
   /**

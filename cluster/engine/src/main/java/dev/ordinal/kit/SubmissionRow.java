@@ -1,8 +1,9 @@
 package dev.ordinal.kit;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.ordinal.manager.placement.MainContainer;
+import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ record SubmissionRow(
     @Nullable String gpus,
     @Nullable List<String> gpuModels,
     @Nullable List<String> command,
-    @Nullable Map<String, String> environment,
+    @JsonAlias("env") @Nullable Map<String, String> environment,
     @Nullable Map<String, String> tags) {
 
   static SubmissionRow of(Submission submission) {
@@ -62,7 +63,7 @@ record SubmissionRow(
         new TaskSpec(
             whole("cpu", cpu),
             whole("memory", memory),
-            gpus == null ? null : MainContainer.parseGpus(gpus).ofModels(models),
+            new TaskSize(null, null, gpus, models).gpuNeed(),
             Objects.requireNonNullElse(command, List.of()),
             Objects.requireNonNullElse(environment, Map.of()),
             Objects.requireNonNullElse(tags, Map.of()));

@@ -26,6 +26,16 @@ public final class SubmittedRows {
     return Key.of(Keys.ROOT.text() + TaskQueue.SHELF.name() + "/" + cluster + "/");
   }
 
+  /** The keys of the submissions that have started. They go on like those of {@link #prefix}. */
+  public static Key attemptsPrefix(String cluster) {
+    return Key.of(Keys.ROOT.text() + AttemptRow.SHELF + "/" + cluster + "/");
+  }
+
+  /** Returns the number of the attempt that such a row runs or waits for. */
+  public static int attempt(Value row) {
+    return MAPPER.readValue(row.toBytes(), AttemptRow.class).attempt();
+  }
+
   /** Throws a {@link RuntimeException} if the row is not valid. */
   public static Submission parse(Value row) {
     return MAPPER.readValue(row.toBytes(), SubmissionRow.class).submission();

@@ -12,7 +12,8 @@ import java.util.List;
 /**
  * The tasks that wait for a scheduler. Each is a JSON row {@code
  * ecs/submitted/CLUSTER/SCHEDULER/NAME}, so any client of the store can submit one. {@link
- * Policy#ofWaiting} gets them.
+ * Policy#ofWaiting} gets them. A task that is preempted or loses its machine returns to its place
+ * in the queue.
  */
 public record TaskQueue(String cluster, String scheduler) {
   static final Shelf<SubmissionRow> SHELF = new Shelf<>(Submissions.SHELF, SubmissionRow.class);
@@ -44,9 +45,10 @@ public record TaskQueue(String cluster, String scheduler) {
     draft.put(shelf(), name, SubmissionRow.of(submission));
   }
 
-  /** Removes a task that has not started. */
+  /** Removes a task that waits. One that has started runs on, but gets no further attempt. */
   public void withdraw(Draft draft, String name) {
     draft.delete(shelf(), name);
+    draft.delete(attempts(), name);
   }
 
   /**
@@ -58,5 +60,9 @@ public record TaskQueue(String cluster, String scheduler) {
 
   Shelf<SubmissionRow> shelf() {
     return new Shelf<>(SHELF.name(), SHELF.type(), List.of(cluster, scheduler));
+  }
+
+  Shelf<AttemptRow> attempts() {
+    return AttemptRow.shelf(cluster, scheduler);
   }
 }

@@ -1,14 +1,18 @@
 package dev.ordinal.kit;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.placement.MainContainer;
+import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,6 +75,27 @@ public record TaskSpec(
     return withTag(Entitlement.SHARE_TAG, share);
   }
 
+  /**
+   * Stops each attempt that has run for {@code time}. The wait for room does not count. It is
+   * rounded up to whole seconds.
+   */
+  public TaskSpec withTimeLimit(Duration time) {
+    return withTag(TaskLimits.RUN_TAG, LimitTags.seconds(time) + "s");
+  }
+
+  /**
+   * Ends the task when its agent has been cut off for {@code time}, at least a minute. The default
+   * is that of the cluster.
+   */
+  public TaskSpec withLostAfter(Duration time) {
+    return withTag(TaskLimits.LOST_AFTER_TAG, LimitTags.seconds(time) + "s");
+  }
+
+  /** Throws {@link IllegalArgumentException} if no container can have it. */
+  TaskSize size() {
+    return TaskSize.of(cpu, memory, gpus);
+  }
+
   private static Map<String, String> plus(Map<String, String> before, String key, String value) {
     Map<String, String> after = new HashMap<>(before);
     after.put(key, value);
@@ -79,14 +104,12 @@ public record TaskSpec(
 
   /** Validates here and not in the constructor, so that one bad wish does not fail its policy. */
   TaskTemplate applyTo(TaskTemplate plain) {
-    MainContainer.checkSize(cpu, memory);
+
     List<KeyValuePair> variables = new ArrayList<>();
     environment.forEach((name, value) -> variables.add(new KeyValuePair(name, value)));
     List<Tag> asked = new ArrayList<>();
     tags.forEach((key, value) -> asked.add(new Tag(key, value)));
-    MainContainer main =
-        new MainContainer(
-            command, variables, cpu, memory, gpus, gpus == null ? List.of() : gpus.models());
+    MainContainer main = new MainContainer(command, variables, size());
     return plain
         .with(TaskOptions.tagged(Tags.checked(asked)))
         .with(main.overrides(plain.definition()));

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -107,6 +108,16 @@ public sealed interface Wish {
     /** See {@link TaskSpec#withShare}. */
     public Run withShare(String share) {
       return with(spec.withShare(share));
+    }
+
+    /** See {@link TaskSpec#withTimeLimit}. */
+    public Run withTimeLimit(Duration time) {
+      return with(spec.withTimeLimit(time));
+    }
+
+    /** See {@link TaskSpec#withLostAfter}. */
+    public Run withLostAfter(Duration time) {
+      return with(spec.withLostAfter(time));
     }
 
     public Run withTag(String key, String value) {

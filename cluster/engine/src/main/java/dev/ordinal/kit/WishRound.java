@@ -178,8 +178,9 @@ final class WishRound {
   }
 
   private List<NewTask> missing(Wish.Run wish, TaskTemplate template) {
+    int attempt = attemptOf(wish).map(RowChange::value).map(AttemptRow::attempt).orElse(0);
     return IntStream.range(0, wish.count())
-        .mapToObj(index -> self.taskId(wish.name(), index))
+        .mapToObj(index -> self.taskId(wish.name(), index, attempt))
         .filter(id -> !seen.hasTask(self.cluster(), id))
         .map(id -> new NewTask(template, id, new Where.Chosen(wish.choice())))
         .toList();
@@ -233,7 +234,12 @@ final class WishRound {
     for (RowChange<?> change : wish.changes()) {
       item = change.addTo(item, seen);
     }
-    return item;
+    Optional<RowChange<AttemptRow>> attempt = attemptOf(wish);
+    return attempt.isPresent() ? attempt.get().addTo(item, seen) : item;
+  }
+
+  private Optional<RowChange<AttemptRow>> attemptOf(Wish.Run wish) {
+    return AttemptRow.starting(seen, new TaskQueue(self.cluster(), self.name()), wish);
   }
 
   private Templates.Resolved resolve(Wish.Run wish) {

@@ -35,6 +35,7 @@ import picocli.CommandLine.Mixin;
       SharesVerb.class,
       QuotaVerb.class,
       PreemptionVerb.class,
+      LimitsVerb.class,
       DryRunVerb.class,
       PauseVerb.class,
       ResumeVerb.class,

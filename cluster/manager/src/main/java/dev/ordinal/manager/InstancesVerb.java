@@ -1,8 +1,11 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.diagnosis.QuarantineWords;
 import dev.ordinal.manager.inspect.InstanceSummary;
 import dev.ordinal.manager.inspect.Summaries;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
@@ -61,18 +64,25 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
 
   private static String agent(InstanceSummary row) {
     if (row.agentConnected()) {
-      return "connected";
+      return quarantines(row).stream().anyMatch(each -> each.gpu() == null)
+          ? "quarantined"
+          : "connected";
     }
     return row.impairment() == null ? "lost" : "impaired";
   }
 
+  private static List<Quarantine> quarantines(InstanceSummary row) {
+    return Objects.requireNonNullElse(row.quarantines(), List.of());
+  }
+
   @Override
-  List<String> warnings(InstanceSummary row) {
+  List<String> warnings(InstanceSummary row, Moment now) {
     String id = Phrases.shortId(row.id());
     List<String> lines = new ArrayList<>();
     if (row.impairment() != null) {
       lines.add("%s is impaired: %s".formatted(id, row.impairment()));
     }
+    quarantines(row).forEach(each -> lines.add(QuarantineWords.of(row.id(), each, now)));
     for (String task : Objects.requireNonNullElse(row.unknownTasks(), List.<String>of())) {
       lines.add(
           "%s has the unknown task %s; see 'ordinal cluster stop-unknown'"

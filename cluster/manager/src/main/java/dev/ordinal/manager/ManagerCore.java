@@ -23,6 +23,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.secrets.SecretReader;
+import dev.ordinal.manager.timers.Timers;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -102,6 +103,7 @@ public final class ManagerCore implements AutoCloseable {
     repeat("sweeper", SWEEP_PAUSE, this::forget);
     repeat("publisher", REPAIR_PAUSE, this::republish);
     repeat("counters", REPAIR_PAUSE, this::maintainCounters);
+    repeat("timers", Timers.PAUSE, new Timers(store)::tick);
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
@@ -40,7 +41,7 @@ abstract class TableVerb<T> extends Verb {
   abstract Table table(Summaries<T> found, RemoteCluster cluster) throws InterruptedException;
 
   /** The warnings about a row, which follow the table on standard error. */
-  List<String> warnings(T shown) {
+  List<String> warnings(T shown, Moment now) {
     return List.of();
   }
 
@@ -58,7 +59,8 @@ abstract class TableVerb<T> extends Verb {
       out().println(table(found, cluster).text());
       found
           .rows()
-          .forEach(shown -> warnings(shown).forEach(line -> err().println(Printable.of(line))));
+          .forEach(shown ->
+              warnings(shown, found.now()).forEach(line -> err().println(Printable.of(line))));
       if (found.total() == 0) {
         err().printf("no such %s in the cluster %s%n", noun, Printable.of(cluster.name()));
       } else if (found.total() > found.rows().size()) {

@@ -12,6 +12,7 @@ import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.inspect.ReservationFindings;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.waiting.WaitReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ public final class JobDiagnosis implements JobWaits {
     return JobRows.find(catalog, name)
         .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())
         .filter(state -> state.count(JobTask.State.WAITING) > 0)
-        .map(state -> findings(catalog, state.job(), now).after(summary(state)));
+        .map(state -> findings(catalog, state, now).after(summary(state)));
   }
 
   @Override
@@ -51,7 +52,8 @@ public final class JobDiagnosis implements JobWaits {
         .formatted(state.job().name(), Phrases.count(state.count(JobTask.State.WAITING), "task"));
   }
 
-  private static Diagnosis findings(Catalog catalog, Job job, Moment now) {
+  private static Diagnosis findings(Catalog catalog, JobState state, Moment now) {
+    Job job = state.job();
     String cluster = job.wish().cluster();
     List<Diagnosis> found = new ArrayList<>();
     if (catalog.schedulers().stream().noneMatch(each -> each.scheduler().equals(Job.SCHEDULER))) {
@@ -65,12 +67,11 @@ public final class JobDiagnosis implements JobWaits {
         .map(reason -> new ReservationFindings(catalog, cluster).diagnose(job.group(), reason))
         .ifPresent(found::add);
     ClusterEvidence evidence = new Inspector(catalog, now).evidence(cluster);
-    catalog
-        .groupFrom(cluster, job.group(), "")
-        .map(task -> TaskDiagnosis.of(task, evidence))
-        .filter(each -> each.cause().isProblem())
-        .findFirst()
+    TaskDiagnosis.mostTelling(catalog.groupFrom(cluster, job.group(), ""), evidence)
         .ifPresent(found::add);
+    if (state.paused() > 0) {
+      found.add(Diagnosis.of(new WaitReason.Failing()));
+    }
     return found.stream()
         .reduce(Diagnosis::and)
         .orElse(Diagnosis.of(Diagnosis.Cause.STARTING, "Nothing is wrong so far."));

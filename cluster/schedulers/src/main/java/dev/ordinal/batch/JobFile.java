@@ -2,9 +2,11 @@ package dev.ordinal.batch;
 
 import static java.util.Objects.requireNonNullElse;
 
+import com.fasterxml.jackson.annotation.JsonAlias;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
@@ -27,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class JobFile {
   static final String FIELDS =
       "name, definition, command, count, gang, priority, precedence, share, retries, deadline,"
-          + " cpu, memory, gpus, gpuModels, strategy and env";
+          + " timeLimit, lostAfter, cpu, memory, gpus, gpuModels, strategy and env";
 
   /** All jobs are in memory, so that none is submitted before the last is checked. */
   private static final int CHARACTERS_MAX = 100_000_000;
@@ -56,12 +58,14 @@ final class JobFile {
       @Nullable String share,
       int retries,
       long deadline,
+      @Nullable String timeLimit,
+      @Nullable String lostAfter,
       @Nullable Integer cpu,
       @Nullable Integer memory,
       @Nullable String gpus,
       @Nullable List<String> gpuModels,
       @Nullable String strategy,
-      @Nullable SortedMap<String, String> env) {
+      @JsonAlias("environment") @Nullable SortedMap<String, String> env) {
     JobRequest request(String cluster) {
       if (deadline > JobRequest.DEADLINE_SECONDS_MAX) {
         throw new IllegalArgumentException(
@@ -79,7 +83,8 @@ final class JobFile {
           retries,
           deadline,
           new TaskSettings(cpu, memory, gpus, gpuModels, strategy, env),
-          precedence == null ? null : Precedence.parse(precedence));
+          precedence == null ? null : Precedence.parse(precedence),
+          LimitTags.parse(timeLimit, lostAfter));
     }
   }
 
@@ -146,10 +151,10 @@ final class JobFile {
     String kind =
         switch (field) {
           case "command", "gpuModels" -> "a list of strings";
-          case "env" -> "an object with one string for each name";
+          case "env", "environment" -> "an object with one string for each name";
           case "gang" -> "true or false";
           case "gpus" -> "a number";
-          case "precedence" -> "a number or a string";
+          case "precedence", "timeLimit", "lostAfter" -> "a number or a string";
           case "name", "definition", "share", "strategy" -> "a string";
           default -> "a whole number of at most 9 digits";
         };

@@ -9,6 +9,7 @@ import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ final class JobItems {
   static TaskTemplate template(Candidate candidate, int number) {
     Job job = candidate.job();
     TaskDefinition definition = candidate.shape().definition();
+    TaskLimits limits = job.wish().limits();
     return new TaskTemplate(
         job.wish().cluster(),
         definition,
@@ -29,7 +31,7 @@ final class JobItems {
         job.overrides(number, definition),
         job.name(),
         false,
-        TaskOptions.NONE,
+        limits == null ? TaskOptions.NONE : TaskOptions.tagged(limits.tags()),
         job.wish().entitlement());
   }
 

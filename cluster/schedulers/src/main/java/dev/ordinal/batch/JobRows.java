@@ -12,8 +12,6 @@ import java.util.stream.Stream;
 
 /** Reads and writes the rows of jobs. A malformed row is logged, and its job is left out. */
 public final class JobRows {
-  /** How the reason begins if the scheduler has stopped a task. */
-  public static final String STOPPED_BY_SCHEDULER = "Stopped by the batch scheduler";
 
   private static final Pattern SLICE = Pattern.compile("([^./]+)\\.(\\d{1,4})");
 
@@ -103,7 +101,9 @@ public final class JobRows {
     }
     for (String task : after.stopping()) {
       draft.stop(
-          job.wish().cluster(), task, "%s (job %s)".formatted(STOPPED_BY_SCHEDULER, job.name()));
+          job.wish().cluster(),
+          task,
+          "%s (job %s)".formatted(Job.STOPPED_BY_SCHEDULER, job.name()));
     }
   }
 

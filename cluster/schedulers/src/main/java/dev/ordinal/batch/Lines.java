@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
@@ -40,10 +41,16 @@ final class Lines {
             "%d/%d".formatted(state.count(JobTask.State.SUCCEEDED), job.wish().count()),
             Integer.toString(job.wish().priority()),
             job.wish().share());
-    String why =
-        turn.map(Lines::of)
-            .orElseGet(() -> job.end() == null ? "" : Printable.line(job.end().reason()));
+    String why = turn.map(Lines::of).orElseGet(() -> withoutTurn(state));
     return (what + why).stripTrailing();
+  }
+
+  private static String withoutTurn(JobState state) {
+    End end = state.job().end();
+    if (end != null) {
+      return Printable.line(end.reason());
+    }
+    return state.paused() > 0 ? WaitWords.line(new WaitReason.Failing()) : "";
   }
 
   private static String line(String job, String state, String done, String priority, String share) {

@@ -9,20 +9,22 @@ import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.Shape;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.placement.TaskSize;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Gives equal jobs the same {@link Shape}, which is kept while one of them uses it. */
 final class Shapes {
   private final Cache<Kind, Shape> known =
       Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
-  private record Kind(String definition, TaskSettings settings) {}
+  private record Kind(String definition, TaskSize size, @Nullable String strategy) {}
 
   /** Empty if the job is not valid. A revision is never deleted while a job names it. */
   Optional<Candidate> candidate(Catalog seen, JobState state) {
     Job job = state.job();
-    Kind kind =
-        new Kind(job.wish().taskDefinition(), job.wish().settingsOrNone().withoutEnvironment());
+    TaskSettings settings = job.wish().settingsOrNone();
+    Kind kind = new Kind(job.wish().taskDefinition(), settings.size(), settings.strategy());
     return Job.SHELF.tolerating(
         seen,
         job.name(),

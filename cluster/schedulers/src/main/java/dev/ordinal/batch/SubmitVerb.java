@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Entitlement;
@@ -85,7 +86,9 @@ final class SubmitVerb implements Callable<Integer> {
   @Option(
       names = "--retries",
       paramLabel = "N",
-      description = "How often a task is started again when it fails (default: ${DEFAULT-VALUE}).")
+      description =
+          "How often a task is started again when it fails (default: ${DEFAULT-VALUE})."
+              + " A preemption or a fault of its machine uses up none.")
   private int retries = 0;
 
   @Within(min = 0, max = JobRequest.DEADLINE_SECONDS_MAX)
@@ -94,6 +97,22 @@ final class SubmitVerb implements Callable<Integer> {
       paramLabel = "SECONDS",
       description = "Stop the job if it is not done after this time. Default: never.")
   private long deadlineSeconds = 0;
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "TIME",
+      description =
+          "Stop an attempt that has run for this time, such as 90s or 2h."
+              + " That uses up a retry. Default: never.")
+  private @Nullable String timeLimit;
+
+  @Option(
+      names = "--lost-after",
+      paramLabel = "TIME",
+      description =
+          "Start a task elsewhere when its agent has been cut off for this time, at least 1m."
+              + " Default: as 'ordinal cluster limits' says.")
+  private @Nullable String lostAfter;
 
   @Within(min = 0)
   @Option(
@@ -159,7 +178,8 @@ final class SubmitVerb implements Callable<Integer> {
             retries,
             deadlineSeconds,
             new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment),
-            Precedence.parse(precedence));
+            Precedence.parse(precedence),
+            LimitTags.parse(timeLimit, lostAfter));
     return jobs.with(each -> {
       if (dryRun) {
         Forecast forecast = each.tryOut(name, wish);

@@ -1,6 +1,8 @@
 package dev.ordinal.services;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
+import dev.ordinal.manager.attempt.Absences;
 import dev.ordinal.manager.catalog.InstanceRoster;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -20,8 +22,8 @@ final class LostInstances {
   /** Agents reconnect several times a day, within seconds. */
   private static final long PATIENCE_MILLIS = 60_000;
 
-  /** When each disconnected instance was first seen so, by cluster and ID. */
-  private final Map<String, Map<String, Long>> withoutAgent = new HashMap<>();
+  /** By cluster. */
+  private final Map<String, Absences> absences = new HashMap<>();
 
   /** The last result for each cluster. All its services ask for it. */
   private final Map<String, Known> known = new HashMap<>();
@@ -65,16 +67,18 @@ final class LostInstances {
   }
 
   private Known look(String cluster, InstanceRoster roster, long now) {
-    Map<String, Long> before = withoutAgent.getOrDefault(cluster, Map.of());
     boolean isManaged = roster.hasAgents();
-    Map<String, Long> since = new HashMap<>();
+    Absences absent = absences.computeIfAbsent(cluster, _ -> new Absences());
+    absent.observe(
+        Maps.filterValues(
+                roster.unavailable(),
+                state -> !state.agentConnected() && (isManaged || isImpaired(roster, state.id())))
+            .keySet(),
+        now);
     SortedSet<String> givenUp = new TreeSet<>();
     SortedSet<String> lost = new TreeSet<>();
     for (InstanceState state : roster.unavailable().values()) {
-      if (!state.agentConnected() && (isManaged || isImpaired(roster, state.id()))) {
-        since.put(state.id(), before.getOrDefault(state.id(), now));
-      }
-      boolean isLost = now - since.getOrDefault(state.id(), now) > PATIENCE_MILLIS;
+      boolean isLost = absent.isLost(state.id(), PATIENCE_MILLIS, now);
       if (isLost) {
         lost.add(state.id());
       }
@@ -82,17 +86,10 @@ final class LostInstances {
         givenUp.add(state.id());
       }
     }
-    withoutAgent.put(cluster, since);
-    long nextLoss =
-        since.values().stream()
-            .mapToLong(millis -> millis + PATIENCE_MILLIS)
-            .filter(millis -> millis >= now)
-            .min()
-            .orElse(Long.MAX_VALUE);
     return new Known(
         roster,
         ImmutableSortedSet.copyOfSorted(givenUp),
         ImmutableSortedSet.copyOfSorted(lost),
-        nextLoss);
+        absent.nextLossMillis(PATIENCE_MILLIS, now));
   }
 }

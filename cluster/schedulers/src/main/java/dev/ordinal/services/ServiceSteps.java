@@ -1,5 +1,6 @@
 package dev.ordinal.services;
 
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.catalog.WaitRecords;
@@ -134,7 +135,7 @@ record ServiceSteps(ServiceEvents events) {
       case STEADY -> events.tell(Notice.of(ServiceAction.STEADY, ""));
       case FAILING ->
           own.stream()
-              .filter(task -> service.isOfNewest(task) && Health.hasEndedUnasked(task))
+              .filter(task -> service.isOfNewest(task) && AttemptEnd.hasEndedUnasked(task))
               .max(Comparator.comparingLong(Task::stoppedMillis))
               .ifPresent(last ->
                   events.tellOnce(Notice.of(ServiceAction.START_IMPAIRED, " " + end(last))));

@@ -9,7 +9,8 @@ import dev.ordinal.batch.model.JobTask;
  * @param waiting the tasks that have yet to start, or to start again
  * @param started the tasks that are placed and not told to stop
  * @param succeeded the tasks that have exited with 0
- * @param failures how often its tasks have failed; a preemption is no failure
+ * @param failures how often its tasks have failed; a preemption or a fault of the machine is no
+ *     failure
  */
 public record JobProgress(Status status, int waiting, int started, int succeeded, int failures) {
   /** The status that {@code ordinal batch list} shows. */

@@ -3,6 +3,7 @@ package dev.ordinal.testkit;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.manager.model.TaskLimits;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,18 +17,20 @@ public final class JobSpec {
   private final int precedence;
   private final String share;
   private final int retries;
-  private final long deadlineSeconds;
+  private final Times times;
 
   private record Tasks(String definition, int count, boolean isGang) {}
 
+  private record Times(long deadlineSeconds, TaskLimits limits) {}
+
   private JobSpec(
-      Tasks tasks, int priority, int precedence, String share, int retries, long deadlineSeconds) {
+      Tasks tasks, int priority, int precedence, String share, int retries, Times times) {
     this.tasks = tasks;
     this.priority = priority;
     this.precedence = precedence;
     this.share = share;
     this.retries = retries;
-    this.deadlineSeconds = deadlineSeconds;
+    this.times = times;
   }
 
   /**
@@ -46,27 +49,28 @@ public final class JobSpec {
   }
 
   private static JobSpec withDefaults(Tasks tasks) {
-    return new JobSpec(tasks, 0, Precedence.JOB, Entitlement.DEFAULT_SHARE, 0, 0);
+    return new JobSpec(
+        tasks, 0, Precedence.JOB, Entitlement.DEFAULT_SHARE, 0, new Times(0, TaskLimits.NONE));
   }
 
   /** Sets its rank among jobs of equal precedence. The higher one wins. The default is 0. */
   public JobSpec withPriority(int value) {
-    return new JobSpec(tasks, value, precedence, share, retries, deadlineSeconds);
+    return new JobSpec(tasks, value, precedence, share, retries, times);
   }
 
   /** Sets its rank among the tasks of all schedulers, from 0 to 1,000. The default is 100. */
   public JobSpec withPrecedence(int value) {
-    return new JobSpec(tasks, priority, value, share, retries, deadlineSeconds);
+    return new JobSpec(tasks, priority, value, share, retries, times);
   }
 
   /** Sets the share that it counts towards. The default is {@code default}. */
   public JobSpec withShare(String name) {
-    return new JobSpec(tasks, priority, precedence, name, retries, deadlineSeconds);
+    return new JobSpec(tasks, priority, precedence, name, retries, times);
   }
 
   /** Sets how often a failed task is started again. The default is 0. */
   public JobSpec withRetries(int count) {
-    return new JobSpec(tasks, priority, precedence, share, count, deadlineSeconds);
+    return new JobSpec(tasks, priority, precedence, share, count, times);
   }
 
   /**
@@ -76,7 +80,34 @@ public final class JobSpec {
    */
   public JobSpec withDeadline(Duration time) {
     long seconds = SimulatedJobs.wholeSeconds("a deadline", time, 1);
-    return new JobSpec(tasks, priority, precedence, share, retries, seconds);
+    return with(new Times(seconds, times.limits));
+  }
+
+  /**
+   * Sets how long each attempt may run. One that is stopped for that uses up a retry.
+   *
+   * @throws IllegalArgumentException unless the time is a whole number of seconds, at least 1
+   */
+  public JobSpec withTimeLimit(Duration time) {
+    return with(new TaskLimits(SimulatedJobs.wholeSeconds("a time limit", time, 1), null));
+  }
+
+  /**
+   * Sets for how long the agent of a task may be cut off before the task starts elsewhere. The
+   * default is that of {@link SimulatedLimits#setLostAfter}.
+   *
+   * @throws IllegalArgumentException unless the time is a whole number of seconds, at least 60
+   */
+  public JobSpec withLostAfter(Duration time) {
+    return with(new TaskLimits(null, SimulatedJobs.wholeSeconds("the time", time, 1)));
+  }
+
+  private JobSpec with(TaskLimits more) {
+    return with(new Times(times.deadlineSeconds, more.or(times.limits)));
+  }
+
+  private JobSpec with(Times other) {
+    return new JobSpec(tasks, priority, precedence, share, retries, other);
   }
 
   JobRequest request(String cluster) {
@@ -89,8 +120,9 @@ public final class JobSpec {
         priority,
         share,
         retries,
-        deadlineSeconds,
+        times.deadlineSeconds,
         null,
-        precedence);
+        precedence,
+        times.limits);
   }
 }

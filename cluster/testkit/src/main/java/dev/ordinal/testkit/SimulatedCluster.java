@@ -329,6 +329,11 @@ public final class SimulatedCluster implements AutoCloseable {
     return new SimulatedShares(this);
   }
 
+  /** Sets when the tasks of a dead machine end, and how long {@code RunTask} waits. */
+  public SimulatedLimits limits() {
+    return new SimulatedLimits(this);
+  }
+
   /** Starts one more scheduler of services. The ports of all running tasks count as open. */
   public SimulatedScheduler serviceScheduler() {
     return reconcile(

@@ -1,6 +1,7 @@
 package dev.ordinal.testkit;
 
 import dev.ordinal.client.JournalRecord;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.IdleSkipping;
@@ -32,6 +33,16 @@ final class TimeControl {
     this.loop = loop;
     store.onCommit(committed -> last = committed);
     clusters.listen(() -> changed.complete(true));
+    loop.stayAwakeWhile(() -> awaitsLoss(clusters.latest()));
+  }
+
+  /** Agents and managers measure the time after which a task is lost on their monotonic clocks. */
+  private static boolean awaitsLoss(Catalog seen) {
+    return seen.clusters().stream()
+        .flatMap(cluster -> seen.roster(cluster.clusterName()).unavailable().values().stream())
+        .filter(instance -> !instance.agentConnected())
+        .flatMap(instance -> seen.tasksOn(instance.cluster(), instance.id()).stream())
+        .anyMatch(task -> task.value().limits().lostAfterSeconds() != null);
   }
 
   void advance(Duration duration) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.api;
 import dev.ordinal.engine.repair.CounterAudit;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
@@ -110,7 +111,7 @@ record InstanceCalls(ApiContext site) {
     tasks.stream()
         .map(Versioned::value)
         .limit(GIVEN_UP_MAX)
-        .forEach(task -> draft.update(task, task.progress().ended(Task.DEREGISTERED, site.now())));
+        .forEach(task -> draft.update(task, Overruns.lost(task, Task.DEREGISTERED, site.now())));
     return tasks.size() > GIVEN_UP_MAX;
   }
 
@@ -212,7 +213,7 @@ record InstanceCalls(ApiContext site) {
             String id = id(name, text);
             draft
                 .registered(name, id)
-                .ifPresent(instance -> draft.put(name, id, instance.with(status)));
+                .ifPresent(instance -> draft.put(name, id, withStatus(instance, status)));
           }
           return name;
         });
@@ -228,6 +229,11 @@ record InstanceCalls(ApiContext site) {
       }
     }
     return new Several(updated, failures);
+  }
+
+  /** An operator who activates an instance has repaired it, so its quarantines end. */
+  private static ContainerInstance withStatus(ContainerInstance instance, Status status) {
+    return (status == Status.ACTIVE ? instance.withQuarantines(List.of()) : instance).with(status);
   }
 
   record UpdateAgent(@Nullable String cluster, @Nullable String containerInstance) {}

@@ -35,10 +35,7 @@ public record Inspector(Catalog catalog, Moment now) {
     return switch (found.kind()) {
       case TASK -> TaskDiagnosis.of(found.tasks().getFirst(), evidence);
       case JOB ->
-          found.tasks().stream()
-              .map(task -> TaskDiagnosis.of(task, evidence))
-              .filter(each -> each.cause().isProblem())
-              .findFirst()
+          TaskDiagnosis.mostTelling(found.tasks().stream(), evidence)
               .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
       case SERVICE -> {
         Service service = catalog.service(found.cluster(), found.name()).orElseThrow();

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.scheduler.chain.Instance;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param memory in MiB
  * @param impairment why it cannot run tasks
  * @param unknownTasks the ARNs of tasks that are there, but not in the store; null: none
+ * @param quarantines those of the instance and its GPUs that are in force; null: none
  */
 public record InstanceSummary(
     String id,
@@ -33,7 +35,8 @@ public record InstanceSummary(
     @Nullable String zone,
     @Nullable String host,
     @Nullable String impairment,
-    @Nullable List<String> unknownTasks) {
+    @Nullable List<String> unknownTasks,
+    @Nullable List<Quarantine> quarantines) {
   public static final String OPERATION = "ListInstanceSummaries";
 
   /** How much of a resource is free, and how much there is. */
@@ -51,7 +54,10 @@ public record InstanceSummary(
       @Nullable String filter,
       @Nullable Integer limit) {}
 
-  /** Those that have lost their agent first, then those with unknown tasks, then by ID. */
+  /**
+   * Those that have lost their agent first, then those with a quarantine or unknown tasks, then by
+   * ID.
+   */
   public static Summaries<InstanceSummary> list(Inspector inspector, Query query) {
     Catalog catalog = inspector.catalog();
     Optional<InstanceQuery> filter = Optional.ofNullable(query.filter()).map(PlacementRules::query);
@@ -62,6 +68,7 @@ public record InstanceSummary(
             .sorted(
                 Comparator.comparing((InstanceState state) -> !state.instance().isRegistered())
                     .thenComparing(InstanceState::agentConnected)
+                    .thenComparing(state -> inForce(state).isEmpty())
                     .thenComparing(state -> state.instance().unknownTasks().isEmpty()))
             .toList();
     return Summaries.of(matching, query.limit(), inspector.now(), InstanceSummary::of);
@@ -70,6 +77,7 @@ public record InstanceSummary(
   private static InstanceSummary of(InstanceState state) {
     Instance instance = state.forPlacement();
     List<String> unknown = state.instance().unknownTasks();
+    List<Quarantine> inForce = inForce(state);
     return new InstanceSummary(
         state.id(),
         state.instance().status(),
@@ -81,6 +89,11 @@ public record InstanceSummary(
         instance.attribute("ecs.availability-zone"),
         instance.attribute(Capabilities.HOSTNAME),
         state.instance().impairment(),
-        unknown.isEmpty() ? null : unknown);
+        unknown.isEmpty() ? null : unknown,
+        inForce.isEmpty() ? null : inForce);
+  }
+
+  private static List<Quarantine> inForce(InstanceState state) {
+    return state.instance().quarantines().stream().filter(Quarantine::isInForce).toList();
   }
 }

@@ -5,15 +5,21 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.diagnosis.QuarantineWords;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Says what reservations and preemption mean for something that lacks room. */
+/** Says what reservations, preemption and quarantines mean for something that lacks room. */
 public record ReservationFindings(Catalog catalog, String cluster) {
+  /** {@code cluster instances} shows the others. */
+  private static final int QUARANTINES_MAX = 3;
+
   /** The diagnosis of a reason, with these findings. */
   public Diagnosis diagnose(String owner, WaitReason reason) {
     return addTo(Diagnosis.of(reason), owner, reason);
@@ -21,6 +27,24 @@ public record ReservationFindings(Catalog catalog, String cluster) {
 
   /** Adds nothing unless the reason is a lack of room. */
   Diagnosis addTo(Diagnosis found, String owner, @Nullable WaitReason reason) {
+    Diagnosis all = withReservations(found, owner, reason);
+    return reason instanceof WaitReason.NoPlace ? withQuarantines(all) : all;
+  }
+
+  private Diagnosis withQuarantines(Diagnosis found) {
+    Moment now = catalog.documents().now();
+    Stream<String> quarantines =
+        catalog
+            .instanceStatesFrom(cluster, "")
+            .flatMap(state -> QuarantineWords.of(state.id(), state.instance(), now).stream())
+            .limit(QUARANTINES_MAX);
+    return new Diagnosis(
+        found.cause(),
+        Stream.concat(found.sentences().stream(), quarantines).toList(),
+        found.output());
+  }
+
+  private Diagnosis withReservations(Diagnosis found, String owner, @Nullable WaitReason reason) {
     if (!(reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Stopping)
         || Diagnosis.of(reason).cause() != Diagnosis.Cause.NO_ROOM) {
       return found;

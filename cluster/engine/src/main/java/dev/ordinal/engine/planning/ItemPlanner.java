@@ -351,7 +351,9 @@ public final class ItemPlanner {
     Launch launch =
         task.template()
             .launch(task.id(), places.stream().map(Instance::id).toList(), need, occasion);
-    if (settings.detection() == EngineSettings.Detection.INSTANCE) {
+    // Rivals must not each send their own task to a trial.
+    if (settings.detection() == EngineSettings.Detection.INSTANCE
+        || places.stream().anyMatch(each -> each.agent().intake() == Instance.Intake.ONE)) {
       launch = new Launch(launch.places(), need, launch.isAlone(), true, launch.tags());
     }
     // Rivals that pack must collide on a device, or each would begin to share one.

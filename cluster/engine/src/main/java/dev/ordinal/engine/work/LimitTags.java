@@ -7,6 +7,7 @@ import dev.ordinal.terminal.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the limits of a task from its tags. */
 public final class LimitTags {
@@ -23,9 +24,8 @@ public final class LimitTags {
       try {
         limits =
             switch (tag.key()) {
-              case TaskLimits.RUN_TAG -> new TaskLimits(seconds(tag.value()), null).or(limits);
-              case TaskLimits.LOST_AFTER_TAG ->
-                  new TaskLimits(null, seconds(tag.value())).or(limits);
+              case TaskLimits.RUN_TAG -> parse(tag.value(), null).or(limits);
+              case TaskLimits.LOST_AFTER_TAG -> parse(null, tag.value()).or(limits);
               default -> limits;
             };
       } catch (IllegalArgumentException invalid) {
@@ -33,6 +33,12 @@ public final class LimitTags {
       }
     }
     return limits;
+  }
+
+  /** Returns the limits that a user has written. Null means none. */
+  public static TaskLimits parse(@Nullable String run, @Nullable String lostAfter) {
+    return new TaskLimits(
+        run == null ? null : seconds(run), lostAfter == null ? null : seconds(lostAfter));
   }
 
   /** Parses a number of seconds, or a duration with units. */

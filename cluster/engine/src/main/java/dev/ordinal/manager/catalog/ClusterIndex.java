@@ -108,7 +108,9 @@ record ClusterIndex(
       return state.forPlacement(state.agent(), ATTRIBUTES.intern(state.attributes()));
     }
     Instance old = before.planned();
-    boolean isAgentSame = old.isAgentConnected() == state.agentConnected();
+    boolean isAgentSame =
+        old.isAgentConnected() == state.agentConnected()
+            && state.instance().quarantines().isEmpty();
     Instance now = state.forPlacement(isAgentSame ? old.agent() : state.agent(), old.attributes());
     return now.equals(old) ? old : now;
   }

@@ -159,7 +159,7 @@ final class IndexUpdate {
   /** A malformed task must not keep the others from being indexed. */
   private RecentFailures failuresWith(RecentFailures known, TaskHead head, Row row) {
     try {
-      return known.with(head, () -> after.documents().read(row, Task.class));
+      return known.with(head, () -> after.documents().read(row, Task.class), after);
     } catch (RuntimeException malformed) {
       return known;
     }

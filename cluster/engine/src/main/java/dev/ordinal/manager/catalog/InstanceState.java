@@ -4,10 +4,12 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.GpuTask;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Port;
@@ -115,7 +117,7 @@ public record InstanceState(
         id,
         instance.status() == ContainerInstance.Status.ACTIVE,
         agent,
-        free,
+        usable(),
         attributes,
         groups,
         sizes);
@@ -138,6 +140,34 @@ public record InstanceState(
         version == null ? "" : version,
         machine == null ? "" : machine,
         instance.registeredAt().millis(),
-        Capabilities.runsContainers(instance));
+        Capabilities.runsContainers(instance),
+        intake());
+  }
+
+  /** A trial takes its one task only while no other is starting. */
+  private Instance.Intake intake() {
+    boolean isOnTrial = false;
+    for (Quarantine each : instance.quarantines()) {
+      if (each.phase() == Quarantine.Phase.OUT_OF_USE && each.gpu() == null) {
+        return Instance.Intake.NONE;
+      }
+      isOnTrial |= each.phase() == Quarantine.Phase.ON_TRIAL;
+    }
+    if (!isOnTrial) {
+      return Instance.Intake.ANY;
+    }
+    return count(TaskStatus.PENDING) == 0 ? Instance.Intake.ONE : Instance.Intake.NONE;
+  }
+
+  /** Placement does not see the GPUs that are out of use. */
+  private Free usable() {
+    if (instance.quarantines().isEmpty()) {
+      return free;
+    }
+    List<Gpu> devices = new ArrayList<>(free.devices());
+    instance.quarantines().stream()
+        .filter(each -> each.phase() == Quarantine.Phase.OUT_OF_USE)
+        .forEach(each -> devices.removeIf(gpu -> gpu.id().equals(each.gpu())));
+    return new Free(free.cpu(), free.memory(), free.takenPorts(), devices);
   }
 }

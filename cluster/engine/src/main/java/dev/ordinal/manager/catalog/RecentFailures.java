@@ -1,7 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
@@ -9,8 +9,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,9 +39,6 @@ public final class RecentFailures {
   /** For one definition. It bounds the cost of a definition that fails everywhere. */
   private static final int FAILURES_MAX = 128;
 
-  /** Success, and the signals by which an agent stops the other containers. */
-  private static final Set<Integer> HARMLESS_CODES = Set.of(0, 137, 143);
-
   /** By the ARN of the definition, the newest first. No list is empty. */
   private final TreePMap<String, List<Failure>> failures;
 
@@ -72,18 +67,19 @@ public final class RecentFailures {
   }
 
   /** Adds a stopped task. It asks for the {@code whole} task only if that can change anything. */
-  RecentFailures with(TaskHead head, Supplier<Task> whole) {
+  RecentFailures with(TaskHead head, Supplier<Task> whole, Catalog seen) {
     String definition = head.taskDefinitionArn();
     return definition != null && (head.mayHaveFailed() || failures.containsKey(definition))
-        ? with(whole.get())
+        ? with(whole.get(), seen)
         : this;
   }
 
-  private RecentFailures with(Task task) {
+  private RecentFailures with(Task task, Catalog seen) {
+    boolean hasSucceeded = AttemptEnd.of(task, _ -> Charges.definition(seen, task)).isSuccess();
     String definition = task.taskDefinitionArn();
     String instance = task.instanceId();
     long end = task.stoppedMillis();
-    if (hasFailed(task)) {
+    if (hasFailed(task, hasSucceeded)) {
       boolean hasHung =
           task.progress().startedAt() == null && end - task.createdAt().millis() > HUNG_MILLIS;
       Failure failure = new Failure(task.id(), instance, end, hasHung ? 2 : 1);
@@ -94,7 +90,7 @@ public final class RecentFailures {
               .limit(FAILURES_MAX)
               .toList());
     }
-    return task.progress().hasEndedByItself() && hasSucceeded(task)
+    return hasSucceeded
         ? drop(definition, each -> each.instance.equals(instance) && each.millis <= end)
         : this;
   }
@@ -107,7 +103,7 @@ public final class RecentFailures {
         : drop(definition, each -> each.task.equals(id));
   }
 
-  private static boolean hasFailed(Task task) {
+  private static boolean hasFailed(Task task, boolean hasSucceeded) {
     Moment start = task.progress().startedAt();
     if (!task.progress().hasEndedByItself()) {
       return task.progress().hasFailedChecks();
@@ -115,18 +111,9 @@ public final class RecentFailures {
       return true;
     }
     long ranMillis = task.stoppedMillis() - start.millis();
-    return hasSucceeded(task)
+    return hasSucceeded
         ? task.group().startsWith(Service.GROUP) && ranMillis < BEGUN_MILLIS
         : ranMillis < EARLY_MILLIS;
-  }
-
-  private static boolean hasSucceeded(Task task) {
-    List<Integer> codes =
-        task.progress().containers().stream()
-            .map(Container::exitCode)
-            .filter(Objects::nonNull)
-            .toList();
-    return codes.contains(0) && HARMLESS_CODES.containsAll(codes);
   }
 
   private List<Failure> of(String definition) {

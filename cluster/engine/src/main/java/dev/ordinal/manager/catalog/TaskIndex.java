@@ -24,6 +24,13 @@ public final class TaskIndex {
         seen.taskGroups(cluster).values().stream().flatMap(group -> group.live().stream()));
   }
 
+  /** Returns whether the task is still on that instance. It parses nothing. */
+  public static boolean isPlaced(Catalog seen, Touched.Assignment task) {
+    return seen.view()
+        .get(Keys.PLACED.key(task.cluster(), task.instance(), task.task()))
+        .isPresent();
+  }
+
   /** Returns up to {@code count} preempted tasks that have stopped, the latest first. */
   public static Stream<Task> lastPreempted(Catalog seen, String cluster, int count) {
     List<Map.Entry<String, Long>> last =

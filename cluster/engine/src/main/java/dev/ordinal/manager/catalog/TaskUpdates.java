@@ -177,6 +177,7 @@ public final class TaskUpdates {
           .ifPresent(task -> {
             Task.Progress next = update.next.apply(task, draft);
             draft.update(task, next);
+            QuarantineWrites.afterUpdate(seen, draft, task, next);
             int plain = writes.operations();
             if (update.mayKeepRoom && !update.wasRefused) {
               EngineForwards.ENGINE.reserveForReplacement(seen, draft, task, next);

@@ -1,17 +1,18 @@
 package dev.ordinal.manager.metrics;
 
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
-import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Task;
@@ -66,7 +67,7 @@ final class ClusterMetrics {
     return countedThrough == 0
         ? 0
         : seen.groupFrom(service.clusterName(), service.group(), "")
-            .filter(TaskDiagnosis::hasEndedUnasked)
+            .filter(AttemptEnd::hasEndedUnasked)
             .flatMap(task -> seen.task(service.clusterName(), task.id()).stream())
             .filter(task -> task.version() > countedThrough)
             .count();
@@ -119,6 +120,13 @@ final class ClusterMetrics {
         own.gauge("instance_impaired", 1, "The instance's engine or disk fails.");
       } else if (!state.agentConnected()) {
         own.gauge("instance_disconnected", 1, "The instance's agent is not connected.");
+      }
+      long quarantines = instance.quarantines().stream().filter(Quarantine::isInForce).count();
+      if (quarantines > 0) {
+        own.gauge(
+            "instance_quarantines",
+            quarantines,
+            "The instance and its GPUs that are in quarantine.");
       }
       if (instance.status() == ContainerInstance.Status.DRAINING) {
         own.gauge(

@@ -5,6 +5,7 @@ import static dev.ordinal.manager.diagnosis.Phrases.count;
 import static dev.ordinal.manager.diagnosis.Phrases.definition;
 import static dev.ordinal.manager.diagnosis.Phrases.shortId;
 
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.ManagedService;
@@ -233,7 +234,7 @@ public final class ServiceDiagnosis {
   /** The newest first. */
   private Stream<Task> failures(String deployment) {
     return tasks.stream()
-        .filter(task -> deployment.equals(task.startedBy()) && TaskDiagnosis.hasEndedUnasked(task))
+        .filter(task -> deployment.equals(task.startedBy()) && AttemptEnd.hasEndedUnasked(task))
         .sorted(Comparator.comparingLong(Task::stoppedMillis).reversed());
   }
 

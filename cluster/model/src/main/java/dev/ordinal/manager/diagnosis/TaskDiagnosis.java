@@ -4,7 +4,9 @@ import static dev.ordinal.manager.diagnosis.Phrases.between;
 import static dev.ordinal.manager.diagnosis.Phrases.sentence;
 import static dev.ordinal.manager.diagnosis.Phrases.shortId;
 
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
+import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.HealthStatus;
@@ -14,7 +16,9 @@ import dev.ordinal.manager.model.TaskStatus;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains the state of one task. */
 public final class TaskDiagnosis {
@@ -44,10 +48,13 @@ public final class TaskDiagnosis {
     return task.progress().isStopped() ? diagnosis.stopped() : diagnosis.live();
   }
 
-  /** Whether the task has stopped although nobody wanted it gone. */
-  public static boolean hasEndedUnasked(Task task) {
-    return task.progress().hasEndedByItself()
-        || (task.progress().isStopped() && task.progress().hasFailedChecks());
+  /** Returns the first problem of these tasks. One that has not stopped matters most. */
+  public static Optional<Diagnosis> mostTelling(Stream<Task> tasks, ClusterEvidence cluster) {
+    return tasks
+        .sorted(Comparator.comparing(task -> task.progress().isStopped()))
+        .map(task -> of(task, cluster))
+        .filter(each -> each.cause().isProblem())
+        .findFirst();
   }
 
   private Diagnosis live() {
@@ -62,7 +69,8 @@ public final class TaskDiagnosis {
           Cause.LOST_AGENT,
           "%s was last reported %s, but the agent of its %s is not connected."
               .formatted(name, progress.lastStatus(), instance),
-          "Check that machine, and start 'ordinal agent' there.");
+          "Check that machine%s, and start 'ordinal agent' there.".formatted(hostname()),
+          ifGone());
     } else if (progress.hasFailedChecks()) {
       return unhealthy("%s is stopping: %s".formatted(name, reason()));
     } else if (progress.isToStop()) {
@@ -76,6 +84,37 @@ public final class TaskDiagnosis {
     }
     String runs = "%s has been running on %s for %s.".formatted(name, instance, ran());
     return withOutput(Diagnosis.of(Cause.OK, runs, "Nothing is wrong."), culprit());
+  }
+
+  private String hostname() {
+    return cluster.instances().apply(task.instanceId()).stream()
+        .flatMap(instance -> instance.attributes().stream())
+        .filter(attribute -> attribute.name().equals(Capabilities.HOSTNAME))
+        .map(attribute -> " (%s)".formatted(attribute.value()))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Says how the task ends if its agent never returns. */
+  private String ifGone() {
+    Long seconds = task.limits().lostAfterSeconds();
+    boolean isFenced =
+        cluster
+            .instances()
+            .apply(task.instanceId())
+            .filter(each -> each.has(Capabilities.FENCING))
+            .isPresent();
+    if (seconds != null && isFenced) {
+      return "The task is given up when that agent has been away for %d s."
+          .formatted(TimeUnit.MILLISECONDS.toSeconds(Overruns.patienceMillis(task)));
+    }
+    String command =
+        "If it is gone for good, end its tasks with 'aws ecs deregister-container-instance"
+            + " --cluster %s --container-instance %s --force'."
+                .formatted(task.clusterName(), task.instanceId());
+    return seconds == null && task.entitlement().runsToEnd()
+        ? command + " With 'ordinal cluster limits --lost-after 5m', later tasks end without that."
+        : command;
   }
 
   private Diagnosis pending(String instance) {

@@ -97,6 +97,17 @@ public record ContainerInstance(
     return condition().unknownTasks();
   }
 
+  /** Its quarantines and those of its GPUs, also the mere suspicions. */
+  @Internal
+  public List<Quarantine> quarantines() {
+    return condition().quarantines();
+  }
+
+  @Internal
+  public ContainerInstance withQuarantines(List<Quarantine> others) {
+    return withCondition(condition().with(others));
+  }
+
   /** Whether it is active or draining. */
   public boolean isRegistered() {
     return status != Status.INACTIVE;

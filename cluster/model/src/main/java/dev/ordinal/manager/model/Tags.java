@@ -25,10 +25,15 @@ public final class Tags {
    * Release 0.3.0 takes any key with the prefix {@code ordinal:}, so only likely typos are refused.
    */
   private static final Pattern LIKE_OWN =
-      Pattern.compile("(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?)");
+      Pattern.compile(
+          "(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?|time[-_]?(limit|out)|lost[-_]?after)");
 
   private static final List<String> OWN_KEYS =
-      List.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG);
+      List.of(
+          Entitlement.PRECEDENCE_TAG,
+          Entitlement.SHARE_TAG,
+          TaskLimits.RUN_TAG,
+          TaskLimits.LOST_AFTER_TAG);
 
   private Tags() {}
 

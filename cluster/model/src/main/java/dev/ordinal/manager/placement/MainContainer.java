@@ -15,43 +15,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a scheduler sets for the main container of a task: its first essential one. Null or empty
  * means as defined.
- *
- * @param gpus their amount; its models do not count
  */
-public record MainContainer(
-    List<String> command,
-    List<KeyValuePair> environment,
-    @Nullable Integer cpu,
-    @Nullable Integer memory,
-    @Nullable GpuNeed gpus,
-    List<String> gpuModels) {
+public record MainContainer(List<String> command, List<KeyValuePair> environment, TaskSize size) {
   public MainContainer {
     command = List.copyOf(command);
     environment = List.copyOf(environment);
-    gpuModels = List.copyOf(gpuModels);
-  }
-
-  /** Throws {@link IllegalArgumentException} if no container can have this size. */
-  public static void checkSize(@Nullable Integer cpu, @Nullable Integer memory) {
-    if (cpu != null && cpu < 0) {
-      throw new IllegalArgumentException("cpu must be 0 or more, not " + cpu);
-    } else if (memory != null && memory < 1) {
-      throw new IllegalArgumentException("memory must be more than 0, not " + memory);
-    }
-  }
-
-  /**
-   * As {@link GpuNeed#parse}, but also takes {@code 0}, and {@code 2.0} as JSON writers give it.
-   */
-  public static GpuNeed parseGpus(String amount) {
-    String plain = amount.endsWith(".0") ? amount.substring(0, amount.length() - 2) : amount;
-    return plain.equals("0") ? GpuNeed.NONE : GpuNeed.parse(plain);
   }
 
   public Task.Overrides overrides(TaskDefinition definition) {
     List<ContainerDefinition> all = definition.containerDefinitions();
     ContainerDefinition main =
         all.stream().filter(ContainerDefinition::isEssential).findFirst().orElseThrow();
+    Integer cpu = size.cpu();
+    Integer memory = size.memory();
     var container =
         new Task.Overrides.OfContainer(
             main.name(),
@@ -83,6 +59,8 @@ public record MainContainer(
   }
 
   private @Nullable List<ResourceRequirement> requirements(ContainerDefinition container) {
+    GpuNeed gpus = size.gpuNeed();
+    List<String> gpuModels = size.models();
     if (gpus == null && gpuModels.isEmpty()) {
       return null;
     }

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  *
  * @param instances their number
  * @param freeMax the most that one of them can give to such a task
- * @param names the first few of the missing attributes, taken ports or failed constraints
+ * @param names the first few of the missing attributes, taken ports, failed constraints, or
+ *     instances in quarantine
  */
 public record Rejection(
     Obstacle obstacle, int instances, long needed, long freeMax, List<String> names) {
@@ -45,7 +46,9 @@ public record Rejection(
           naming(obstacle, those, those.stream().flatMap(each -> each.lacks(need).stream()));
       case PORTS -> naming(obstacle, those, takenPorts(those, need));
       case MEMBER_OF -> naming(obstacle, those, failedQueries(those, rules));
-      case INACTIVE, AGENT, DISTINCT_INSTANCE -> naming(obstacle, those, Stream.empty());
+      case INACTIVE ->
+          naming(obstacle, those, those.stream().filter(Instance::takesTasks).map(Instance::id));
+      case AGENT, DISTINCT_INSTANCE -> naming(obstacle, those, Stream.empty());
     };
   }
 

@@ -25,6 +25,7 @@ public final class WaitWords {
           "See 'ordinal cluster shares'.");
 
   private static final int GPU_DIGITS = 3;
+  private static final String QUARANTINE = "tasks have failed to start, so it is in quarantine";
 
   private WaitWords() {}
 
@@ -124,6 +125,11 @@ public final class WaitWords {
 
   /** The {@linkplain #label label} with its amounts or names. */
   public static String clause(Rejection rejection) {
+    if (rejection.obstacle() == Obstacle.INACTIVE && !rejection.names().isEmpty()) {
+      return rejection.names().size() == rejection.instances()
+          ? QUARANTINE
+          : label(Obstacle.INACTIVE) + ", or " + QUARANTINE;
+    }
     long needed = rejection.needed();
     long free = rejection.freeMax();
     String detail =

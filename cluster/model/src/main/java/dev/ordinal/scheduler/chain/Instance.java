@@ -51,17 +51,46 @@ public record Instance(
    *
    * @param ec2InstanceId empty if it never told
    * @param runsContainers false: it runs tasks as processes
+   * @param intake how many new tasks its quarantine allows
    */
   public record Agent(
       boolean connected,
       String version,
       String ec2InstanceId,
       long registeredAtMillis,
-      boolean runsContainers) {
+      boolean runsContainers,
+      Intake intake) {
+    /** One that is not in quarantine. */
+    public Agent(
+        boolean connected,
+        String version,
+        String ec2InstanceId,
+        long registeredAtMillis,
+        boolean runsContainers) {
+      this(connected, version, ec2InstanceId, registeredAtMillis, runsContainers, Intake.ANY);
+    }
+
     /** One that runs containers. */
     public Agent(boolean connected, String version, String ec2InstanceId, long registeredAtMillis) {
       this(connected, version, ec2InstanceId, registeredAtMillis, true);
     }
+
+    private Agent withOneTaskMore() {
+      return intake == Intake.ONE
+          ? new Agent(
+              connected, version, ec2InstanceId, registeredAtMillis, runsContainers, Intake.NONE)
+          : this;
+    }
+  }
+
+  /**
+   * How many new tasks an instance takes. It takes fewer after tasks have failed to start there.
+   */
+  public enum Intake {
+    ANY,
+    /** It is on trial. */
+    ONE,
+    NONE
   }
 
   /** The same with so much more room, in units of 1,024 a core and in MiB. */
@@ -86,7 +115,14 @@ public record Instance(
       sizes = new ArrayList<>(gpuTasks);
       sizes.add(size);
     }
-    return new Instance(id, takesTasks, agent, free.without(need, gpuIds), attributes, more, sizes);
+    return new Instance(
+        id,
+        takesTasks,
+        agent.withOneTaskMore(),
+        free.without(need, gpuIds),
+        attributes,
+        more,
+        sizes);
   }
 
   /** The same with one task less. It is assumed to be on the fullest GPUs, which frees least. */

@@ -2,7 +2,7 @@ package dev.ordinal.scheduler.chain;
 
 /** Why a task cannot go to an instance: the first check that fails, in this order. */
 public enum Obstacle {
-  /** It takes no new tasks. */
+  /** It takes no new tasks: it is draining, or in quarantine. */
   INACTIVE,
   /** Its agent is not there. */
   AGENT,

@@ -340,7 +340,7 @@ public final class Planner {
   /** Why a task cannot go to {@code instance}; null if it can. */
   public static @Nullable Obstacle obstacle(Instance instance, Need need, Rules rules) {
     Free free = instance.free();
-    if (!instance.takesTasks()) {
+    if (!instance.takesTasks() || instance.agent().intake() == Instance.Intake.NONE) {
       return Obstacle.INACTIVE;
     } else if (!instance.isAgentConnected()) {
       return Obstacle.AGENT;

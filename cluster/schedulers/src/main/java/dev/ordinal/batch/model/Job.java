@@ -34,6 +34,9 @@ public record Job(
   /** How the group of a job's tasks begins. */
   public static final String GROUP = JobWorkloads.GROUP;
 
+  /** How the reason begins if the scheduler has stopped a task. */
+  public static final String STOPPED_BY_SCHEDULER = "Stopped by the batch scheduler";
+
   private static final long SECOND_MILLIS = 1_000;
 
   public Job {

@@ -4,6 +4,7 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
+import dev.ordinal.manager.model.TaskLimits;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param gang start all tasks together or none
  * @param priority jobs with a higher one start first
  * @param share the share of the cluster that it counts towards
- * @param retries how often a task may fail before the job fails; for a gang, how often it restarts
- *     as a whole
+ * @param retries how often a task or gang may fail before the job fails; a preemption or a fault of
+ *     its machine is no failure
  * @param deadlineSeconds the time after submission at which the job is stopped; 0: never
  * @param settings null: the tasks run as they are defined
  * @param precedence null: {@link Precedence#JOB}
+ * @param limits of each attempt; null: those of the cluster
  */
 public record JobRequest(
     String cluster,
@@ -35,7 +37,8 @@ public record JobRequest(
     int retries,
     long deadlineSeconds,
     @Nullable TaskSettings settings,
-    @Nullable Integer precedence) {
+    @Nullable Integer precedence,
+    @Nullable TaskLimits limits) {
   public static final int COUNT_MAX = 10_000;
 
   /** A gang starts in one transaction. */
@@ -50,6 +53,7 @@ public record JobRequest(
     precedence =
         precedence == null || Precedence.checked(precedence) == Precedence.JOB ? null : precedence;
     settings = TaskSettings.NONE.equals(settings) ? null : settings;
+    limits = TaskLimits.NONE.equals(limits) ? null : limits;
     if (count < 1 || count > COUNT_MAX) {
       throw new IllegalArgumentException(
           "a job has 1 to %d tasks, not %d".formatted(COUNT_MAX, count));
@@ -63,6 +67,35 @@ public record JobRequest(
           "a deadline is 1 second or more, or 0 for none, not " + deadlineSeconds);
     }
     String _ = checkedName(share);
+  }
+
+  /** With the limits of the cluster. */
+  @Released
+  public JobRequest(
+      String cluster,
+      String taskDefinition,
+      List<String> command,
+      int count,
+      boolean gang,
+      int priority,
+      String share,
+      int retries,
+      long deadlineSeconds,
+      @Nullable TaskSettings settings,
+      @Nullable Integer precedence) {
+    this(
+        cluster,
+        taskDefinition,
+        command,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        settings,
+        precedence,
+        null);
   }
 
   /** With the size and the environment of the task definition. */
@@ -104,6 +137,25 @@ public record JobRequest(
         retries,
         deadlineSeconds,
         settings,
+        other,
+        limits);
+  }
+
+  /** Returns the request with these limits for each attempt. */
+  @Internal
+  public JobRequest with(TaskLimits other) {
+    return new JobRequest(
+        cluster,
+        taskDefinition,
+        command,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        settings,
+        precedence,
         other);
   }
 
@@ -131,7 +183,8 @@ public record JobRequest(
         retries,
         deadlineSeconds,
         settings,
-        precedence);
+        precedence,
+        limits);
   }
 
   /** Returns {@code name} if it is a valid name for a job or share. */

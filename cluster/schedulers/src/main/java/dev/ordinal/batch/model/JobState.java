@@ -18,15 +18,16 @@ public final class JobState {
 
   private final Counts counts;
 
-  private record Counts(int started, int stopping, int succeeded, int failures) {
-    static final Counts NONE = new Counts(0, 0, 0, 0);
+  private record Counts(int started, int stopping, int succeeded, int failures, int paused) {
+    static final Counts NONE = new Counts(0, 0, 0, 0, 0);
 
     Counts plus(Slice slice, int sign) {
       return new Counts(
           started + sign * slice.count(JobTask.State.STARTED),
           stopping + sign * slice.count(JobTask.State.STOPPING),
           succeeded + sign * slice.count(JobTask.State.SUCCEEDED),
-          failures + sign * slice.failures());
+          failures + sign * slice.failures(),
+          paused + sign * slice.pauses().size());
     }
   }
 
@@ -96,6 +97,11 @@ public final class JobState {
       case STOPPING -> counts.stopping;
       case SUCCEEDED -> counts.succeeded;
     };
+  }
+
+  /** How many of its waiting tasks pause before their next attempt. */
+  public int paused() {
+    return counts.paused;
   }
 
   /** How many tasks use room. Stopping ones do until they have stopped. */

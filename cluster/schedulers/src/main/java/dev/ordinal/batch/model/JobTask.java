@@ -1,16 +1,28 @@
 package dev.ordinal.batch.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import dev.ordinal.manager.attempt.Attempts;
+import dev.ordinal.manager.model.Moment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the tasks of a job. It may be started several times.
+ * One of the tasks of a job. It may be started several times. The row has its {@link Attempts} as
+ * single fields, and its pause as no state of its own, so that all releases can read it.
  *
  * @param task the ID of its last start; null: none yet
  * @param starts the number of starts
- * @param failures the number of failures
+ * @param pausedUntil null: it waits only for room, if it waits
  */
-public record JobTask(State state, @Nullable String task, int starts, int failures) {
-  static final JobTask NEW = new JobTask(State.WAITING, null, 0, 0);
+public record JobTask(
+    State state,
+    @Nullable String task,
+    int starts,
+    int failures,
+    @JsonInclude(Include.NON_DEFAULT) int faults,
+    @JsonInclude(Include.NON_DEFAULT) int preemptions,
+    @Nullable Moment pausedUntil) {
+  static final JobTask NEW = new JobTask(State.WAITING, null, 0, 0, 0, 0, null);
 
   /** The state of a task. */
   public enum State {
@@ -31,31 +43,41 @@ public record JobTask(State state, @Nullable String task, int starts, int failur
     return is(State.STARTED) || is(State.STOPPING);
   }
 
+  /** Whether it must be started, and does not pause. */
+  boolean isReady() {
+    return is(State.WAITING) && pausedUntil == null;
+  }
+
+  public Attempts attempts() {
+    return new Attempts(failures, faults, preemptions);
+  }
+
   JobTask started(String id) {
-    return new JobTask(State.STARTED, id, starts + 1, failures);
+    return new JobTask(State.STARTED, id, starts + 1, failures, faults, preemptions, null);
   }
 
-  public JobTask succeeded() {
-    return new JobTask(State.SUCCEEDED, task, starts, failures);
-  }
-
-  public JobTask failed() {
-    return new JobTask(State.WAITING, task, starts, failures + 1);
-  }
-
-  /** It has stopped as requested. */
-  public JobTask waiting() {
-    return new JobTask(State.WAITING, task, starts, failures);
+  public JobTask in(State next) {
+    return new JobTask(next, task, starts, failures, faults, preemptions, null);
   }
 
   public JobTask stopping() {
-    return state == State.STARTED ? new JobTask(State.STOPPING, task, starts, failures) : this;
+    return state == State.STARTED ? in(State.STOPPING) : this;
   }
 
-  /** It must be restarted because another task of its gang has failed. */
-  JobTask anew(int failuresOfGang) {
-    JobTask stopped = stopping();
-    State next = stopped.is(State.STOPPING) ? State.STOPPING : State.WAITING;
-    return new JobTask(next, task, starts, failuresOfGang);
+  /** Returns the task that waits after these attempts. {@code until} is null without a pause. */
+  public JobTask waiting(Attempts counted, @Nullable Moment until) {
+    return new JobTask(
+        State.WAITING,
+        task,
+        starts,
+        counted.failures(),
+        counted.faults(),
+        counted.preemptions(),
+        until);
+  }
+
+  /** Returns the task without its pause, if that is over. */
+  public JobTask resumedAt(Moment now) {
+    return pausedUntil != null && pausedUntil.millis() <= now.millis() ? in(state) : this;
   }
 }

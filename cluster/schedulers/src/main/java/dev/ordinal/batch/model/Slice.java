@@ -1,6 +1,7 @@
 package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -98,9 +99,14 @@ public record Slice(Job job, int index, List<JobTask> parts) {
     return numbers;
   }
 
-  /** The numbers of the tasks that must be started. */
+  /** The numbers of the tasks that must be started now. */
   public List<Integer> waiting() {
-    return numbers(part -> part.is(JobTask.State.WAITING));
+    return numbers(JobTask::isReady);
+  }
+
+  /** The ends of the pauses of its tasks. */
+  public List<Moment> pauses() {
+    return parts.stream().map(JobTask::pausedUntil).filter(Objects::nonNull).toList();
   }
 
   /** The IDs of tasks that must stop. Some may have stopped already. */
@@ -132,12 +138,6 @@ public record Slice(Job job, int index, List<JobTask> parts) {
     List<JobTask> after = new ArrayList<>(parts);
     tasks.forEach((number, task) -> after.set(number % TASKS_MAX, part(number).started(task)));
     return with(after);
-  }
-
-  /** Returns the gang with all tasks to be restarted, once the running ones have stopped. */
-  public Slice anew() {
-    int failures = parts.stream().mapToInt(JobTask::failures).max().orElseThrow();
-    return with(parts.stream().map(part -> part.anew(failures)).toList());
   }
 
   /** Returns the slice with its running tasks told to stop. */

@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.MainContainer;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.placement.TaskSize;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -18,13 +19,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a job sets for its tasks, in place of their definition. Size and environment are those of
- * the first essential container. Null means as defined.
+ * What a job sets for its tasks, in place of their definition. The first four fields are a {@link
+ * TaskSize}. Size and environment are those of the first essential container. Null means as
+ * defined.
  *
- * @param cpu units, 1,024 a core
- * @param memory MiB
- * @param gpus a number of devices, or a share of one such as {@code 0.25}
- * @param gpuModels any of them will do
  * @param strategy {@code TYPE} or {@code TYPE:FIELD}; null: {@value #STRATEGY_USUAL}
  */
 public record TaskSettings(
@@ -43,9 +41,9 @@ public record TaskSettings(
   private static final String TASK_VARIABLE = "ORDINAL_TASK";
 
   public TaskSettings {
-    MainContainer.checkSize(cpu, memory);
-    gpus = gpus == null ? null : MainContainer.parseGpus(gpus).amount();
-    gpuModels = gpuModels == null || gpuModels.isEmpty() ? null : List.copyOf(gpuModels);
+    TaskSize size = new TaskSize(cpu, memory, gpus, gpuModels);
+    gpus = size.gpus();
+    gpuModels = size.gpuModels();
     environment =
         environment == null || environment.isEmpty()
             ? null
@@ -58,11 +56,8 @@ public record TaskSettings(
     }
   }
 
-  /** The part that decides where tasks go. */
-  public TaskSettings withoutEnvironment() {
-    return environment == null
-        ? this
-        : new TaskSettings(cpu, memory, gpus, gpuModels, strategy, null);
+  public TaskSize size() {
+    return new TaskSize(cpu, memory, gpus, gpuModels);
   }
 
   public PlacementStrategy placementStrategy() {
@@ -87,13 +82,6 @@ public record TaskSettings(
     if (environment != null) {
       environment.forEach((name, value) -> variables.add(new KeyValuePair(name, value)));
     }
-    return new MainContainer(
-            command,
-            variables,
-            cpu,
-            memory,
-            gpus == null ? null : MainContainer.parseGpus(gpus),
-            Objects.requireNonNullElse(gpuModels, List.of()))
-        .overrides(definition);
+    return new MainContainer(command, variables, size()).overrides(definition);
   }
 }

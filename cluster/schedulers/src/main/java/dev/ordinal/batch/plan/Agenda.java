@@ -1,5 +1,6 @@
 package dev.ordinal.batch.plan;
 
+import com.google.common.collect.Streams;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -32,6 +34,23 @@ public final class Agenda {
   private final Set<Slice.Id> due = new LinkedHashSet<>();
   private final NavigableSet<Job> deadlines = new TreeSet<>(BY_TIME);
   private final NavigableSet<Job> ended = new TreeSet<>(BY_TIME);
+
+  /** Holds the first end of a pause in each slice. */
+  private final NavigableSet<Pause> pauses =
+      new TreeSet<>(
+          Comparator.comparingLong(Pause::untilMillis)
+              .thenComparing(each -> each.slice.job())
+              .thenComparingInt(each -> each.slice.index()));
+
+  private record Pause(long untilMillis, Slice.Id slice) {
+    static Optional<Pause> of(Slice slice) {
+      return slice.pauses().stream()
+          .map(Moment::millis)
+          .min(Comparator.naturalOrder())
+          .filter(_ -> !slice.job().isOver())
+          .map(millis -> new Pause(millis, slice.id()));
+    }
+  }
 
   private static long dueMillis(Job job) {
     End end = job.end();
@@ -52,6 +71,7 @@ public final class Agenda {
   public void add(Slice slice) {
     if (!slice.job().isOver() || slice.count(JobTask.State.STARTED) > 0) {
       tasks(slice).forEach(task -> slices.put(task, slice.id()));
+      Pause.of(slice).ifPresent(pauses::add);
       due.add(slice.id());
     }
   }
@@ -64,6 +84,7 @@ public final class Agenda {
 
   public void remove(Slice slice) {
     tasks(slice).forEach(slices::remove);
+    Pause.of(slice).ifPresent(pauses::remove);
     due.remove(slice.id());
   }
 
@@ -86,7 +107,9 @@ public final class Agenda {
   public List<Slice.Id> due(Moment now, int most) {
     Stream<Slice.Id> late =
         until(deadlines, now, most).stream().map(job -> new Slice.Id(job.name(), 0));
-    return Stream.concat(late, due.stream()).distinct().limit(most).toList();
+    Stream<Slice.Id> resumed =
+        pauses.stream().takeWhile(each -> each.untilMillis <= now.millis()).map(Pause::slice);
+    return Streams.concat(late, resumed, due.stream()).distinct().limit(most).toList();
   }
 
   public void reviewed(Slice.Id slice) {

@@ -48,8 +48,9 @@ public record Candidate(JobState state, Shape shape) {
     return job().wish().share();
   }
 
+  /** How many tasks wait for room. Those that pause do not. */
   public int waiting() {
-    return job().isOver() ? 0 : state.count(JobTask.State.WAITING);
+    return job().isOver() ? 0 : state.count(JobTask.State.WAITING) - state.paused();
   }
 
   /** How many tasks must find a place for any to start. */

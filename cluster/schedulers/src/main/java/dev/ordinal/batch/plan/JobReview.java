@@ -1,114 +1,161 @@
 package dev.ordinal.batch.plan;
 
+import com.google.common.collect.Lists;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.JobTask.State;
 import dev.ordinal.batch.model.Slice;
-import dev.ordinal.manager.model.Container;
-import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.attempt.Attempts;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Updates a slice of a job from the state of its tasks.
+ * Updates a slice of a job from the state of its tasks. It reviews a gang as one, and any other
+ * task as a gang of one. {@link Attempts} decides what follows an attempt.
  *
  * @param tasks finds tasks by ID; those that stopped long ago may be gone
  */
 public record JobReview(
     JobState state, TaskDefinition definition, Function<String, Optional<Task>> tasks) {
+  /**
+   * The tasks of a gang after their review.
+   *
+   * @param failure why they get no further attempt
+   */
+  private record Reviewed(List<JobTask> parts, @Nullable String failure) {}
+
   /** Returns the slice as it is {@code now}. Its job may have ended then. */
   public Slice of(Slice before, Moment now) {
     Job job = before.job();
     if (job.isOver()) {
       return before.stopped();
     }
-    Slice yielded = withPreemptions(before);
-    Slice slice = yielded.with(yielded.parts().stream().map(this::after).toList());
+    List<JobTask> parts = new ArrayList<>();
+    String failure = null;
+    int size = job.wish().gang() ? before.parts().size() : 1;
+    for (List<JobTask> gang : Lists.partition(before.parts(), size)) {
+      Reviewed after = review(gang, now);
+      if (after.failure != null) {
+        int number = before.index() * Slice.TASKS_MAX + parts.size() + culprit(gang);
+        failure = "task %d %s".formatted(number, after.failure);
+      }
+      parts.addAll(after.parts);
+    }
+    Slice slice = before.with(parts);
     int succeeded =
-        state.count(JobTask.State.SUCCEEDED)
-            - before.count(JobTask.State.SUCCEEDED)
-            + slice.count(JobTask.State.SUCCEEDED);
-    List<Integer> exhausted = slice.numbers(part -> part.failures() > job.wish().retries());
+        state.count(State.SUCCEEDED) - before.count(State.SUCCEEDED) + slice.count(State.SUCCEEDED);
     if (succeeded == job.wish().count()) {
       return slice.ended(new End(End.Result.SUCCEEDED, "", now));
-    } else if (!exhausted.isEmpty()) {
-      int number = exhausted.getLast();
-      return slice.ended(new End(End.Result.FAILED, failure(number, slice.part(number)), now));
+    } else if (failure != null) {
+      return slice.ended(new End(End.Result.FAILED, failure, now));
     } else if (now.millis() >= job.deadlineMillis()) {
       String reason =
           "not done %d s after it was submitted".formatted(job.wish().deadlineSeconds());
       return slice.ended(new End(End.Result.LATE, reason, now));
     }
-    return job.wish().gang() && slice.failures() > yielded.failures() ? slice.anew() : slice;
+    return slice;
   }
 
-  /** A preempted task runs again, and has not failed. A gang starts anew as a whole. */
-  private Slice withPreemptions(Slice slice) {
-    if (slice.parts().stream().noneMatch(this::isPreempted)) {
-      return slice;
+  /**
+   * A broken gang is judged only when all its tasks have stopped. The first to fail may just have
+   * missed another one, whose machine has died.
+   */
+  private Reviewed review(List<JobTask> gang, Moment now) {
+    if (gang.stream().noneMatch(this::breaksGang)) {
+      return new Reviewed(gang.stream().map(part -> continued(part, now)).toList(), null);
+    } else if (gang.stream().anyMatch(this::isLive)) {
+      return new Reviewed(
+          gang.stream()
+              .map(part -> part.in(isLive(part) ? State.STOPPING : State.WAITING))
+              .toList(),
+          null);
     }
-    return slice.job().wish().gang()
-        ? slice.anew()
-        : slice.with(
-            slice.parts().stream()
-                .map(part -> isPreempted(part) ? part.stopping() : part)
-                .toList());
-  }
-
-  private boolean isPreempted(JobTask part) {
-    return part.is(JobTask.State.STARTED)
-        && task(part).filter(task -> task.progress().wasPreempted()).isPresent();
-  }
-
-  private JobTask after(JobTask part) {
-    return switch (part.state()) {
-      case WAITING, SUCCEEDED -> part;
-      case STARTED -> {
-        Optional<Task> task = task(part);
-        if (task.isPresent() && !task.get().progress().isStopped()) {
-          yield part;
-        }
-        yield task.isPresent() && failed(task.get()).isEmpty() ? part.succeeded() : part.failed();
-      }
-      case STOPPING ->
-          task(part).stream().allMatch(task -> task.progress().isStopped()) ? part.waiting() : part;
+    JobTask first = gang.getFirst();
+    List<AttemptEnd> ends = ends(gang);
+    // Release 0.4.0 has counted a failure before it stopped the others.
+    if (ends.isEmpty() || first.attempts().total() >= first.starts()) {
+      return new Reviewed(waiting(gang, first.attempts(), null), null);
+    }
+    return switch (first.attempts().after(AttemptEnd.ofGang(ends), state.job().wish().retries())) {
+      case Attempts.Succeeded() ->
+          new Reviewed(gang.stream().map(part -> part.in(State.SUCCEEDED)).toList(), null);
+      case Attempts.Retry(Attempts counted, Duration pause) ->
+          new Reviewed(
+              waiting(
+                  gang,
+                  counted,
+                  pause.isZero() ? null : new Moment(now.millis() + pause.toMillis())),
+              null);
+      case Attempts.Failed(Attempts counted, String reason) ->
+          new Reviewed(waiting(gang, counted, null), reason);
     };
   }
 
-  private Optional<Task> task(JobTask part) {
-    return tasks.apply(Objects.requireNonNull(part.task()));
+  private static List<JobTask> waiting(
+      List<JobTask> gang, Attempts counted, @Nullable Moment until) {
+    return gang.stream().map(part -> part.waiting(counted, until)).toList();
   }
 
-  /** The essential containers of a stopped task that did not exit with 0. */
-  private List<Container> failed(Task task) {
-    List<String> essential =
-        definition.containerDefinitions().stream()
-            .filter(ContainerDefinition::isEssential)
-            .map(ContainerDefinition::name)
-            .toList();
-    return task.progress().containers().stream()
-        .filter(container -> essential.contains(container.name()))
-        .filter(container -> !Integer.valueOf(0).equals(container.exitCode()))
+  /** A preempted task breaks its gang at once, so that the others free their room too. */
+  private boolean breaksGang(JobTask part) {
+    return switch (part.state()) {
+      case WAITING, SUCCEEDED -> false;
+      case STOPPING -> true;
+      case STARTED ->
+          task(part)
+              .map(task ->
+                  task.progress().isStopped()
+                      ? !end(task).isSuccess()
+                      : task.progress().wasPreempted())
+              .orElse(true);
+    };
+  }
+
+  private JobTask continued(JobTask part, Moment now) {
+    return part.is(State.STARTED) && !isLive(part) ? part.in(State.SUCCEEDED) : part.resumedAt(now);
+  }
+
+  private boolean isLive(JobTask part) {
+    return part.isPresent() && task(part).filter(task -> !task.progress().isStopped()).isPresent();
+  }
+
+  /** Those that the scheduler has stopped come last, because they explain nothing. */
+  private List<AttemptEnd> ends(List<JobTask> gang) {
+    return gang.stream()
+        .flatMap(part -> end(part).stream())
+        .sorted(Comparator.comparing(end -> end.description().startsWith(Job.STOPPED_BY_SCHEDULER)))
         .toList();
   }
 
-  private String failure(int number, JobTask part) {
-    String last = task(part).map(this::why).orElse("it is not known how the task ended");
-    return "task %d failed %d times, most recently: %s".formatted(number, part.failures(), last);
+  /** A task that was told to stop and is forgotten has not failed. */
+  private Optional<AttemptEnd> end(JobTask part) {
+    return task(part)
+        .map(this::end)
+        .or(() -> Optional.of(AttemptEnd.UNKNOWN).filter(_ -> !part.is(State.STOPPING)));
   }
 
-  private String why(Task task) {
-    Stream<String> codes =
-        failed(task).stream()
-            .filter(container -> container.exitCode() != null)
-            .map(container -> "%s ended with %d".formatted(container.name(), container.exitCode()));
-    return codes.findFirst().orElseGet(() -> String.valueOf(task.progress().stoppedReason()));
+  /** Returns the place in the gang of the task whose end has decided. */
+  private int culprit(List<JobTask> gang) {
+    Optional<AttemptEnd> decisive = Optional.of(AttemptEnd.ofGang(ends(gang)));
+    return Math.max(0, gang.stream().map(this::end).toList().indexOf(decisive));
+  }
+
+  private AttemptEnd end(Task task) {
+    return AttemptEnd.of(task, _ -> Optional.of(definition));
+  }
+
+  private Optional<Task> task(JobTask part) {
+    return Optional.ofNullable(part.task()).flatMap(tasks);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.services.plan;
 
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -71,16 +72,8 @@ public record Health(
     return !isHealthy(task) && age >= healthyAfter.toMillis() + STARTUP_MILLIS;
   }
 
-  /** Whether the task has stopped, and neither a user nor a scheduler wanted it gone. */
-  public static boolean hasEndedUnasked(Task task) {
-    return task.progress().hasEndedByItself() || wasStoppedAsUnhealthy(task);
-  }
-
   private static boolean wasStoppedAsUnhealthy(Task task) {
-    String reason = String.valueOf(task.progress().stoppedReason());
-    return task.progress().isStopped()
-        && (reason.startsWith(FAILED_CONTAINER_CHECKS)
-            || reason.startsWith(FAILED_BALANCER_CHECKS));
+    return task.progress().isStopped() && task.progress().hasFailedChecks();
   }
 
   /**
@@ -90,7 +83,7 @@ public record Health(
   boolean hasFailed(Task task) {
     return wasStoppedAsUnhealthy(task)
         || (task.progress().hasEndedByItself()
-            && (!hasBegun(task) || (!wasHealthy(task) && !hasSucceeded(task))));
+            && (!hasBegun(task) || (!wasHealthy(task) && !AttemptEnd.of(task).isSuccess())));
   }
 
   /** Whether the task shows that its deployment works. */
@@ -98,7 +91,7 @@ public record Health(
     if (!task.progress().isStopped()) {
       return isHealthy(task);
     }
-    boolean isDone = task.progress().hasEndedByItself() && hasSucceeded(task);
+    boolean isDone = AttemptEnd.of(task).isSuccess();
     return hasBegun(task) && !wasStoppedAsUnhealthy(task) && (isDone || wasHealthy(task));
   }
 
@@ -119,11 +112,6 @@ public record Health(
 
   boolean hasBegun(Task task) {
     return ranMillis(task) >= BEGUN_MILLIS;
-  }
-
-  private static boolean hasSucceeded(Task task) {
-    return task.progress().containers().stream()
-        .allMatch(container -> Integer.valueOf(0).equals(container.exitCode()));
   }
 
   /** Never negative, although the clocks of managers and schedulers differ. */

@@ -2,6 +2,7 @@ package dev.ordinal.services.plan;
 
 import static java.util.stream.Collectors.toCollection;
 
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
@@ -70,7 +71,7 @@ public final class ServicePlanner {
             service.deployments().getFirst().updatedAt().millis(),
             health.now().millis() - LATELY_MILLIS);
     return tasks.stream()
-            .filter(task -> service.isOfNewest(task) && Health.hasEndedUnasked(task))
+            .filter(task -> service.isOfNewest(task) && AttemptEnd.hasEndedUnasked(task))
             .filter(task -> task.stoppedMillis() >= since)
             .filter(task -> health.ranMillis(task) < LATELY_MILLIS)
             .count()

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class JobReviewTest {
   private static final Moment NOW = new Moment(1_000);
+  private static final Moment AFTER_PAUSE = new Moment(2_000);
 
   private final SortedMap<String, Task> tasks = new TreeMap<>();
 
@@ -124,6 +125,8 @@ class JobReviewTest {
     Slice job = start(Samples.job("two", wish(2, false, 0, "x"), 0));
     exit(job, 0, 3);
     job = review(job, NOW);
+    assertThat(review(job, new Moment(1_999)).waiting()).as("it pauses").isEmpty();
+    job = review(job, AFTER_PAUSE);
     assertThat(job.waiting()).containsExactly(0);
     job = start(job);
     exit(job, 0, 3);
@@ -147,9 +150,23 @@ class JobReviewTest {
     assertThat(states(job))
         .containsExactly(JobTask.State.WAITING, JobTask.State.WAITING, JobTask.State.STOPPING);
     exit(job, 2, 137);
-    job = review(job, NOW);
+    job = review(review(job, NOW), AFTER_PAUSE);
     assertThat(job.waiting()).containsExactly(0, 1, 2);
     assertThat(job.parts()).allMatch(part -> part.failures() == 1 && part.starts() == 1);
+  }
+
+  @Test
+  void aFailureThatAnEarlierReleaseHasCountedIsNotCountedAgain() {
+    Slice job = start(Samples.job("two", wish(2, true, 0, "x"), 0));
+    exit(job, 0, 1);
+    exit(job, 1, 143);
+    JobTask failed = new JobTask(JobTask.State.WAITING, job.part(0).task(), 1, 1, 0, 0, null);
+    JobTask stopping = new JobTask(JobTask.State.STOPPING, job.part(1).task(), 1, 1, 0, 0, null);
+
+    Slice after = review(job.with(List.of(failed, stopping)), NOW);
+
+    assertThat(after.waiting()).containsExactly(0, 1);
+    assertThat(after.parts()).allMatch(part -> part.failures() == 1);
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,11 @@ public final class EventLoop implements AutoCloseable {
   /** Something has happened that may have effects, so the time that follows is not idle. */
   public void markActive() {
     time.markActive();
+  }
+
+  /** Skips no idle time while {@code condition} holds, because a long monotonic timer runs. */
+  public void stayAwakeWhile(BooleanSupplier condition) {
+    time.skipOnlyUnless(condition);
   }
 
   /** Counts a fault as present for {@code duration}, and then runs {@code end}. */

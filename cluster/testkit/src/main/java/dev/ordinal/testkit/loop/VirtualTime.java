@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ final class VirtualTime {
   private final NavigableSet<Timer> monotonic = new TreeSet<>(Timer::compare);
   private final NavigableSet<Timer> wall = new TreeSet<>(Timer::compare);
   private IdleSkipping skipping = IdleSkipping.NEVER;
+  private BooleanSupplier needsTimers = () -> false;
   private long sequence;
   private long nanos;
   private long skippedNanos;
@@ -51,6 +53,10 @@ final class VirtualTime {
 
   void skipping(IdleSkipping next) {
     skipping = next;
+  }
+
+  void skipOnlyUnless(BooleanSupplier condition) {
+    needsTimers = condition;
   }
 
   boolean isSkipping() {
@@ -113,7 +119,9 @@ final class VirtualTime {
             skipping.nanosUntilSkip(idleNanos(), nanos - awakeSinceNanos, busyUntilNanos - nanos));
     if (untilSkip < monotonicDue - nanos && untilSkip < wallDue - wallNanos()) {
       nanos += untilSkip;
-      skippedNanos += Math.min(wallDue - wallNanos(), skipping.stepNanos(idleNanos()));
+      if (!needsTimers.getAsBoolean()) {
+        skippedNanos += Math.min(wallDue - wallNanos(), skipping.stepNanos(idleNanos()));
+      }
       awakeSinceNanos = nanos;
     }
   }

@@ -60,8 +60,8 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
    *
    * @param ids as {@link ShortIds} writes them
    * @param percents how full each one is; 0 only if it is empty, and 100 only if it is full
-   * @param marks a letter for each: Draining, disconnected (X), the definition Fits or does Not, or
-   *     else Active
+   * @param marks a letter for each: Draining or in quarantine, disconnected (X), the definition
+   *     Fits or does Not, or else Active
    */
   public record Cells(List<String> ids, List<Integer> percents, String marks) {}
 
@@ -132,7 +132,7 @@ public record FleetMap(FleetTotals totals, Grouping by, int matching, List<Group
 
   private static char mark(Tile tile, @Nullable DefinitionFit fit) {
     return switch (tile.state()) {
-      case DRAINING -> 'D';
+      case DRAINING, QUARANTINED -> 'D';
       case DISCONNECTED -> 'X';
       case ACTIVE -> fit == null ? 'A' : fit.fits(tile.id()) ? 'F' : 'N';
     };

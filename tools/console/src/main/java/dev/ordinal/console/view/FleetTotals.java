@@ -6,6 +6,7 @@ import java.util.List;
 public record FleetTotals(
     int instances,
     int draining,
+    int quarantined,
     int disconnected,
     long tasks,
     Tile.Use cpu,
@@ -13,7 +14,7 @@ public record FleetTotals(
     Tile.Use gpu) {
   public static FleetTotals of(List<Tile> tiles) {
     Tile.Use none = new Tile.Use(0, 0);
-    FleetTotals sum = new FleetTotals(0, 0, 0, 0, none, none, none);
+    FleetTotals sum = new FleetTotals(0, 0, 0, 0, 0, none, none, none);
     for (Tile tile : tiles) {
       sum = sum.plus(tile);
     }
@@ -24,6 +25,7 @@ public record FleetTotals(
     return new FleetTotals(
         instances + 1,
         draining + (tile.state() == Tile.State.DRAINING ? 1 : 0),
+        quarantined + (tile.state() == Tile.State.QUARANTINED ? 1 : 0),
         disconnected + (tile.state() == Tile.State.DISCONNECTED ? 1 : 0),
         tasks + tile.tasks(),
         cpu.plus(tile.cpu()),

@@ -2,6 +2,7 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.diagnosis.QuarantineWords;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class InstanceViews {
    * An instance with its attributes and the tasks that have not stopped.
    *
    * @param obstacle why the chosen definition does not fit there
+   * @param quarantines a sentence for each that is in force
    */
   public record Detail(
       Tile tile,
@@ -25,7 +27,8 @@ public final class InstanceViews {
       Map<String, String> attributes,
       List<Gpu> gpus,
       Paged<TaskLine> tasks,
-      @Nullable String obstacle) {}
+      @Nullable String obstacle,
+      List<String> quarantines) {}
 
   /**
    * Describes a registered instance.
@@ -41,7 +44,8 @@ public final class InstanceViews {
         state.free().devices(),
         Paged.of(catalog.tasksOn(state.cluster(), state.id()), offset)
             .map(task -> TaskLine.of(task.value(), catalog)),
-        fit == null ? null : fit.explain(state.id()).orElse(null));
+        fit == null ? null : fit.explain(state.id()).orElse(null),
+        QuarantineWords.of(state.id(), state.instance(), catalog.documents().now()));
   }
 
   /** The families of task definitions, to choose from. */

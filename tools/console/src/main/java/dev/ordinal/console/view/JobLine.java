@@ -5,9 +5,9 @@ import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
-import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.placement.TaskSize;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,25 +36,14 @@ public record JobLine(
    *
    * @param size what each task gets, as far as the job names it
    */
-  public record Detail(JobLine job, boolean lacksScheduler, Size size) {
+  public record Detail(JobLine job, boolean lacksScheduler, TaskSize size) {
     public static Detail of(Catalog catalog, JobState job) {
       boolean hasScheduler =
           catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Job.SCHEDULER));
       return new Detail(
           JobLine.of(job),
           !job.job().isOver() && !hasScheduler,
-          Size.of(job.job().wish().settingsOrNone()));
-    }
-  }
-
-  /** The settings of a job without its variables, which may hold secrets. */
-  public record Size(
-      @Nullable Integer cpu,
-      @Nullable Integer memory,
-      @Nullable String gpus,
-      @Nullable List<String> gpuModels) {
-    static Size of(TaskSettings settings) {
-      return new Size(settings.cpu(), settings.memory(), settings.gpus(), settings.gpuModels());
+          job.job().wish().settingsOrNone().size());
     }
   }
 

@@ -32,6 +32,8 @@ public record Tile(
   public enum State {
     ACTIVE,
     DRAINING,
+    /** Tasks have failed to start on it, or on one of its GPUs. */
+    QUARANTINED,
     DISCONNECTED
   }
 

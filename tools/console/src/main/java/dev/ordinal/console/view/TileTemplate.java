@@ -5,6 +5,7 @@ import com.google.common.collect.Interners;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.Objects;
@@ -15,7 +16,7 @@ record TileTemplate(
     String name,
     String zone,
     String type,
-    boolean isActive,
+    Tile.State ifConnected,
     long cpu,
     long memory,
     long gpus) {
@@ -33,14 +34,23 @@ record TileTemplate(
         Objects.requireNonNullElse(instance.ec2InstanceId(), state.id()),
         GROUPS.intern(attribute(instance, ZONE)),
         GROUPS.intern(attribute(instance, TYPE)),
-        instance.status() == ContainerInstance.Status.ACTIVE,
+        ifConnected(instance),
         instance.registered(Resource.CPU),
         instance.registered(Resource.MEMORY),
         instance.gpuIds().size());
   }
 
+  private static Tile.State ifConnected(ContainerInstance instance) {
+    if (instance.status() != ContainerInstance.Status.ACTIVE) {
+      return Tile.State.DRAINING;
+    }
+    return instance.quarantines().stream().anyMatch(Quarantine::isInForce)
+        ? Tile.State.QUARANTINED
+        : Tile.State.ACTIVE;
+  }
+
   Tile tile(InstanceState state) {
-    Tile.State ifConnected = isActive ? Tile.State.ACTIVE : Tile.State.DRAINING;
+
     return new Tile(
         id,
         name,

@@ -111,6 +111,15 @@ public record Trouble(Severity severity, String title, String advice, @Nullable 
               "They get no tasks. Check that `ordinal agent` runs there and reaches a manager.",
               "/cluster?cluster=" + cluster));
     }
+    if (fleet.quarantined() > 0) {
+      found.add(
+          new Trouble(
+              Severity.WARNING,
+              "Tasks fail to start on %d of %d instances of %s"
+                  .formatted(fleet.quarantined(), fleet.instances(), cluster),
+              "They or their GPUs are in quarantine. `ordinal cluster instances` shows the errors.",
+              "/cluster?cluster=" + cluster));
+    }
     services.stream()
         .flatMap(service -> ofService(cluster, service).stream())
         .limit(SERVICES_MAX)

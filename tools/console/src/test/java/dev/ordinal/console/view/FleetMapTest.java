@@ -64,6 +64,7 @@ class FleetMapTest {
                 100,
                 1,
                 0,
+                0,
                 200,
                 new Tile.Use(100, 100_000),
                 new Tile.Use(200, 400),

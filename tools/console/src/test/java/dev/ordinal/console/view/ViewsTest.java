@@ -112,10 +112,11 @@ class ViewsTest {
             .toList();
     Tile.Use none = new Tile.Use(0, 0);
 
-    assertThat(Trouble.ofCluster("c", new FleetTotals(3, 0, 1, 0, none, none, none), services))
+    assertThat(Trouble.ofCluster("c", new FleetTotals(3, 0, 2, 1, 0, none, none, none), services))
         .extracting(Trouble::title)
         .containsExactly(
             "1 of 3 instances of c have no connected agent",
+            "Tasks fail to start on 2 of 3 instances of c",
             "The deployment of service s cannot replace its tasks",
             "Service s lacks tasks: 1 of 2 running",
             "The tasks of service s keep failing: 1 of 2 running",

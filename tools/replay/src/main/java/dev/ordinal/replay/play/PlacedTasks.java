@@ -1,6 +1,7 @@
 package dev.ordinal.replay.play;
 
 import com.google.common.math.LongMath;
+import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -116,6 +117,11 @@ final class PlacedTasks {
     boolean isCutShort =
         task.progress().isToStop() || clock.now() < Objects.requireNonNull(live.get(id)).end();
     ending.put(id, isCutShort);
+    PlayedTask played = Objects.requireNonNull(live.get(id)).played();
+    if (played.owner() instanceof Contender.OfPolicy(String scheduler, _)) {
+      // The trace decides what arrives again: also what its own policy stops, but no pinned task.
+      new TaskQueue(cluster.name(), scheduler).withdraw(draft, played.lastName());
+    }
     draft.update(
         task,
         running(task)

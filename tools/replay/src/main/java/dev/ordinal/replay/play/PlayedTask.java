@@ -41,10 +41,19 @@ final class PlayedTask {
 
   /** The name of its next submission. Names sort by arrival, and each runs once. */
   String nextName() {
+    return name(attempts.size());
+  }
+
+  /** The name of the submission that has started last. */
+  String lastName() {
+    return name(attempts.size() - 1);
+  }
+
+  private String name(int attempt) {
     return Strings.padStart(String.valueOf(number), DIGITS, '0')
         + "-"
         + Ascii.truncate(NOT_IN_NAMES.matcher(task.name()).replaceAll("_"), NAME_LENGTH_MAX, "")
-        + (attempts.isEmpty() ? "" : "-" + attempts.size());
+        + (attempt == 0 ? "" : "-" + attempt);
   }
 
   void started(String instance, long now) {

@@ -58,7 +58,9 @@ final class Submitter {
     };
   }
 
-  /** A job counts it as a failure if somebody else stops its task, so it gets endless retries. */
+  /**
+   * A task ends with an error when its instance leaves the trace, so its job gets endless retries.
+   */
   private Consumer<Draft> job(PlayedTask played) {
     JobRequest request =
         new JobRequest(

@@ -59,6 +59,9 @@ final class ClusterRows {
   /** The tasks of the rows in the queues of the kit. */
   private final Map<String, List<TaskLog.Place>> submitted = new HashMap<>();
 
+  /** The attempts of those that have started. Each further one arrives as a new task. */
+  private final Map<String, Integer> attempts = new HashMap<>();
+
   private final Map<String, Long> conflictsOfCopies = new HashMap<>();
   private final SortedMap<String, Long> conflicts = new TreeMap<>();
   private final SortedSet<String> unreadable = new TreeSet<>();
@@ -90,6 +93,10 @@ final class ClusterRows {
     readers.put(
         under(Job.SHELF).start(),
         new RowReader((_, row) -> job(parse(row, Job.class)), jobs::ended));
+    readers.put(
+        SubmittedRows.attemptsPrefix(cluster),
+        new RowReader(
+            (name, row) -> attempts.put(name, SubmittedRows.attempt(row)), attempts::remove));
     readers.put(SubmittedRows.prefix(cluster), new RowReader(this::submit, this::withdraw));
     read(Keys.SCHEDULERS.under(), SchedulerFigures.class, this::figures);
   }
@@ -214,7 +221,9 @@ final class ClusterRows {
             Demands.of(SubmittedRows.need(submission, definition), definition, List.of()));
     List<TaskLog.Place> places =
         IntStream.range(0, submission.count())
-            .mapToObj(index -> new TaskLog.Place(owner.group(), owner.taskId(names[1], index)))
+            .mapToObj(index ->
+                new TaskLog.Place(
+                    owner.group(), owner.taskId(names[1], index, attempts.getOrDefault(row, 0))))
             .toList();
     withdraw(row);
     submitted.put(row, places);

@@ -1,6 +1,5 @@
 package dev.ordinal.replay.source;
 
-import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobTask;
@@ -81,7 +80,7 @@ final class JobArrivals {
     return requestOf(task).isPresent()
         && (task.progress().wasPreempted()
             || String.valueOf(task.progress().stoppedReason())
-                .startsWith(JobRows.STOPPED_BY_SCHEDULER));
+                .startsWith(Job.STOPPED_BY_SCHEDULER));
   }
 
   static TaskLog.Place placeOf(Task task) {

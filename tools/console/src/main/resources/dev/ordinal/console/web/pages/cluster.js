@@ -18,7 +18,7 @@ const RESOURCES = { cpu: 'CPU', memory: 'Memory', gpu: 'GPU' };
 const resourcesOf = (holder) => Object.entries(RESOURCES).filter(([resource]) => holder[resource].total > 0);
 
 function figures(totals) {
-  const unusual = ['draining', 'disconnected'].filter((state) => totals[state] > 0).map((state) => `${number(totals[state])} ${state}`);
+  const unusual = ['draining', 'quarantined', 'disconnected'].filter((state) => totals[state] > 0).map((state) => `${number(totals[state])} ${state}`);
   return div({ class: 'grid four' },
     figure('Instances', number(totals.instances), unusual.join(', ') || 'All active'),
     figure('Tasks', number(totals.tasks), 'Running or pending'),

@@ -37,8 +37,9 @@ export function InstancePanel({ page, hasFit }) {
     div({ class: 'subject spread' },
       h2({ class: 'mono' }, shortId(view.data?.tile.name ?? id)),
       button({ class: 'quiet square', 'aria-label': 'Close', onClick: close }, icon('close'))),
-    loaded(view, ({ tile, draining, attributes, gpus, tasks, obstacle }) => [
+    loaded(view, ({ tile, draining, attributes, gpus, tasks, obstacle, quarantines }) => [
       action(page, { ...tile, draining }),
+      quarantines.map((text) => notice('warn', 'Tasks fail to start here', text)),
       hasFit && fitNotice(definition, obstacle),
       [['CPU', 'cpu'], ['Memory', 'memory'], ['GPU', 'gpu']].filter(([, resource]) => tile[resource].total > 0)
         .map(([name, resource]) => meter(name, share(tile[resource]), USES[resource](tile[resource]))),

@@ -9,7 +9,7 @@ const { a, button, dd, div, dl, dt, h1, h2, input, label, nav, option, p, sectio
 const TONES = {
   good: ['ACTIVE', 'RUNNING', 'STEADY', 'HEALTHY', 'COMPLETED', 'SUCCEEDED', 'ADDED'],
   busy: ['PENDING', 'DEPLOYING', 'IN_PROGRESS', 'LEADER', 'CHANGED'],
-  warn: ['DRAINING', 'STOPPING', 'DEGRADED', 'BLOCKED', 'CANDIDATE', 'WAITING', 'LATE'],
+  warn: ['DRAINING', 'QUARANTINED', 'STOPPING', 'DEGRADED', 'BLOCKED', 'CANDIDATE', 'WAITING', 'LATE'],
   bad: ['FAILED', 'CRASHING', 'DISCONNECTED', 'UNHEALTHY', 'DOWN', 'REMOVED'],
 };
 

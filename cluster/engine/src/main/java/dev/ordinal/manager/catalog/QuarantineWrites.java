@@ -1,0 +1,52 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.attempt.Quarantines;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Quarantine;
+import dev.ordinal.manager.model.Task;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/** Stores what {@link Quarantines} decides, in the row of the instance. */
+@Internal
+public final class QuarantineWrites {
+  private QuarantineWrites() {}
+
+  /**
+   * Counts the start of a task, or its failure, in the transaction that stores it. So no scheduler
+   * sees the free room of a broken instance before its quarantine.
+   *
+   * @param seen saves nearly all updates a read of the instance's row
+   */
+  static void afterUpdate(Catalog seen, Draft draft, Task before, Task.Progress after) {
+    if (!Quarantines.isEvidence(before.progress(), after)) {
+      return;
+    }
+    String cluster = before.clusterName();
+    boolean isSuspected =
+        seen.instanceState(cluster, before.instanceId())
+            .filter(state -> !state.instance().quarantines().isEmpty())
+            .isPresent();
+    if (isSuspected || after.stopCode() == Task.StopCode.TASK_FAILED_TO_START) {
+      change(
+          draft,
+          cluster,
+          before.instanceId(),
+          known -> Quarantines.after(known, before.with(after), draft.documents().now()));
+    }
+  }
+
+  /** Changes the quarantines of an instance, if it is registered. */
+  public static void change(
+      Draft draft, String cluster, String id, UnaryOperator<List<Quarantine>> change) {
+    ContainerInstance instance = draft.registered(cluster, id).orElse(null);
+    if (instance == null) {
+      return;
+    }
+    List<Quarantine> next = change.apply(instance.quarantines());
+    if (!next.equals(instance.quarantines())) {
+      draft.put(cluster, id, instance.withQuarantines(next));
+    }
+  }
+}

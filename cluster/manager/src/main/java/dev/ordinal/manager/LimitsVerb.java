@@ -1,0 +1,89 @@
+package dev.ordinal.manager;
+
+import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.LimitRows;
+import dev.ordinal.manager.model.ClusterLimits;
+import dev.ordinal.terminal.Within;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code ordinal cluster limits}. */
+@Command(
+    name = "limits",
+    sortOptions = false,
+    description =
+        "Shows or sets how long tasks wait for room, and when those of a dead machine end.")
+final class LimitsVerb extends StoreVerb {
+  private static final String NEVER = "never";
+
+  @Option(
+      names = "--lost-after",
+      paramLabel = "TIME",
+      description =
+          "End a task whose agent has been cut off for this time, such as 5m, or never. It holds for"
+              + " jobs, wishes and RunTask that start from now on. A new cluster has never.")
+  private @Nullable String lostAfter;
+
+  @Option(
+      names = "--run-task-waits",
+      paramLabel = "always|managed",
+      description =
+          "Which requests wait for room: all, or those for Fargate and for providers with managed"
+              + " scaling. A new cluster has managed.")
+  private @Nullable String waits;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "TIME",
+      description = "How long such a task waits. A new cluster has 30m.")
+  private @Nullable String wait;
+
+  @Within(min = 0, max = ClusterLimits.WAITING_MAX)
+  @Option(
+      names = "--waiting-max",
+      paramLabel = "N",
+      description = "How many such tasks wait at a time. A new cluster has 1000.")
+  private @Nullable Integer waitingMax;
+
+  @Override
+  int run(ClusterStore store, String cluster) {
+    ClusterLimits before = LimitRows.of(store.latest(), cluster);
+    if (!changed(before).equals(before)) {
+      store.update(draft -> LimitRows.put(draft, cluster, changed(LimitRows.of(draft, cluster))));
+    }
+    ClusterLimits now = LimitRows.of(store.latest(), cluster);
+    out()
+        .printf(
+            "lost-after      %s%nrun-task-waits  %s%nwait            %ds%nwaiting-max     %d%n",
+            now.lostAfterSeconds() == null ? NEVER : now.lostAfterSeconds() + "s",
+            now.alwaysWaits() ? "always" : "managed",
+            now.waitSeconds(),
+            now.waitingMax());
+    return 0;
+  }
+
+  private ClusterLimits changed(ClusterLimits before) {
+    Long lostAfterSeconds =
+        switch (lostAfter) {
+          case null -> before.lostAfterSeconds();
+          case NEVER -> null;
+          case String time -> Long.valueOf(LimitTags.seconds(time));
+        };
+    boolean alwaysWaits =
+        switch (waits) {
+          case null -> before.alwaysWaits();
+          case "always", "managed" -> "always".equals(waits);
+          case String other ->
+              throw new IllegalArgumentException(
+                  "--run-task-waits is always or managed, not '%s'".formatted(other));
+        };
+    return new ClusterLimits(
+        lostAfterSeconds,
+        alwaysWaits,
+        wait == null ? before.waitSeconds() : LimitTags.seconds(wait),
+        Objects.requireNonNullElse(waitingMax, before.waitingMax()));
+  }
+}

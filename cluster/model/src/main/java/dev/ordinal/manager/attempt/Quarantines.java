@@ -1,0 +1,132 @@
+package dev.ordinal.manager.attempt;
+
+import com.google.common.base.Ascii;
+import dev.ordinal.common.Backoff;
+import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.MachineFault;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Quarantine;
+import dev.ordinal.manager.model.Quarantine.Phase;
+import dev.ordinal.manager.model.Task;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when an instance or a GPU is taken out of use, and when it is tried again. Only starts
+ * count that the agent has found to be the machine's fault, so a bad image counts for nothing.
+ */
+public final class Quarantines {
+  /** So much different work must fail in a row. */
+  private static final int WORK_MIN = 3;
+
+  private static final Duration SUSPICION = Duration.ofMinutes(30);
+  private static final Duration OUT_MIN = Duration.ofSeconds(30);
+  private static final Duration OUT_MAX = Duration.ofMinutes(30);
+
+  /** A trial ends even without a task, because a gang may need the instance for several. */
+  private static final Duration TRIAL = Duration.ofMinutes(1);
+
+  private static final int REASON_MAX = 300;
+
+  private Quarantines() {}
+
+  /** Returns whether this step of a task can say anything about its instance. */
+  public static boolean isEvidence(Task.Progress before, Task.Progress after) {
+    return before.startedAt() == null
+        && !before.isStopped()
+        && (after.startedAt() != null || after.hasEndedByItself());
+  }
+
+  /** Returns the quarantines of an instance after a task has started there, or has failed to. */
+  public static List<Quarantine> after(List<Quarantine> known, Task task, Moment now) {
+    if (task.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START) {
+      return known.stream().filter(each -> !isClearedBy(each, task)).toList();
+    }
+    List<Quarantine> all = new ArrayList<>(known);
+    for (Container container : task.progress().containers()) {
+      MachineFault.in(container.reason())
+          .ifPresent(fault -> count(all, fault, task, String.valueOf(container.reason()), now));
+    }
+    return List.copyOf(all);
+  }
+
+  /** A task that was placed before the quarantine began does not end it. */
+  private static boolean isClearedBy(Quarantine quarantine, Task started) {
+    return quarantine.phase() != Phase.OUT_OF_USE
+        && (quarantine.gpu() == null || started.gpuIds().contains(quarantine.gpu()));
+  }
+
+  /**
+   * An agent blames its instance or a GPU only after a trivial container has failed too, so each
+   * task counts. A silent registry may be the fault of one image, so each definition counts once.
+   */
+  private static void count(
+      List<Quarantine> all, MachineFault fault, Task task, String reason, Moment now) {
+    String why = Ascii.truncate(reason, REASON_MAX, "...");
+    switch (fault) {
+      case MachineFault.Instance() -> count(all, new Failure(null, task.id(), why), now);
+      case MachineFault.Registry() ->
+          count(all, new Failure(null, task.taskDefinitionArn(), why), now);
+      case MachineFault.Gpus(List<String> ids) ->
+          ids.stream()
+              .filter(task.gpuIds()::contains)
+              .forEach(gpu -> count(all, new Failure(gpu, task.id(), why), now));
+    }
+  }
+
+  private record Failure(@Nullable String gpu, String work, String reason) {}
+
+  private static void count(List<Quarantine> all, Failure failure, Moment now) {
+    Quarantine before =
+        all.stream()
+            .filter(each -> Objects.equals(each.gpu(), failure.gpu))
+            .findFirst()
+            .orElseGet(() -> new Quarantine(failure.gpu, Phase.SUSPECTED, now, 0, List.of(), ""));
+    if (before.phase() == Phase.OUT_OF_USE || before.failedWork().contains(failure.work)) {
+      return;
+    }
+    List<String> work =
+        Stream.concat(before.failedWork().stream(), Stream.of(failure.work)).toList();
+    all.remove(before);
+    if (before.rounds() == 0 && work.size() < WORK_MIN) {
+      all.add(
+          new Quarantine(
+              failure.gpu, Phase.SUSPECTED, later(now, SUSPICION), 0, work, failure.reason));
+    } else {
+      int rounds = before.rounds() + 1;
+      Moment until = later(now, Backoff.ceiling(OUT_MIN, OUT_MAX, rounds));
+      all.add(
+          new Quarantine(failure.gpu, Phase.OUT_OF_USE, until, rounds, List.of(), failure.reason));
+    }
+  }
+
+  /** Returns the quarantines after the phases that end by {@code now}. */
+  public static List<Quarantine> at(List<Quarantine> known, Moment now) {
+    return known.stream()
+        .flatMap(each ->
+            each.until().millis() > now.millis() ? Stream.of(each) : next(each, now).stream())
+        .toList();
+  }
+
+  /** One failure is enough after a trial that no task has come to. */
+  private static Optional<Quarantine> next(Quarantine ended, Moment now) {
+    return switch (ended.phase()) {
+      case SUSPECTED -> Optional.empty();
+      case OUT_OF_USE -> Optional.of(in(Phase.ON_TRIAL, later(now, TRIAL), ended));
+      case ON_TRIAL -> Optional.of(in(Phase.SUSPECTED, later(now, SUSPICION), ended));
+    };
+  }
+
+  private static Quarantine in(Phase phase, Moment until, Quarantine before) {
+    return new Quarantine(before.gpu(), phase, until, before.rounds(), List.of(), before.reason());
+  }
+
+  private static Moment later(Moment now, Duration time) {
+    return new Moment(now.millis() + time.toMillis());
+  }
+}

@@ -1,0 +1,42 @@
+package dev.ordinal.manager.model;
+
+import dev.ordinal.common.Internal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An instance or a GPU on which tasks have failed to start. {@code Quarantines} has the rules.
+ *
+ * @param gpu its ID; null: the whole instance
+ * @param until when this phase ends
+ * @param rounds how often it was taken out of use since a task last started there
+ * @param failedWork names the different work that has failed there while it is suspected
+ * @param reason that of the last failed start
+ */
+@Internal
+public record Quarantine(
+    @Nullable String gpu,
+    Phase phase,
+    Moment until,
+    int rounds,
+    List<String> failedWork,
+    String reason) {
+  public Quarantine {
+    failedWork = Lists.copyOrEmpty(failedWork);
+  }
+
+  /** The phases follow each other in this order, until a task starts there. */
+  public enum Phase {
+    /** It takes tasks as usual. */
+    SUSPECTED,
+    /** It takes no task. */
+    OUT_OF_USE,
+    /** Its instance starts one task at a time. */
+    ON_TRIAL
+  }
+
+  /** Whether it keeps any task away. */
+  public boolean isInForce() {
+    return phase != Phase.SUSPECTED;
+  }
+}
