@@ -57,6 +57,7 @@ public final class Agent implements AutoCloseable {
   private final InstanceRegistration registration;
   private final Leftovers leftovers;
   private final StatusReports status;
+  private final TaskRun.Site site;
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
   private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
 
@@ -100,6 +101,7 @@ public final class Agent implements AutoCloseable {
     this.metadata =
         new MetadataEndpoint(
             identity.sibling("metadata"), new ResourceTags(manager, identity::read));
+    this.site = new TaskRun.Site(host, metadata, new StartTrials(host, runtime, threads));
   }
 
   /**
@@ -331,7 +333,7 @@ public final class Agent implements AutoCloseable {
                     + " checks, dependencies and lasting volumes; upgrade all managers");
       }
       Outbox outbox = new Outbox(host, report -> report(task.arn(), report));
-      TaskRun fresh = new TaskRun(host, task, runtime.sandbox(task), outbox, metadata);
+      TaskRun fresh = new TaskRun(site, task, runtime.sandbox(task), outbox);
       TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
       if (known == null) {
         threads.execute(() -> run(task.arn(), fresh));

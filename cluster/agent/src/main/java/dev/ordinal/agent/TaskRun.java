@@ -13,6 +13,7 @@ import dev.ordinal.agent.runtime.TaskSandbox;
 import dev.ordinal.agent.runtime.TimeLimit;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
@@ -50,6 +51,7 @@ final class TaskRun {
   private final Outbox outbox;
   private final TaskMetadata metadata;
   private final TaskLife life;
+  private final StartTrials trials;
   private final Mailbox<LifeEvent> events;
   private final Workers threads;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -57,20 +59,19 @@ final class TaskRun {
   /** The latest start of each container, by name. */
   private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
 
-  TaskRun(
-      Host host,
-      PayloadMessage.OfTask task,
-      TaskSandbox sandbox,
-      Outbox outbox,
-      MetadataEndpoint endpoint) {
-    this.host = host;
+  /** What the tasks of one agent share. */
+  record Site(Host host, MetadataEndpoint metadata, StartTrials trials) {}
+
+  TaskRun(Site site, PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
+    this.host = site.host();
+    this.trials = site.trials();
     this.events = new Mailbox<>(host, Integer.MAX_VALUE);
     this.threads = new Workers(host, "task");
     this.task = task;
     this.sandbox = sandbox;
     this.meter = new UsageMeter(host, task, sandbox);
     this.outbox = outbox;
-    this.metadata = endpoint.of(task, sandbox);
+    this.metadata = site.metadata().of(task, sandbox);
     this.life = new TaskLife(TaskPlans.of(task));
   }
 
@@ -211,9 +212,10 @@ final class TaskRun {
           .ifPresent(warning -> events.offer(new LifeEvent.Warned(name, warning)));
       events.offer(new LifeEvent.Pulled(name));
     } catch (StartFailed failure) {
-      events.offer(new LifeEvent.Failed(name, String.valueOf(failure.getMessage())));
+      events.offer(
+          new LifeEvent.Failed(name, String.valueOf(failure.getMessage()), failure.fault()));
     } catch (RuntimeException unforeseen) {
-      events.offer(new LifeEvent.Failed(name, "CannotPullContainerError: " + unforeseen));
+      events.offer(new LifeEvent.Failed(name, "CannotPullContainerError: " + unforeseen, null));
     }
   }
 
@@ -223,12 +225,7 @@ final class TaskRun {
       running =
           TimeLimit.call(host, START_MAX, () -> sandbox.start(metadata.serve(container(name))));
     } catch (ExecutionException failed) {
-      events.offer(
-          new LifeEvent.Failed(
-              name,
-              failed.getCause() instanceof StartFailed known
-                  ? String.valueOf(known.getMessage())
-                  : "CannotStartContainerError: " + failed.getCause()));
+      events.offer(judge(name, failed));
       return;
     } catch (TimeoutException hung) {
       sandbox.cancelStart(container(name));
@@ -236,11 +233,22 @@ final class TaskRun {
           new LifeEvent.Failed(
               name,
               "CannotStartContainerError: the engine did not start it within %d minutes"
-                  .formatted(START_MAX.toMinutes())));
+                  .formatted(START_MAX.toMinutes()),
+              MachineFault.INSTANCE));
       return;
     }
     begin(name, running, events::offer);
     follow(name, running, events::offer);
+  }
+
+  private LifeEvent judge(String name, ExecutionException failed) throws InterruptedException {
+    StartFailed failure =
+        failed.getCause() instanceof StartFailed known
+            ? known
+            : new StartFailed("CannotStartContainerError: " + failed.getCause());
+    MachineFault fault =
+        failure.fault() == null ? trials.blame(task.gpuIds(name)) : failure.fault();
+    return new LifeEvent.Failed(name, String.valueOf(failure.getMessage()), fault);
   }
 
   private void begin(String name, RunningContainer running, Consumer<LifeEvent> observer) {

@@ -139,7 +139,7 @@ public final class SimulatedInstance {
    */
   public void stopEngine(Duration duration) {
     fault("has no engine", duration, engine.impair(SimulatedEngine.Defect.IS_DOWN));
-    engine.running().forEach(container -> container.exit(POWER_LOST));
+    engine.running().forEach(container -> container.interrupt(POWER_LOST));
   }
 
   /** Makes every start fail for lack of space. The agent notices that within 10 s. */
@@ -166,7 +166,7 @@ public final class SimulatedInstance {
       loop.fault(AgentLink.SILENCE_MAX, () -> {});
       uplink.cut();
       agent.kill();
-      engine.running().forEach(container -> container.exit(POWER_LOST));
+      engine.running().forEach(container -> container.interrupt(POWER_LOST));
     }
   }
 

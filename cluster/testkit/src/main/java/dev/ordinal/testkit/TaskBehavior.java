@@ -10,6 +10,8 @@ import java.util.Optional;
  */
 public final class TaskBehavior {
 
+  private static final int TERMINATED = 143;
+
   private final Script script;
 
   private TaskBehavior(Script script) {
@@ -17,7 +19,8 @@ public final class TaskBehavior {
   }
 
   private static TaskBehavior of(Script.Fate fate) {
-    return new TaskBehavior(new Script(fate, Duration.ZERO, Duration.ZERO, Optional.empty()));
+    return new TaskBehavior(
+        new Script(fate, Duration.ZERO, Duration.ZERO, TERMINATED, Optional.empty()));
   }
 
   /** The task runs until it is stopped. This is the default. */
@@ -35,7 +38,7 @@ public final class TaskBehavior {
     return of(new Script.Exits(checked(time), code));
   }
 
-  /** The task never runs, and stops with {@code reason}. */
+  /** The task never runs, by its own fault, and stops with {@code reason}. */
   public static TaskBehavior failsToStart(String reason) {
     return of(new Script.FailsToStart(reason));
   }
@@ -43,7 +46,12 @@ public final class TaskBehavior {
   /** Returns the same for a task that is pending for {@code time}, as if it pulled an image. */
   public TaskBehavior startsIn(Duration time) {
     return new TaskBehavior(
-        new Script(script.fate(), checked(time), script.stopTime(), script.healthyTime()));
+        new Script(
+            script.fate(),
+            checked(time),
+            script.stopTime(),
+            script.stopCode(),
+            script.healthyTime()));
   }
 
   /**
@@ -52,14 +60,30 @@ public final class TaskBehavior {
    */
   public TaskBehavior stopsIn(Duration time) {
     return new TaskBehavior(
-        new Script(script.fate(), script.startTime(), checked(time), script.healthyTime()));
+        new Script(
+            script.fate(),
+            script.startTime(),
+            checked(time),
+            script.stopCode(),
+            script.healthyTime()));
+  }
+
+  /** Returns the same for a task that answers the signal to stop with {@code code}, not 143. */
+  public TaskBehavior stopsWith(int code) {
+    return new TaskBehavior(
+        new Script(
+            script.fate(), script.startTime(), script.stopTime(), code, script.healthyTime()));
   }
 
   /** Returns the same for a task whose health checks, if it has any, fail after {@code time}. */
   public TaskBehavior unhealthyAfter(Duration time) {
     return new TaskBehavior(
         new Script(
-            script.fate(), script.startTime(), script.stopTime(), Optional.of(checked(time))));
+            script.fate(),
+            script.startTime(),
+            script.stopTime(),
+            script.stopCode(),
+            Optional.of(checked(time))));
   }
 
   private static Duration checked(Duration time) {

@@ -18,9 +18,11 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
@@ -88,11 +90,11 @@ class DockerRunIT {
     Run(PayloadMessage.OfTask task, DockerRuntime where) {
       run =
           new TaskRun(
-              Host.system(),
+              new TaskRun.Site(
+                  Host.system(), metadata, new StartTrials(Host.system(), where, threads)),
               task,
               where.sandbox(task),
-              new Outbox(Host.system(), reports::add),
-              metadata);
+              new Outbox(Host.system(), reports::add));
       end =
           threads.submit(() -> {
             run.run();
@@ -195,7 +197,74 @@ class DockerRunIT {
     engine.containers().stream()
         .filter(name -> name.contains("pause"))
         .forEach(name -> docker("kill", name));
-    assertThat(run.ended().last("main").reason()).endsWith("pause container has ended");
+    assertThat(run.ended().last("main").reason())
+        .endsWith(MachineFault.INSTANCE.mark("pause container has ended"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, true, true", "stop, false, true", "touch, true, false", "touch, false, false"})
+  void onlyAStopFromOutsideIsAFaultAlthoughTheCodeIsZero(
+      String how, boolean isWatched, boolean isFault) throws Exception {
+    PayloadMessage.OfTask task =
+        task(
+            "{}",
+            container("{}", "trap 'exit 0' TERM; echo up; until [ -e /end ]; do sleep 0.1; done"));
+    String id =
+        String.valueOf(
+            runtime
+                .sandbox(task)
+                .start(task.containers().getFirst())
+                .start()
+                .observed()
+                .runtimeId());
+    await().until(() -> docker("logs", id).contains("up"));
+    Optional<Run> watching = isWatched ? Optional.of(new Run(task, runtime)) : Optional.empty();
+    watching.ifPresent(run -> run.id("main"));
+
+    docker(
+        how.equals("stop")
+            ? new String[] {"stop", id}
+            : new String[] {"exec", "-d", id, "touch", "/end"});
+    docker("wait", id);
+
+    TaskReport.OfContainer ended =
+        watching.orElseGet(() -> new Run(task, runtime)).ended().last("main");
+    assertThat(ended.exitCode()).isZero();
+    assertThat(MachineFault.in(ended.reason()).isPresent()).as(ended.reason()).isEqualTo(isFault);
+  }
+
+  @Test
+  void aTrialTellsAMissingCommandFromABrokenMachine() throws Exception {
+    ObjectNode missing = SamplePayloads.container("{}", "/missing").put("image", TestEngine.IMAGE);
+    String own = run("{}", missing).ended().last("main").reason();
+    assertThat(own).startsWith("CannotStartContainerError");
+    assertThat(MachineFault.in(own)).isEmpty();
+
+    try (DockerRuntime broken =
+        new DockerRuntime(Optional.of("missing"), Duration.ZERO, ImagePull.NEVER, folder)) {
+      assertThat(
+              MachineFault.in(
+                  new Run(task("{}", container("{}", "true")), broken)
+                      .ended()
+                      .last("main")
+                      .reason()))
+          .contains(MachineFault.INSTANCE);
+    }
+    String gpu =
+        "{'associations': [{'name': 'GPU-missing', 'type': 'gpu', 'containers': ['main']}]}";
+    assertThat(MachineFault.in(run(gpu, container("{}", "true")).ended().last("main").reason()))
+        .contains(new MachineFault.Gpus(List.of("GPU-missing")));
+  }
+
+  @Test
+  void aPortOfAnotherProgramIsTheMachinesFault() throws Exception {
+    try (ServerSocket foreign = new ServerSocket(0)) {
+      String fields =
+          "{'portMappings': [{'containerPort': 80, 'hostPort': %d}]}"
+              .formatted(foreign.getLocalPort());
+      String reason = run("{}", container(fields, "true")).ended().last("main").reason();
+      assertThat(MachineFault.in(reason)).as(reason).contains(MachineFault.INSTANCE);
+    }
   }
 
   @Test

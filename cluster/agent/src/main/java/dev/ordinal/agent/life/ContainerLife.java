@@ -3,6 +3,7 @@ package dev.ordinal.agent.life;
 import dev.ordinal.agent.life.ContainerPlan.Until;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.List;
@@ -101,15 +102,17 @@ final class ContainerLife {
   }
 
   /** Keeps the last exit code, if it was a restart that failed. */
-  void failed(String reason) {
+  void failed(String reason, @Nullable MachineFault fault) {
     if (phase != Phase.ENDED) {
       phase = Phase.ENDED;
-      exit = new ContainerExit(exit == null ? null : exit.code(), reason, 0);
+      exit = new ContainerExit(exit == null ? null : exit.code(), reason, 0, fault);
     }
   }
 
+  /** A container that the machine has ended has neither completed nor succeeded. */
   boolean meets(Until condition) {
-    Integer code = phase == Phase.ENDED && exit != null ? exit.code() : null;
+    Integer code =
+        phase == Phase.ENDED && exit != null && exit.fault() == null ? exit.code() : null;
     return switch (condition) {
       case START -> hasRun();
       case HEALTHY -> phase == Phase.RUNNING && health == HealthStatus.HEALTHY;
@@ -126,7 +129,8 @@ final class ContainerLife {
     if (phase == Phase.ENDED) {
       Integer code = exit == null ? null : exit.code();
       String lost = hasRun() ? "has vanished" : "did not start";
-      return Optional.of(code == null ? lost : "exited with code " + code);
+      String ended = exit == null || exit.fault() == null ? "exited" : "was interrupted";
+      return Optional.of(code == null ? lost : ended + " with code " + code);
     }
     OptionalLong deadline = deadlineMillis();
     if (deadline.isPresent()) {
@@ -149,14 +153,25 @@ final class ContainerLife {
   TaskReport.OfContainer report() {
     TaskStatus alive = hasRun() ? TaskStatus.RUNNING : TaskStatus.PENDING;
     ContainerExit end = phase == Phase.ENDED ? exit : null;
-    String failure = end == null ? null : end.reason();
+
     Observed seen = start == null ? Observed.NOTHING : start.observed();
     return new TaskReport.OfContainer(
         name(),
         phase == Phase.ENDED ? TaskStatus.STOPPED : alive,
         end == null ? null : end.code(),
-        failure == null && hasRun() ? warning : failure,
+        reason(end),
         start == null ? List.of() : start.bindings(),
         new Observed(seen.runtimeId(), seen.imageDigest(), health, seen.networkInterfaces()));
+  }
+
+  /** A reason can quote the task's own words, which must not pass for a mark. */
+  private @Nullable String reason(@Nullable ContainerExit end) {
+    String failure = end == null ? null : end.reason();
+    String reason = failure == null && hasRun() ? warning : failure;
+    if (reason == null) {
+      return null;
+    }
+    MachineFault fault = end == null ? null : end.fault();
+    return fault == null ? MachineFault.unmarked(reason) : fault.mark(reason);
   }
 }

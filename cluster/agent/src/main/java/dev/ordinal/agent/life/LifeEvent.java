@@ -1,6 +1,8 @@
 package dev.ordinal.agent.life;
 
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
+import org.jspecify.annotations.Nullable;
 
 /** Something that has happened to a task. */
 public sealed interface LifeEvent {
@@ -19,8 +21,13 @@ public sealed interface LifeEvent {
   /** The container has started, or was found as an earlier agent left it. */
   record Started(String container, ContainerStart start) implements LifeEvent {}
 
-  /** The container's image could not be pulled, or the container could not be started. */
-  record Failed(String container, String reason) implements LifeEvent {}
+  /**
+   * The container's image could not be pulled, or the container could not be started.
+   *
+   * @param fault null: the task is to blame
+   */
+  record Failed(String container, String reason, @Nullable MachineFault fault)
+      implements LifeEvent {}
 
   /** The container's health check has a result. */
   record Checked(String container, HealthStatus health) implements LifeEvent {}

@@ -55,7 +55,8 @@ public final class TaskLife {
       case LifeEvent.Pulled(var name) -> container(name).pulled();
       case LifeEvent.Warned(var name, var warning) -> container(name).warned(warning);
       case LifeEvent.Started(var name, var start) -> container(name).started(start);
-      case LifeEvent.Failed(var name, var reason) -> container(name).failed(reason);
+      case LifeEvent.Failed(var name, var reason, var fault) ->
+          container(name).failed(reason, fault);
       case LifeEvent.Checked(var name, var health) -> container(name).checked(health);
       case LifeEvent.Exited(var name, var exit) -> container(name).exited(exit);
     }
@@ -119,7 +120,7 @@ public final class TaskLife {
     boolean isRunning = status == TaskStatus.RUNNING;
     if (dependants(container).anyMatch(ContainerLife::hasRun)
         || (isRunning && container.plan().essential())) {
-      container.failed("ContainerVanishedError: it was removed while the agent was down");
+      container.exited(ContainerExit.vanished(null, "it was removed while the agent was down", 0));
     } else if (isRunning) {
       container.enter(Phase.ENDED); // It may have failed to start, and the manager knows why.
     }
@@ -135,7 +136,7 @@ public final class TaskLife {
               .formatted(need.until(), need.container());
       container(need.container())
           .obstacle(need.until(), nowMillis)
-          .ifPresent(obstacle -> container.failed(waited + obstacle));
+          .ifPresent(obstacle -> container.failed(waited + obstacle, null));
     }
   }
 

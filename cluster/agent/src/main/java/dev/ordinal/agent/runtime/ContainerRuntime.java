@@ -2,11 +2,13 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.agent.output.TaskOutput;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Runs containers. */
 public interface ContainerRuntime extends AutoCloseable {
@@ -18,6 +20,16 @@ public interface ContainerRuntime extends AutoCloseable {
    * well.
    */
   default Optional<String> impairment() throws InterruptedException {
+    return Optional.empty();
+  }
+
+  /**
+   * Starts something trivial, to learn whether a failed start was the machine's fault. May hang.
+   *
+   * @param gpu the ID of a GPU to give it
+   * @return why that failed; empty: it started, or this runtime cannot make the experiment
+   */
+  default Optional<String> tryStart(Optional<String> gpu) throws InterruptedException {
     return Optional.empty();
   }
 
@@ -59,8 +71,25 @@ public interface ContainerRuntime extends AutoCloseable {
   final class StartFailed extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final transient @Nullable MachineFault fault;
+
     public StartFailed(String message) {
+      this(message, null);
+    }
+
+    /** Creates a failure that needs no experiment, unless {@code fault} is null. */
+    public StartFailed(String message, @Nullable MachineFault fault) {
       super(message);
+      this.fault = fault;
+    }
+
+    /** The machine's fault, if the failure itself shows one. */
+    public @Nullable MachineFault fault() {
+      return fault;
+    }
+
+    static StartFailed byInstance(String cause) {
+      return new StartFailed("CannotStartContainerError: " + cause, MachineFault.INSTANCE);
     }
 
     static StartFailed because(String cause) {

@@ -91,6 +91,7 @@ record ContainerShape(
     request.set("HostConfig", host);
     connect(settings, request);
     limit(container, host);
+    giveGpus(task.gpuIds(container.name()), request);
     new DockerVolumes(task).mount(container, folders, host);
     share(host, "PidMode", task.pidMode());
     share(host, "IpcMode", task.ipcMode());
@@ -142,9 +143,13 @@ record ContainerShape(
     } else if (size(task).quotaMicros() > 0) {
       host.put("CpuPeriod", TaskCgroups.PERIOD_MICROS).put("CpuQuota", size(task).quotaMicros());
     }
-    List<String> gpus = task.gpuIds(container.name());
+  }
+
+  /** Gives these GPUs to the container that {@code request} creates. */
+  static void giveGpus(List<String> gpus, ObjectNode request) {
     if (!gpus.isEmpty()) {
-      ObjectNode devices = host.putArray("DeviceRequests").addObject();
+      ObjectNode devices =
+          request.withObjectProperty("HostConfig").putArray("DeviceRequests").addObject();
       gpus.forEach(devices.putArray("DeviceIDs")::add);
       devices.putArray("Capabilities").addArray().add("gpu");
     }

@@ -6,6 +6,7 @@ import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.Container.NetworkInterface;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class DockerContainer implements RunningContainer {
   private final JsonNode first;
   private final ContainerStart start;
   private final Supplier<Thread> copier;
+  private final DockerEnding ending;
   private volatile boolean isStopped;
   private boolean hasLostNamespaces;
 
@@ -50,6 +52,7 @@ final class DockerContainer implements RunningContainer {
     this.patience = settings.stopTimeout(runtime.patience());
     this.id = described.path("Id").asString();
     this.first = described.path("State");
+    this.ending = new DockerEnding(runtime, id, time(first, "StartedAt"));
     DockerOutput output = new DockerOutput(engine, described);
     this.copier = () -> output.start(runtime.output(), settings);
     boolean isShared = ContainerShape.sharesNetwork(settings.task());
@@ -105,7 +108,7 @@ final class DockerContainer implements RunningContainer {
     Map<String, List<String>> filters =
         Map.of(
             "container", List.of(id, ContainerShape.name(settings.task(), ContainerShape.PAUSE)),
-            "event", List.of("die", "destroy", "health_status"));
+            "event", List.of("kill", "die", "destroy", "health_status"));
     return Request.builder()
         .method(Request.Method.GET)
         .path(
@@ -116,28 +119,35 @@ final class DockerContainer implements RunningContainer {
 
   private ContainerExit follow(BufferedReader events, Consumer<HealthStatus> health)
       throws IOException, InterruptedException {
-    do {
+    while (true) {
       Optional<JsonNode> state =
           engine.inspect("/containers/" + id + "/json").map(each -> each.path("State"));
       if (state.isEmpty()) {
-        return new ContainerExit(KILLED, "ContainerVanishedError: it was removed from Docker", 0);
+        return ContainerExit.vanished(KILLED, "it was removed from Docker", 0);
       }
       if (!isRunning(state.get())) {
         return exit(state.get());
       }
       health.accept(DockerFacts.health(settings, state.get()));
-      if (ContainerShape.needsPause(settings.task()) && !isPauseIntact()) {
+      if (lacksPause()) {
         hasLostNamespaces = true;
         stop(Duration.ZERO);
       }
-    } while (events.readLine() != null);
-    throw new IOException("the events of Docker have ended");
+      String event = events.readLine();
+      if (event == null) {
+        throw new IOException("the events of Docker have ended");
+      }
+      ending.read(event);
+    }
   }
 
-  /** Whether the pause container has run ever since this one joined it. */
-  private boolean isPauseIntact() throws InterruptedException {
+  /** Whether the pause container has ended since this one joined it. */
+  private boolean lacksPause() throws InterruptedException {
+    if (!ContainerShape.needsPause(settings.task())) {
+      return false;
+    }
     JsonNode state = pause().path("State");
-    return isRunning(state) && !time(state, "StartedAt").isAfter(time(first, "StartedAt"));
+    return !isRunning(state) || time(state, "StartedAt").isAfter(time(first, "StartedAt"));
   }
 
   private JsonNode pause() throws InterruptedException {
@@ -146,17 +156,23 @@ final class DockerContainer implements RunningContainer {
         .orElse(MissingNode.getInstance());
   }
 
-  private ContainerExit exit(JsonNode state) {
+  private ContainerExit exit(JsonNode state) throws InterruptedException {
     int code = state.path("ExitCode").asInt();
-    String reason = null;
-    if (hasLostNamespaces) {
-      reason = "ContainerVanishedError: the task's pause container has ended";
-    } else if (state.path("OOMKilled").asBoolean(false) && code != 0 && !isStopped) {
-      // Docker also sets the flag of a container that has survived a shortage in its task.
-      reason = OUT_OF_MEMORY;
+    Instant finished = time(state, "FinishedAt");
+    long ranMillis = Duration.between(time(state, "StartedAt"), finished).toMillis();
+    if (isStopped && !hasLostNamespaces) {
+      return new ContainerExit(code, null, ranMillis);
     }
-    Duration ran = Duration.between(time(state, "StartedAt"), time(state, "FinishedAt"));
-    return new ContainerExit(code, reason, ran.toMillis());
+    boolean isOutOfMemory = state.path("OOMKilled").asBoolean(false) && code != 0;
+    // The kernel kills the processes of a namespace whose first one has ended.
+    if (hasLostNamespaces || (code == KILLED && !isOutOfMemory && lacksPause())) {
+      return ContainerExit.vanished(code, "the task's pause container has ended", ranMillis);
+    }
+    // Docker also sets OOMKilled of a container that has survived a shortage in its task.
+    return ending
+        .interruption(code, finished, settings.task().desiredStatus() == TaskStatus.STOPPED)
+        .map(how -> ContainerExit.interrupted(code, how, ranMillis))
+        .orElseGet(() -> new ContainerExit(code, isOutOfMemory ? OUT_OF_MEMORY : null, ranMillis));
   }
 
   private static boolean isRunning(JsonNode state) {

@@ -3,6 +3,7 @@ package dev.ordinal.agent.runtime;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -73,21 +74,21 @@ final class DockerImages {
       throw new StartFailed(
           FAILURE + "Docker lacks %s, and the agent has --image-pull never".formatted(image));
     }
-    Optional<String> failure = pull(tagged, container);
+    Optional<PullFailure> failure = pull(tagged, container);
     if (failure.isPresent()) {
       if (!isCached(image)) {
-        throw new StartFailed(FAILURE + failure.get());
+        throw new StartFailed(FAILURE + failure.get().cause(), failure.get().fault());
       }
       LOG.atWarn()
           .addKeyValue("image", image)
-          .addKeyValue("cause", failure.get())
+          .addKeyValue("cause", failure.get().cause())
           .log("a pull failed; using the cached image");
     }
-    return failure.map(cause -> Container.CACHED_IMAGE + "the pull failed: " + cause);
+    return failure.map(each -> Container.CACHED_IMAGE + "the pull failed: " + each.cause());
   }
 
   /** Returns why it failed. A public image is pulled even if the logins cannot be read. */
-  private Optional<String> pull(String image, PayloadMessage.OfContainer container)
+  private Optional<PullFailure> pull(String image, PayloadMessage.OfContainer container)
       throws InterruptedException {
     Map<String, String> login = Map.of();
     String remark = "";
@@ -108,7 +109,12 @@ final class DockerImages {
       pulled.add(image, before);
       return Optional.empty();
     } catch (Engine.Refused refused) {
-      return Optional.of(refused.getMessage() + remark);
+      PullFailure failure = PullFailure.of(refused);
+      return Optional.of(new PullFailure(failure.cause() + remark, failure.fault()));
+    } catch (TimeoutException stuck) {
+      MachineFault fault =
+          engine.check().isPresent() ? MachineFault.INSTANCE : MachineFault.REGISTRY;
+      return Optional.of(new PullFailure(stuck.getMessage() + remark, fault));
     }
   }
 
@@ -140,8 +146,8 @@ final class DockerImages {
         : Map.of("username", given.username(), "password", given.password());
   }
 
-  /** Imports the {@link PauseImage}, unless the engine has it. */
-  synchronized void providePause(String architecture) throws StartFailed, InterruptedException {
+  /** Provides the {@link PauseImage} for a task. */
+  void providePause(String architecture) throws StartFailed, InterruptedException {
     if (isCached(PauseImage.NAME)) {
       return;
     }
@@ -153,12 +159,24 @@ final class DockerImages {
               + architecture);
     }
     try {
+      provide(image.get());
+    } catch (Engine.Refused refused) {
+      throw StartFailed.because(PauseImage.NAME + " cannot be imported: " + refused.getMessage());
+    }
+  }
+
+  /** Imports the image, unless the engine has it. */
+  synchronized void provide(PauseImage image) throws Engine.Refused, InterruptedException {
+    if (isCached(PauseImage.NAME)) {
+      return;
+    }
+    try {
       create(
           Request.builder()
               .path("/images/create?fromSrc=-&repo=" + Engine.escape(PauseImage.NAME))
-              .bodyBytes(image.get().archive()));
-    } catch (Engine.Refused refused) {
-      throw StartFailed.because(PauseImage.NAME + " cannot be imported: " + refused.getMessage());
+              .bodyBytes(image.archive()));
+    } catch (TimeoutException stuck) {
+      throw new Engine.Refused(0, String.valueOf(stuck.getMessage()));
     }
   }
 
@@ -177,7 +195,8 @@ final class DockerImages {
   }
 
   /** Cancels the request if it stalls. */
-  private void create(Request.Builder builder) throws Engine.Refused, InterruptedException {
+  private void create(Request.Builder builder)
+      throws Engine.Refused, TimeoutException, InterruptedException {
     Request request = builder.method(Request.Method.POST).build();
     AtomicLong heardNanos = new AtomicLong(System.nanoTime());
     FutureTask<Boolean> call =
@@ -187,8 +206,8 @@ final class DockerImages {
     try {
       while (!awaitEnd(call, silenceMax.minus(silence(heardNanos.get())))) {
         if (silence(heardNanos.get()).compareTo(silenceMax) >= 0) {
-          throw new Engine.Refused(
-              0, "the pull made no progress for %d seconds".formatted(silenceMax.toSeconds()));
+          throw new TimeoutException(
+              "the pull made no progress for %d seconds".formatted(silenceMax.toSeconds()));
         }
       }
     } finally {
@@ -218,11 +237,13 @@ final class DockerImages {
   /** The status is 200 before the work is done, so an error comes as a line of the progress. */
   private boolean readProgress(BufferedReader lines, AtomicLong heardNanos)
       throws IOException, Engine.Refused {
+    PullProgress pull = new PullProgress();
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
       JsonNode progress = JsonMapper.shared().readTree(line);
-      heardNanos.set(System.nanoTime());
-      if (progress.path("progressDetail").has("current")) {
-        movedNanos = System.nanoTime();
+      switch (pull.read(progress)) {
+        case NONE -> {}
+        case STEP -> heardNanos.set(System.nanoTime());
+        case BYTES -> movedNanos = System.nanoTime();
       }
       JsonNode error = progress.path("errorDetail");
       if (error.isObject()) {

@@ -27,6 +27,11 @@ final class DockerNetworks {
     this.chosen = chosen.filter(name -> !name.equals(DEFAULT));
   }
 
+  /** The operator's network; empty: Docker's default. */
+  Optional<String> chosen() {
+    return chosen;
+  }
+
   /** Returns the task's network, and creates it if it is the agent's own; empty: the default. */
   Optional<String> provide(PayloadMessage.OfTask task) throws StartFailed, InterruptedException {
     if (chosen.isPresent() || !new ContainerNames(task).needsDns()) {
@@ -48,7 +53,7 @@ final class DockerNetworks {
       }
     } catch (Engine.Refused refused) {
       if (!refused.is(Engine.CONFLICT)) { // Else another agent was faster.
-        throw StartFailed.because(
+        throw StartFailed.byInstance(
             "the network %s cannot be created: %s".formatted(WITH_DNS, refused.getMessage()));
       }
     }

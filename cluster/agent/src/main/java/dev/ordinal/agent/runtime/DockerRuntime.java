@@ -1,6 +1,5 @@
 package dev.ordinal.agent.runtime;
 
-import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -91,13 +90,14 @@ public final class DockerRuntime implements ContainerRuntime {
     return info().path("ServerVersion").stringValueOpt();
   }
 
-  /** Lists a container, because an engine that is deadlocked still answers a ping. */
+  @Override
+  public Optional<String> tryStart(Optional<String> gpu) throws InterruptedException {
+    return new DockerTrial(this).run(gpu);
+  }
+
   @Override
   public Optional<String> impairment() throws InterruptedException {
-    Optional<String> failure =
-        engine
-            .attempt(Method.GET, "/containers/json?limit=1")
-            .or(() -> DiskSpace.obstacleToWriting(folder));
+    Optional<String> failure = engine.check().or(() -> DiskSpace.obstacleToWriting(folder));
     return failure.isPresent()
         ? failure
         : engineFolder().map(DiskSpace::of).flatMap(DiskSpace::impairment);
@@ -173,10 +173,11 @@ public final class DockerRuntime implements ContainerRuntime {
 
   @Override
   public void sweep(Instant now) throws InterruptedException {
+    new DockerTrial(this).sweep(now);
     images.sweep(now);
   }
 
-  private JsonNode containers(String label) throws InterruptedException {
+  JsonNode containers(String label) throws InterruptedException {
     return engine.list(
         "/containers/json?all=true&" + Engine.filters(Map.of("label", List.of(label))));
   }
@@ -217,6 +218,13 @@ public final class DockerRuntime implements ContainerRuntime {
   boolean isHere() throws InterruptedException {
     return engine.isLocal()
         && info().path("KernelVersion").asString("").equals(System.getProperty("os.version"));
+  }
+
+  /** The time by the engine's clock. */
+  Instant now() throws InterruptedException {
+    return isHere()
+        ? Instant.now()
+        : Instant.parse(engine.list("/info").path("SystemTime").asString());
   }
 
   JsonNode info() throws InterruptedException {

@@ -5,7 +5,9 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -75,7 +77,7 @@ final class DockerSandbox implements TaskSandbox {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }
     return started(container)
-        .orElseThrow(() -> StartFailed.because("it was removed as it started"));
+        .orElseThrow(() -> StartFailed.byInstance("it was removed as it started"));
   }
 
   /** If this fails too, the container is removed with its task. */
@@ -95,7 +97,7 @@ final class DockerSandbox implements TaskSandbox {
         cgroups.get().limit(id, ContainerShape.size(task));
       }
     } catch (IOException e) {
-      throw StartFailed.because("the cpu and memory of the task cannot be limited: " + e);
+      throw StartFailed.byInstance("the cpu and memory of the task cannot be limited: " + e);
     }
     ContainerShape shape =
         new ContainerShape(
@@ -123,8 +125,25 @@ final class DockerSandbox implements TaskSandbox {
     try {
       JsonNode _ = engine.call(Method.POST, path(task, container) + "/start");
     } catch (Engine.Refused refused) {
-      throw StartFailed.because(LogErrors.ofStart(refused, request));
+      String cause = LogErrors.ofStart(refused, request);
+      throw isOfForeignPort(cause, request)
+          ? StartFailed.byInstance(cause)
+          : StartFailed.because(cause);
     }
+  }
+
+  /** A trial has no port, so only the engine's words tell. They quote nothing at their end. */
+  private boolean isOfForeignPort(String cause, ObjectNode request) {
+    List<String> fixed =
+        ContainerSettings.of(task).stream()
+            .flatMap(each -> each.ports().stream())
+            .filter(port -> port.hostPort() != 0)
+            .map(port -> port.hostPort() + "/" + port.protocol())
+            .toList();
+    return request.path("HostConfig").has("PortBindings")
+        && Set.copyOf(fixed).size() == fixed.size()
+        && (cause.endsWith("address already in use")
+            || cause.endsWith("port is already allocated"));
   }
 
   @Override

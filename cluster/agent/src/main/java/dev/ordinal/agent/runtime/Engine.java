@@ -40,6 +40,8 @@ final class Engine implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
   private static final int BAD_REQUEST = 400;
+  private static final int UNAUTHORIZED = 401;
+  private static final int FORBIDDEN = 403;
   private static final Duration ATTEMPT_MAX = Duration.ofSeconds(10);
 
   private final DefaultDockerClientConfig config;
@@ -74,6 +76,16 @@ final class Engine implements AutoCloseable {
 
     boolean is(int other) {
       return status == other;
+    }
+
+    /** Whether the engine does not allow or offer such a call at all. */
+    boolean isOfPolicy() {
+      return is(UNAUTHORIZED) || is(FORBIDDEN) || is(NOT_IMPLEMENTED);
+    }
+
+    /** Whether the call names something invalid or missing. */
+    boolean isOfName() {
+      return is(BAD_REQUEST) || is(NOT_FOUND);
     }
   }
 
@@ -188,6 +200,11 @@ final class Engine implements AutoCloseable {
     }
   }
 
+  /** Why the engine cannot work; empty: it can. One that is deadlocked still answers a ping. */
+  Optional<String> check() throws InterruptedException {
+    return attempt(Method.GET, "/containers/json?limit=1");
+  }
+
   /** Calls once and with a time limit, and returns why that failed; empty: it did not. */
   Optional<String> attempt(Method method, String path) throws InterruptedException {
     Request request = Request.builder().method(method).path(path).build();
@@ -202,7 +219,7 @@ final class Engine implements AutoCloseable {
     }
   }
 
-  private <T> T sendOnce(Request request, Answer<T> answer)
+  <T> T sendOnce(Request request, Answer<T> answer)
       throws IOException, Refused, InterruptedException {
     String used = prefix();
     try {

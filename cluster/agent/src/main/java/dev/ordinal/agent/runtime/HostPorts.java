@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,6 +24,34 @@ final class HostPorts {
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
   private final List<Integer> own = new ArrayList<>();
+
+  /**
+   * The ports of one start of a container.
+   *
+   * @param held one of them that another program listened on before
+   */
+  record Given(List<NetworkBinding> bindings, Optional<Integer> held) {}
+
+  /** Call it before the start. A process that never listens can run although its port is held. */
+  Given check(List<NetworkBinding> bindings) {
+    return new Given(
+        bindings,
+        bindings.stream()
+            .filter(each -> each.protocol().equals("tcp") && !own.contains(each.hostPort()))
+            .map(NetworkBinding::hostPort)
+            .filter(HostPorts::isHeld)
+            .findFirst());
+  }
+
+  private static boolean isHeld(int port) {
+    try {
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      return false;
+    } catch (IOException refused) {
+      // A port that needs privilege throws the same class.
+      return String.valueOf(refused.getMessage()).contains("in use");
+    }
+  }
 
   /** Gives all protocols of a container's port one host port, as the process is told only one. */
   List<NetworkBinding> bind(List<NetworkBinding> asked) throws IOException {

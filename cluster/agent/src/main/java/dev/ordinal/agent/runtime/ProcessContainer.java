@@ -5,7 +5,6 @@ import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.life.HealthTally;
 import dev.ordinal.agent.runtime.ContainerSettings.Probe;
 import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
-import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
@@ -32,6 +31,7 @@ final class ProcessContainer implements RunningContainer {
   private final CompletableFuture<Process> exit;
   private final Optional<Probe> probe;
   private final Duration patience;
+  private final Optional<Integer> heldPort;
   private final ContainerStart start;
   private final CompletableFuture<Instant> finished;
 
@@ -39,12 +39,13 @@ final class ProcessContainer implements RunningContainer {
   private final Set<ProcessFamily> commands = ConcurrentHashMap.newKeySet();
 
   private volatile HealthStatus checked = HealthStatus.UNKNOWN;
+  private volatile boolean isStopped;
 
   ProcessContainer(
       ProcessLauncher launcher,
       Launched main,
       ProcessOutput output,
-      List<NetworkBinding> bindings,
+      HostPorts.Given ports,
       Optional<Probe> probe,
       Duration patience) {
     this.launcher = launcher;
@@ -54,10 +55,11 @@ final class ProcessContainer implements RunningContainer {
     this.finished = exit.thenApply(_ -> Instant.now());
     this.probe = probe;
     this.patience = patience;
+    this.heldPort = ports.held();
     String id = Long.toString(main.process().pid());
     this.start =
         new ContainerStart(
-            System.currentTimeMillis(), bindings, new Observed(id, null, null, List.of()));
+            System.currentTimeMillis(), ports.bindings(), new Observed(id, null, null, List.of()));
   }
 
   @Override
@@ -114,7 +116,11 @@ final class ProcessContainer implements RunningContainer {
     main.family().kill();
     commands.forEach(ProcessFamily::kill);
     output.awaitEnd();
-    return new ContainerExit(code, null, ranMillis);
+    return heldPort
+        .filter(_ -> code != 0 && !isStopped)
+        .map(port ->
+            ContainerExit.interrupted(code, "another program holds its port " + port, ranMillis))
+        .orElseGet(() -> new ContainerExit(code, null, ranMillis));
   }
 
   private void check(Probe check, Consumer<HealthStatus> health) throws InterruptedException {
@@ -155,6 +161,7 @@ final class ProcessContainer implements RunningContainer {
 
   @Override
   public void stop() throws InterruptedException {
+    isStopped = true;
     List<ProcessHandle> tree = main.family().tree(); // Without marks, only now can they be found.
     boolean _ = main.family().parent().destroy();
     try {

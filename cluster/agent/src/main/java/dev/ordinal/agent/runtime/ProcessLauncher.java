@@ -51,6 +51,15 @@ final class ProcessLauncher {
     }
   }
 
+  /** Creates a launcher without the settings of any task. */
+  ProcessLauncher(Path directory, ProcessMarks marks) {
+    this.marks = marks;
+    this.directory = directory;
+    this.limits = List.of();
+    this.user = Optional.empty();
+    environment.put("PATH", HostPrograms.PATH);
+  }
+
   private static Path directory(String asked, Path home) throws StartFailed {
     Path directory = home.resolve(asked);
     if (!Files.isDirectory(directory) || !Files.isExecutable(directory)) {

@@ -68,6 +68,29 @@ public final class ProcessRuntime implements ContainerRuntime {
     return DiskSpace.obstacleToWriting(folder);
   }
 
+  /** A GPU is only a variable for a process, so it cannot fail a start. */
+  @Override
+  public Optional<String> tryStart(Optional<String> gpu) throws InterruptedException {
+    if (gpu.isPresent() || HostPrograms.find("true").isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      Path home = Files.createTempDirectory(Files.createDirectories(folder), "trial");
+      try {
+        int code =
+            new ProcessLauncher(home, marks)
+                .launch(List.of("true"), ProcessBuilder.Redirect.DISCARD)
+                .process()
+                .waitFor();
+        return code == 0 ? Optional.empty() : Optional.of("true has exited with " + code);
+      } finally {
+        Files.delete(home);
+      }
+    } catch (IOException e) {
+      return Optional.of(e.toString());
+    }
+  }
+
   @Override
   public TaskSandbox sandbox(PayloadMessage.OfTask task) {
     return new ProcessSandbox(task, folder.resolve(ContainerSettings.id(task.arn())), this);

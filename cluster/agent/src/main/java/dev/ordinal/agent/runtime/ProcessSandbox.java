@@ -96,6 +96,7 @@ final class ProcessSandbox implements TaskSandbox {
       ProcessOutput.link(home, runtime.output().latest(id, container.name()));
       ProcessLauncher launcher =
           new ProcessLauncher(settings, home, variables(settings), runtime.marks());
+      HostPorts.Given given = ports.check(bindings(settings));
       Launched main =
           launcher.launch(command.isEmpty() ? WAIT : command, ProcessBuilder.Redirect.PIPE);
       runtime.started(home, main.family());
@@ -104,7 +105,7 @@ final class ProcessSandbox implements TaskSandbox {
           launcher,
           main,
           new ProcessOutput(main.process(), runtime.output(), id, container.name()),
-          bindings(settings),
+          given,
           settings.probe(),
           settings.stopTimeout(runtime.patience()));
     } catch (IOException e) {

@@ -23,7 +23,7 @@ record VanishedContainer() implements RunningContainer {
 
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) {
-    return ContainerExit.because("ContainerVanishedError: it ended with an earlier agent");
+    return ContainerExit.vanished(null, "it ended with an earlier agent", 0);
   }
 
   @Override

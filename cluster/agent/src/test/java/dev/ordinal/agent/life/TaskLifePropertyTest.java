@@ -182,10 +182,11 @@ class TaskLifePropertyTest {
       switch (action) {
         case LifeAction.Pull(var name) -> {
           box(name).isPulled = !fails;
-          life.observe(fails ? new LifeEvent.Failed(name, "pull") : new LifeEvent.Pulled(name));
+          life.observe(
+              fails ? new LifeEvent.Failed(name, "pull", null) : new LifeEvent.Pulled(name));
         }
         case LifeAction.Start(var name) when fails ->
-            life.observe(new LifeEvent.Failed(name, "no"));
+            life.observe(new LifeEvent.Failed(name, "no", null));
         case LifeAction.Start(var name) -> {
           Box box = box(name);
           box.isRunning = true;

@@ -9,6 +9,7 @@ import dev.ordinal.agent.life.LifeAction.Start;
 import dev.ordinal.agent.life.LifeAction.Stop;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.ArrayList;
@@ -74,6 +75,17 @@ class TaskLifeTest {
   }
 
   @Test
+  void anInterruptedMigrationHasNotSucceeded() {
+    begin(plan("app", true, new Need("migrate", Until.SUCCESS)), plan("migrate", false));
+    after(started("migrate"));
+
+    assertThat(after(new LifeEvent.Exited("migrate", ContainerExit.interrupted(0, "a reboot", 0))))
+        .isEmpty();
+    assertThat(MachineFault.in(reported("migrate").reason())).contains(MachineFault.INSTANCE);
+    assertThat(reported("app").reason()).endsWith("which was interrupted with code 0");
+  }
+
+  @Test
   void theStartTimeoutOfADependencyCountsFromItsStart() {
     begin(
         plan("app", true, new Need("db", Until.HEALTHY)),
@@ -135,6 +147,7 @@ class TaskLifeTest {
     assertThat(life.isOver()).isTrue();
     assertThat(reports.getLast().reason()).isNull();
     assertThat(reported("app").reason()).startsWith("ContainerVanishedError");
+    assertThat(MachineFault.in(reported("app").reason())).contains(MachineFault.INSTANCE);
   }
 
   @Test

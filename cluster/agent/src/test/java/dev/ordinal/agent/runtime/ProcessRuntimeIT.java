@@ -10,8 +10,11 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -90,6 +94,29 @@ class ProcessRuntimeIT {
             "a.b=$(id) `id` \"; *",
             "PATH=" + HostPrograms.PATH,
             "HOME=" + folder.resolve("id/main"));
+  }
+
+  @Test
+  void aTrialFailsOnlyIfNoProcessCanStart() throws Exception {
+    assertThat(runtime.tryStart(Optional.empty())).isEmpty();
+    assertThat(folder).isEmptyDirectory();
+    try (ProcessRuntime broken =
+        new ProcessRuntime(Files.createFile(folder.resolve("file")), PATIENCE)) {
+      assertThat(broken.tryStart(Optional.empty())).isPresent();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void aFailureOnAPortOfAnotherProgramIsTheMachinesFault(String command, boolean isFault)
+      throws Exception {
+    try (ServerSocket foreign = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String fields =
+          "{'portMappings': [{'containerPort': 80, 'hostPort': %d}]}"
+              .formatted(foreign.getLocalPort());
+      assertThat(start(fields, command).awaitExit(_ -> {}).fault())
+          .isEqualTo(isFault ? MachineFault.INSTANCE : null);
+    }
   }
 
   @Test

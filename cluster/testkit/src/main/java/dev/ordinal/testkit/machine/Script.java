@@ -8,10 +8,15 @@ import java.util.Optional;
  *
  * @param startTime how long their images are pulled
  * @param stopTime how long they take to end after a signal
+ * @param stopCode with which they exit after a signal
  * @param healthyTime how long their health checks pass; empty: for ever
  */
 public record Script(
-    Fate fate, Duration startTime, Duration stopTime, Optional<Duration> healthyTime) {
+    Fate fate,
+    Duration startTime,
+    Duration stopTime,
+    int stopCode,
+    Optional<Duration> healthyTime) {
 
   /** What becomes of a container that nobody stops. */
   public sealed interface Fate {}
@@ -23,6 +28,6 @@ public record Script(
   public record FailsToStart(String reason) implements Fate {}
 
   public Script with(Fate other) {
-    return new Script(other, startTime, stopTime, healthyTime);
+    return new Script(other, startTime, stopTime, stopCode, healthyTime);
   }
 }

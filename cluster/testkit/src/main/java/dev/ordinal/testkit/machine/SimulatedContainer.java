@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedContainer implements RunningContainer {
 
   private static final int KILLED = 137;
-  private static final int TERMINATED = 143;
+
   private static final int STOP_TIMEOUT_SECONDS = 30;
 
   private final SimulatedEngine engine;
@@ -73,8 +73,21 @@ public final class SimulatedContainer implements RunningContainer {
 
   /** Ends it now, unless it has ended. */
   public void exit(int code) {
+    end(new ContainerExit(code, null, ranMillis()));
+  }
+
+  /** Lets its machine end it now, unless it has ended. */
+  public void interrupt(int code) {
+    end(ContainerExit.interrupted(code, "the engine or the machine has stopped", ranMillis()));
+  }
+
+  private long ranMillis() {
+    return engine.host().clock().millis() - start.atMillis();
+  }
+
+  private void end(ContainerExit how) {
     if (exit == null) {
-      exit = new ContainerExit(code, null, engine.host().clock().millis() - start.atMillis());
+      exit = how;
       timers.forEach(Timer::cancel);
       engine.tell(ContainerEvent.Kind.EXITED, this);
       wake();
@@ -96,7 +109,7 @@ public final class SimulatedContainer implements RunningContainer {
           Duration.ofSeconds(
               Objects.requireNonNullElse(definition.stopTimeout(), STOP_TIMEOUT_SECONDS));
       if (!engine.has(SimulatedEngine.Defect.IGNORES_SIGNALS)) {
-        timers.add(engine.after(script.stopTime(), () -> exit(TERMINATED)));
+        timers.add(engine.after(script.stopTime(), () -> exit(script.stopCode())));
       }
       timers.add(engine.after(timeout, () -> exit(KILLED)));
     }

@@ -13,6 +13,7 @@ import dev.ordinal.agent.runtime.TaskSandbox;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.testkit.loop.SimulatedProcess;
@@ -48,6 +49,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   private final TaskOutput output = new SimulatedOutput();
   private final List<String> pulls = new ArrayList<>();
   private final List<Defect> defects = new ArrayList<>();
+  private final List<String> brokenGpus = new ArrayList<>();
 
   /** Completes when a defect ends. */
   private CompletableFuture<Boolean> mended = new CompletableFuture<>();
@@ -77,6 +79,7 @@ public final class SimulatedEngine implements ContainerRuntime {
 
   /** A fault of all containers of a machine. */
   public enum Defect {
+    FAILS_PULLS,
     FAILS_STARTS,
     HANGS_IN_STARTS,
     IGNORES_SIGNALS,
@@ -92,6 +95,31 @@ public final class SimulatedEngine implements ContainerRuntime {
       mended.complete(true);
       mended = new CompletableFuture<>();
     };
+  }
+
+  /** Makes every start with this GPU fail, and returns what takes that back. */
+  public Runnable breakGpu(String id) {
+    brokenGpus.add(id);
+    return () -> brokenGpus.remove(id);
+  }
+
+  @Override
+  public Optional<String> tryStart(Optional<String> gpu) throws InterruptedException {
+    return obstacle(gpu.stream().toList());
+  }
+
+  /** Waits until it can answer, and returns why no container with these GPUs starts. */
+  private Optional<String> obstacle(List<String> gpus) throws InterruptedException {
+    awaitEndOf(Defect.IS_DOWN, Defect.HANGS_IN_STARTS);
+    if (has(Defect.FAILS_STARTS)) {
+      return Optional.of("CannotStartContainerError: the engine has a simulated fault");
+    } else if (has(Defect.LACKS_SPACE)) {
+      return Optional.of("CannotCreateContainerError: no space left on device");
+    }
+    return gpus.stream()
+        .filter(brokenGpus::contains)
+        .findFirst()
+        .map(id -> "CannotStartContainerError: GPU %s has a simulated fault".formatted(id));
   }
 
   /** Waits until it has none of these defects. */
@@ -204,7 +232,8 @@ public final class SimulatedEngine implements ContainerRuntime {
     }
 
     @Override
-    public Optional<String> pull(PayloadMessage.OfContainer container) throws InterruptedException {
+    public Optional<String> pull(PayloadMessage.OfContainer container)
+        throws StartFailed, InterruptedException {
       Duration time = script.get().startTime();
       if (time.isPositive()) {
         CompletableFuture<Boolean> pulled = new CompletableFuture<>();
@@ -216,21 +245,24 @@ public final class SimulatedEngine implements ContainerRuntime {
           pulls.remove(task.arn());
         }
       }
+      if (has(Defect.FAILS_PULLS)) {
+        throw new StartFailed(
+            "CannotPullContainerError: connection refused", MachineFault.REGISTRY);
+      }
       return Optional.empty();
     }
 
     @Override
     public RunningContainer start(PayloadMessage.OfContainer container)
         throws StartFailed, InterruptedException {
-      awaitEndOf(Defect.IS_DOWN, Defect.HANGS_IN_STARTS);
+      Optional<String> obstacle = obstacle(task.gpuIds(container.name()));
+      if (obstacle.isPresent()) {
+        throw new StartFailed(obstacle.get());
+      }
       Script own =
           container.essential() ? script.get() : script.get().with(fateOfHelper(container));
       if (own.fate() instanceof Script.FailsToStart(String reason)) {
         throw new StartFailed("CannotStartContainerError: " + reason);
-      } else if (has(Defect.FAILS_STARTS)) {
-        throw new StartFailed("CannotStartContainerError: the engine has a simulated fault");
-      } else if (has(Defect.LACKS_SPACE)) {
-        throw new StartFailed("CannotCreateContainerError: no space left on device");
       }
       ContainerStart start = starts.start(task, container, world.clock().millis());
       SimulatedContainer run =

@@ -1,0 +1,65 @@
+package dev.ordinal.agent.runtime;
+
+import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Starts the {@link PauseImage} as a task would be started, and removes it again. */
+record DockerTrial(DockerRuntime runtime) {
+  private static final String LABEL = "ordinal.trial";
+
+  /** No agent on this engine still waits for a trial of this age. */
+  private static final Duration AGE_MAX = Duration.ofMinutes(10);
+
+  /** See {@link ContainerRuntime#tryStart}. */
+  Optional<String> run(Optional<String> gpu) throws InterruptedException {
+    Optional<PauseImage> image = PauseImage.of(runtime.architecture());
+    if (image.isEmpty() || !runtime.info().path("OSType").asString("linux").equals("linux")) {
+      return Optional.empty();
+    }
+    Engine engine = runtime.engine();
+    String name = "ordinal-trial-" + UUID.randomUUID();
+    try {
+      runtime.images().provide(image.get());
+      create(name, gpu);
+      JsonNode _ = engine.call(Method.POST, "/containers/" + name + "/start");
+      return Optional.empty();
+    } catch (Engine.Refused refused) {
+      return Optional.of(String.valueOf(refused.getMessage())).filter(_ -> !refused.isOfPolicy());
+    } finally {
+      Optional<String> _ = engine.attempt(Method.DELETE, "/containers/" + name + "?force=true");
+    }
+  }
+
+  private void create(String name, Optional<String> gpu)
+      throws Engine.Refused, InterruptedException {
+    ObjectNode request = JsonMapper.shared().createObjectNode().put("Image", PauseImage.NAME);
+    request.putArray("Entrypoint").add(PauseImage.PROGRAM);
+    request.putObject("Labels").put(LABEL, "");
+    ObjectNode host = request.putObject("HostConfig");
+    host.putObject("LogConfig").put("Type", "none");
+    runtime.networks().chosen().ifPresent(network -> host.put("NetworkMode", network));
+    ContainerShape.giveGpus(gpu.stream().toList(), request);
+    try {
+      JsonNode _ = runtime.engine().post("/containers/create?name=" + name, request);
+    } catch (Engine.Refused refused) {
+      if (!refused.is(Engine.CONFLICT)) { // Else the answer to an earlier attempt was lost.
+        throw refused;
+      }
+    }
+  }
+
+  /** Removes the containers of trials that were cut short. */
+  void sweep(Instant now) throws InterruptedException {
+    for (JsonNode container : runtime.containers(LABEL)) {
+      if (container.path("Created").asLong(0) < now.minus(AGE_MAX).getEpochSecond()) {
+        runtime.engine().delete("/containers/" + container.path("Id").asString() + "?force=true");
+      }
+    }
+  }
+}
