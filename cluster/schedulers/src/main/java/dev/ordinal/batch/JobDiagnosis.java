@@ -70,7 +70,9 @@ public final class JobDiagnosis implements JobWaits {
     TaskDiagnosis.mostTelling(catalog.groupFrom(cluster, job.group(), ""), evidence)
         .ifPresent(found::add);
     if (state.paused() > 0) {
-      found.add(Diagnosis.of(new WaitReason.Failing()));
+      found.add(
+          new ReservationFindings(catalog, cluster)
+              .diagnose(job.group(), new WaitReason.Failing()));
     }
     return found.stream()
         .reduce(Diagnosis::and)

@@ -39,5 +39,9 @@ public enum Fault {
   /** The disk of an instance is full: its containers run on, and none starts. */
   FULL_DISK,
   /** The engine of an instance answers, but its starts hang. */
-  HUNG_START
+  HUNG_START,
+  /** No container starts with one GPU of an instance. */
+  BROKEN_GPU,
+  /** An instance reaches no registry. */
+  FAILED_PULL
 }

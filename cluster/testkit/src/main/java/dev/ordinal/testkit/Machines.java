@@ -5,6 +5,7 @@ import dev.ordinal.agent.Identity;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.judge.Judge;
 import dev.ordinal.testkit.loop.EventLoop;
+import dev.ordinal.testkit.machine.ContainerEvent;
 import dev.ordinal.testkit.machine.Script;
 import dev.ordinal.testkit.machine.SimulatedContainer;
 import dev.ordinal.testkit.machine.SimulatedEngine;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
 
@@ -27,6 +29,7 @@ final class Machines {
   private final Managers managers;
   private final Judge judge;
   private final List<SimulatedInstance> all = new ArrayList<>();
+  private final List<Consumer<ContainerEvent>> listeners = new ArrayList<>();
   private Function<Task, TaskBehavior> behavior = _ -> TaskBehavior.endless();
 
   Machines(SimulatedCluster cluster, Managers managers, Judge judge) {
@@ -75,8 +78,17 @@ final class Machines {
             loop,
             managers,
             new SimulatedEngine(
-                loop.world(), name, machine, identity, this::script, judge::observe)));
+                loop.world(), name, machine, identity, this::script, this::observe)));
     return all.getLast();
+  }
+
+  void listen(Consumer<ContainerEvent> listener) {
+    listeners.add(listener);
+  }
+
+  private void observe(ContainerEvent event) {
+    judge.observe(event);
+    listeners.forEach(each -> each.accept(event));
   }
 
   SimulatedInstance find(String id) {

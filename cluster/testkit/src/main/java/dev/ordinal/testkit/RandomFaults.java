@@ -119,6 +119,12 @@ final class RandomFaults {
       case STOPPED_ENGINE -> instance().ifPresent(one -> one.stopEngine(time));
       case FULL_DISK -> instance().ifPresent(one -> one.fillDisk(time));
       case HUNG_START -> instance().ifPresent(one -> one.hangStarts(time));
+      case BROKEN_GPU ->
+          instance()
+              .ifPresent(one ->
+                  any(one.engine().machine().gpus().stream())
+                      .ifPresent(gpu -> one.breakGpu(gpu, time)));
+      case FAILED_PULL -> instance().ifPresent(one -> one.failPulls(time));
     }
   }
 

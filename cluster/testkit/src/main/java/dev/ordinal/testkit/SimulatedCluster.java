@@ -26,6 +26,7 @@ import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.testkit.judge.Judge;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.IdleSkipping;
+import dev.ordinal.testkit.machine.ContainerEvent;
 import dev.ordinal.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -431,6 +432,11 @@ public final class SimulatedCluster implements AutoCloseable {
     faults.start(List.of(kinds.length == 0 ? Fault.values() : kinds));
   }
 
+  /** Lets no further random fault begin. Those that have begun take their course. */
+  public void stopFaults() {
+    faults.stop();
+  }
+
   /**
    * Stops the random faults, and waits until all faults are over and the store agrees with the
    * machines. What the test itself has crashed or powered off stays down.
@@ -457,6 +463,12 @@ public final class SimulatedCluster implements AutoCloseable {
    */
   public void onCommit(Consumer<JournalRecord> listener) {
     journal.onCommit(listener);
+  }
+
+  /** Tells {@code listener} what really happens on the machines. It must not wait. */
+  @Internal
+  public void onContainer(Consumer<ContainerEvent> listener) {
+    machines.listen(listener);
   }
 
   /** A hash of all transactions so far. */

@@ -142,6 +142,25 @@ public final class SimulatedInstance {
     engine.running().forEach(container -> container.interrupt(POWER_LOST));
   }
 
+  /**
+   * Makes every start of a container with this GPU fail.
+   *
+   * @param gpu its ID; those of an instance count from 0
+   * @throws IllegalArgumentException if the instance has no such GPU
+   */
+  public void breakGpu(String gpu, Duration duration) {
+    if (!engine.machine().gpus().contains(gpu)) {
+      throw new IllegalArgumentException(
+          "%s has no GPU %s; it has %s".formatted(name(), gpu, engine.machine().gpus()));
+    }
+    fault("has the broken GPU " + gpu, duration, engine.breakGpu(gpu));
+  }
+
+  /** Makes every pull of an image fail, as if the registry did not answer. */
+  public void failPulls(Duration duration) {
+    fault("pulls no image", duration, engine.impair(SimulatedEngine.Defect.FAILS_PULLS));
+  }
+
   /** Makes every start fail for lack of space. The agent notices that within 10 s. */
   public void fillDisk(Duration duration) {
     fault("has a full disk", duration, engine.impair(SimulatedEngine.Defect.LACKS_SPACE));

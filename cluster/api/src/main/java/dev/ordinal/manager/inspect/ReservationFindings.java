@@ -25,10 +25,12 @@ public record ReservationFindings(Catalog catalog, String cluster) {
     return addTo(Diagnosis.of(reason), owner, reason);
   }
 
-  /** Adds nothing unless the reason is a lack of room. */
+  /** Adds nothing unless tasks lack room, or keep failing. */
   Diagnosis addTo(Diagnosis found, String owner, @Nullable WaitReason reason) {
     Diagnosis all = withReservations(found, owner, reason);
-    return reason instanceof WaitReason.NoPlace ? withQuarantines(all) : all;
+    return reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Failing
+        ? withQuarantines(all)
+        : all;
   }
 
   private Diagnosis withQuarantines(Diagnosis found) {

@@ -39,6 +39,17 @@ class ClusterSweepIT {
     sweep(ContestRun::run, 1, 1_000);
   }
 
+  @Test
+  void someSeedsLoseNoWork() {
+    sweep(AttemptRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 8));
+  }
+
+  @Test
+  @Tag("long")
+  void aThousandSeedsLoseNoWork() {
+    sweep(AttemptRun::run, 1, 1_000);
+  }
+
   private static void sweep(LongFunction<SeededRun.Summary> run, long first, int seeds) {
     List<SeededRun.Summary> passed = new ArrayList<>();
     List<Long> failed = new ArrayList<>();

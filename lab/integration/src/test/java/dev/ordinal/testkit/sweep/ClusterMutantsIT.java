@@ -53,6 +53,17 @@ class ClusterMutantsIT {
     hunt(mutant, ContestRun.class);
   }
 
+  static List<Mutant> ofAttempts() {
+    return Mutants.read(AttemptRun.class, "attempts.diff");
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofAttempts")
+  @Tag("long")
+  void eachInvariantOfAttemptsFindsItsBug(Mutant mutant) {
+    hunt(mutant, AttemptRun.class);
+  }
+
   private static void hunt(Mutant mutant, Class<? extends LongFunction<String>> run) {
     MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), run);
     System.out.println(hunt + "\n" + hunt.violation());
