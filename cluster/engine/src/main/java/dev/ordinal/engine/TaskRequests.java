@@ -5,6 +5,9 @@ import dev.ordinal.common.Host;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.provisioning.QueueAdmission;
+import dev.ordinal.engine.provisioning.QueuePass;
+import dev.ordinal.engine.provisioning.WaitingUnit;
 import dev.ordinal.engine.work.EngineSettings;
 import dev.ordinal.engine.work.ItemResult;
 import dev.ordinal.engine.work.NewTask;
@@ -14,12 +17,14 @@ import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.model.UnplacedTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,13 +35,12 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns {@code RunTask} and {@code StartTask} into work items. A repeated request starts nothing
  * twice.
  */
-public record TaskRequests(Engine engine) {
+public final class TaskRequests {
   /** A request waits this long for its victims. Clients give up after a minute. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(45);
 
@@ -45,10 +49,18 @@ public record TaskRequests(Engine engine) {
 
   private static final Duration POLL = Duration.ofMillis(50);
 
+  private final Engine engine;
+  private final QueueAdmission queue;
+
+  public TaskRequests(Engine engine) {
+    this.engine = engine;
+    this.queue = new QueueAdmission(engine.store(), engine.realm());
+  }
+
   /**
    * This is the result of a request.
    *
-   * @param tasks the IDs of those that exist now, in the requested order
+   * @param tasks the IDs of those that run or wait now, in the requested order
    * @param unplaced why others do not
    */
   public record Started(List<String> tasks, List<NoPlace> unplaced) {
@@ -69,7 +81,14 @@ public record TaskRequests(Engine engine) {
       Premises premises, TaskTemplate tasks, List<String> ids) {
     ArnFormat _ = premises.arnFormat(engine.realm()); // The round's ARNs depend on these settings.
     Round round = engine.round(tasks.cluster(), EngineSettings.ONE_ATTEMPT, RoundListener.NONE);
-    var _ = round.offer(WorkItem.of(ids.getFirst(), anywhere(tasks, ids)).onlyIf(premises::holdIn));
+    String cluster = tasks.cluster();
+    var _ =
+        round.offer(
+            WorkItem.of(ids.getFirst(), anywhere(tasks, ids))
+                .onlyIf(premises::holdIn)
+                .onlyIf(now -> !UnplacedRows.hasWaiting(now, cluster))
+                .onlyIf(now ->
+                    ids.stream().noneMatch(id -> UnplacedRows.hasStopped(now, cluster, id))));
     return round.awaitResults().getFirst() instanceof ItemResult.Committed done
         ? Optional.of(
             done.tasks().stream().map(task -> new Versioned<>(task, done.order())).toList())
@@ -85,6 +104,22 @@ public record TaskRequests(Engine engine) {
    */
   public Started start(TaskTemplate tasks, List<String> ids, boolean together) {
     return run(tasks, anywhere(tasks, ids), together);
+  }
+
+  /**
+   * Starts the tasks that have room, and lets the others wait, as far as the queue has room for
+   * them. The queue preempts for them, so this call waits for no victim.
+   */
+  public Started startOrWait(
+      TaskTemplate tasks, UnplacedTask.Placement placement, List<String> ids, boolean together) {
+    List<NewTask> wanted = anywhere(tasks, ids);
+    Started started = place(tasks, wanted, together);
+    if (started.unplaced().isEmpty()) {
+      return started;
+    }
+    queue.admit(tasks, placement, ids, together);
+    List<String> present = List.copyOf(present(wanted));
+    return new Started(present, present.size() == ids.size() ? List.of() : started.unplaced());
   }
 
   /** Starts tasks like {@link #start}, but on chosen instances. The map's keys are task IDs. */
@@ -167,7 +202,7 @@ public record TaskRequests(Engine engine) {
     Round round = engine.round(template.cluster());
     Map<String, NoPlace> unplaced = new LinkedHashMap<>();
     while (true) {
-      Set<String> present = present(wanted, token);
+      Set<String> present = present(wanted);
       List<NewTask> open =
           wanted.stream()
               .filter(task -> !present.contains(task.id()) && !unplaced.containsKey(task.id()))
@@ -176,14 +211,36 @@ public record TaskRequests(Engine engine) {
         unplaced.keySet().removeAll(present);
         return new Started(List.copyOf(present), List.copyOf(unplaced.values()));
       }
+      if (open.getFirst().where() instanceof Where.Best) {
+        leaveRoomForQueue(round, template);
+      }
       // If another request with this token takes the first ID, none of these tasks may start.
       boolean isAtomic = together || (token != null && present.isEmpty());
       for (List<NewTask> some : Lists.partition(open, isAtomic ? open.size() : 1)) {
         var _ =
-            round.offer(WorkItem.of(some.getFirst().id(), some).usingReservation(owner(wanted)));
+            round.offer(
+                WorkItem.of(some.getFirst().id(), some)
+                    .onlyIf(now -> some.stream().noneMatch(task -> isUnplaced(now, task)))
+                    .usingReservation(owner(wanted)));
       }
       round.finish().forEach(result -> note(result, open, unplaced));
     }
+  }
+
+  /** Counts the room as taken that waiting tasks of the same or a higher rank are about to get. */
+  private void leaveRoomForQueue(Round round, TaskTemplate template) {
+    Catalog seen = engine.store().latest();
+    List<WaitingUnit> ahead =
+        WaitingUnit.all(seen, template.cluster()).stream()
+            .filter(unit -> !template.entitlement().outranks(unit.entitlement()))
+            .toList();
+    if (!ahead.isEmpty()) {
+      new QueuePass(seen, template.cluster(), round::leaveToOthers).run(ahead, Integer.MAX_VALUE);
+    }
+  }
+
+  private static boolean isUnplaced(Catalog now, NewTask task) {
+    return UnplacedRows.find(now, task.template().cluster(), task.id()).isPresent();
   }
 
   private static void note(ItemResult result, List<NewTask> open, Map<String, NoPlace> unplaced) {
@@ -202,15 +259,13 @@ public record TaskRequests(Engine engine) {
     }
   }
 
-  private Set<String> present(List<NewTask> wanted, @Nullable ClientToken token) {
+  private Set<String> present(List<NewTask> wanted) {
     Catalog now = engine.store().latest();
     Set<String> present = new LinkedHashSet<>();
     for (NewTask task : wanted) {
-      now.task(task.template().cluster(), task.id())
-          .ifPresent(stored -> {
-            stored.value().requireSameRequest(token);
-            present.add(task.id());
-          });
+      if (task.template().exists(now, task.id())) {
+        present.add(task.id());
+      }
     }
     return present;
   }

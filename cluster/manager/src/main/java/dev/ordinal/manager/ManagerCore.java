@@ -2,6 +2,8 @@ package dev.ordinal.manager;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.RequestLoop;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.AgentSessions;
@@ -20,6 +22,7 @@ import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.metrics.UsageService;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.secrets.SecretReader;
@@ -48,6 +51,7 @@ public final class ManagerCore implements AutoCloseable {
   private final Presence presence;
   private final PeerManagers peers;
   private final RequestHandlers handlers;
+  private final Realm realm;
   private final Duration stoppedKept;
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
@@ -69,6 +73,7 @@ public final class ManagerCore implements AutoCloseable {
       SecureRandom entropy) {
     this.host = client.host();
     AccessKeys keys = new AccessKeys(settings.secrets(), settings.accessKeys(), host::nanoTime);
+    this.realm = settings.realm();
     this.stoppedKept = settings.stoppedKept();
     this.store = clusters.get();
     store.preferLeader();
@@ -99,6 +104,8 @@ public final class ManagerCore implements AutoCloseable {
   /** Starts to serve agents and to keep house. Other managers reach this one at {@code url}. */
   public void start(URI url) {
     peers.listensAt(url);
+    RequestLoop requests = new RequestLoop(new Engine(store, realm));
+    var _ = closed.thenRun(requests::close);
     repeat("sweeper", SWEEP_PAUSE, this::forget);
     repeat("publisher", REPAIR_PAUSE, this::republish);
     repeat("counters", REPAIR_PAUSE, this::maintainCounters);

@@ -83,14 +83,21 @@ final class TasksVerb extends TableVerb<TaskSummary> {
           fullIds ? row.id() : row.shortId(),
           row.group(),
           row.definition(),
-          row.status(),
-          fullIds ? row.instance() : Phrases.shortId(row.instance()),
+          row.statusWord(),
+          instance(row),
           Phrases.between(row.createdAt(), found.now()),
           share(used.map(TaskUsage::cpu), row.cpu()),
           share(used.map(TaskUsage::memoryMebibytes), row.memory()),
           row.note());
     }
     return table;
+  }
+
+  private String instance(TaskSummary row) {
+    if (row.instance().isEmpty()) {
+      return "-";
+    }
+    return fullIds ? row.instance() : Phrases.shortId(row.instance());
   }
 
   private Map<String, TaskUsage> measure(List<TaskSummary> rows, RemoteCluster cluster)

@@ -4,6 +4,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.ClusterView;
+import dev.ordinal.engine.planning.EmptyCluster;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.quota.QuotaCheck;
@@ -116,7 +117,7 @@ final class CatalogClusterView implements ClusterView {
 
   @Override
   public boolean neverFits(Candidate job) {
-    return empty.whyNot(job).isPresent();
+    return empty.whyNot(job.need(), job.shape().rules(), job.together()).isPresent();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.ordinal.batch.plan.Backlog;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
+import dev.ordinal.engine.planning.EmptyCluster;
 import dev.ordinal.engine.preemption.CatalogSnapshot;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
@@ -43,7 +44,8 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     for (Turn turn :
         new QueuePlanner(view.queue(), backlog, view, new Random(0)).forecast().turns()) {
       Candidate job = turn.candidate();
-      Turn explained = turn.preferring(() -> empty.whyNot(job));
+      Turn explained =
+          turn.preferring(() -> empty.whyNot(job.need(), job.shape().rules(), job.together()));
       if (turn.claim() == Turn.Claim.ROOM) {
         PreemptionOptions options = new PreemptionOptions(view.scope(), isFirst && view.isOld(job));
         explained =

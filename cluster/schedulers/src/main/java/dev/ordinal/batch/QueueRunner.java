@@ -10,6 +10,7 @@ import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.Round;
+import dev.ordinal.engine.planning.EmptyCluster;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.work.ItemTooLargeException;
 import dev.ordinal.engine.work.WorkItem;

@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
+import dev.ordinal.engine.planning.EmptyCluster;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Entitlement;
@@ -171,7 +172,9 @@ final class SubmitVerb implements Callable<Integer> {
         Catalog seen = each.store().latest();
         new Shapes()
             .candidate(seen, JobState.of(job))
-            .flatMap(new EmptyCluster(seen, wish.cluster())::whyNot)
+            .flatMap(it ->
+                new EmptyCluster(seen, wish.cluster())
+                    .whyNot(it.need(), it.shape().rules(), it.together()))
             .ifPresent(why -> System.err.println(Printable.line(WaitWords.line(why))));
       }
     });

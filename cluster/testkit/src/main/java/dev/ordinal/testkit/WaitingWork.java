@@ -1,8 +1,11 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.engine.provisioning.QueueForecast;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Submissions;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.waiting.WaitWords;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,11 +27,21 @@ final class WaitingWork {
     Stream<String> queued = Submissions.paths(cluster.store().latest());
     return section("Wishes that wait", wishes.toList())
         + section("Tasks in queues, as CLUSTER/SCHEDULER/NAME", queued.toList())
+        + section("Tasks of RunTask that wait", provisioning(cluster))
         + section(
             "Reservations",
             ReservationRows.in(cluster.store().latest(), cluster.name()).all().stream()
                 .map(WaitingWork::line)
                 .toList());
+  }
+
+  private static List<String> provisioning(SimulatedCluster cluster) {
+    Moment now = new Moment(cluster.now().toEpochMilli());
+    QueueForecast queue =
+        new QueueForecast(cluster.store().latest(), cluster.name(), cluster.realm(), now);
+    return queue.tasks().stream()
+        .map(id -> id + ": " + WaitWords.line(queue.of(id).orElseThrow().reason().get()))
+        .toList();
   }
 
   private static Stream<String> wishes(SimulatedScheduler scheduler) {

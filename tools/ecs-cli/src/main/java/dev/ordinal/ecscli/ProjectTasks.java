@@ -83,7 +83,10 @@ record ProjectTasks(Project project) {
       project.err().println("note: run_params apply only to new tasks; these keep running");
     }
     awaitStart(
-        running.stream().filter(isCurrent.and(task -> has(task, "PENDING"))).toList(), registered);
+        running.stream()
+            .filter(isCurrent.and(task -> has(task, "PENDING") || has(task, "PROVISIONING")))
+            .toList(),
+        registered);
   }
 
   void scale(int count) throws InterruptedException {

@@ -4,6 +4,7 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
@@ -183,7 +184,9 @@ record ClusterCalls(ApiContext site) {
               EcsException.Kind.CLUSTER_CONTAINS_SERVICES,
               "services are active");
           requireNone(
-              draft.count(name, ClusterCounter.RUNNING) + draft.count(name, ClusterCounter.PENDING),
+              draft.count(name, ClusterCounter.RUNNING)
+                  + draft.count(name, ClusterCounter.PENDING)
+                  + UnplacedRows.waitingCount(draft, name),
               EcsException.Kind.CLUSTER_CONTAINS_TASKS,
               "tasks are active");
           Cluster cluster =

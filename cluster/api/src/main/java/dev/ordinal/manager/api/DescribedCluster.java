@@ -3,7 +3,7 @@ package dev.ordinal.manager.api;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
-import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
@@ -49,7 +49,7 @@ record DescribedCluster(
         cluster,
         catalog.count(name, ClusterCounter.INSTANCES),
         catalog.count(name, ClusterCounter.RUNNING),
-        catalog.count(name, ClusterCounter.PENDING),
+        catalog.count(name, ClusterCounter.PENDING) + UnplacedRows.waitingCount(catalog, name),
         catalog.count(name, ClusterCounter.SERVICES),
         include.contains("STATISTICS") ? statistics(name, catalog) : List.of(),
         include.contains("TAGS") ? catalog.tags(ResourceName.ofCluster(name)) : List.of(),
@@ -63,7 +63,7 @@ record DescribedCluster(
 
   /** The numbers of tasks by status and launch type, such as {@code runningEC2TasksCount}. */
   private static List<Entry> statistics(String cluster, Catalog catalog) {
-    List<Task> tasks = catalog.tasks(cluster).map(Versioned::value).toList();
+    List<Task> tasks = UnplacedRows.allFrom(catalog, cluster, "").toList();
     List<Entry> all = new ArrayList<>();
     for (TaskStatus status : List.of(TaskStatus.RUNNING, TaskStatus.PENDING)) {
       for (String type : List.of("EC2", "Fargate", "External")) {

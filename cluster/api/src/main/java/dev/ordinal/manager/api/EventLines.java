@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.google.common.collect.Iterables;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.InstanceState;
@@ -88,7 +89,7 @@ public record EventLines(EventFormat format, Realm realm) {
   /** One line for each event of a transaction, without line breaks. */
   public List<String> of(Changed changed, Moment now) {
     List<String> lines = new ArrayList<>();
-    for (Task task : changed.tasks()) {
+    for (Task task : Iterables.concat(changed.tasks(), changed.unplaced())) {
       DescribedTask described = DescribedTask.of(new Versioned<>(task, changed.order()));
       lines.add(line(event(TASK, task.taskArn(), changed.order(), now, described)));
     }

@@ -8,8 +8,11 @@ import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.Cluster;
@@ -24,6 +27,7 @@ import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.model.UnplacedTask;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -36,6 +40,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that start tasks. */
@@ -104,6 +109,9 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, seen);
     boolean together = ApiRequest.orEmpty(asked.tags()).contains(Tags.TOGETHER);
+    if (mayWait(tasks, seen)) {
+      return runOrWait(asked, tasks, ids, together);
+    }
     TaskRequests.Started started = requests.start(tasks, ids, together);
     if (started.tasks().isEmpty()
         && started.unplaced().stream()
@@ -111,6 +119,45 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
       throw EcsException.invalid("No Container Instances were found in your cluster.");
     }
     return answer(asked, started);
+  }
+
+  /**
+   * On Amazon ECS, these requests do not fail for a lack of room. So their clients hardly retry.
+   */
+  private static boolean mayWait(TaskTemplate tasks, Catalog seen) {
+    String provider = tasks.options().capacityProviderName();
+    if (LimitRows.of(seen, tasks.cluster()).alwaysWaits()) {
+      return true;
+    } else if (provider == null) {
+      return "FARGATE".equals(tasks.options().launchType());
+    }
+    return CapacityProvider.BUILT_IN.contains(provider)
+        || seen.capacityProvider(provider).filter(CapacityProvider::hasManagedScaling).isPresent();
+  }
+
+  private TaskCalls.Tasks runOrWait(
+      Run asked, TaskTemplate tasks, List<String> ids, boolean together) {
+    UnplacedTask.Placement placement =
+        new UnplacedTask.Placement(
+            ApiRequest.orEmpty(asked.placementConstraints()),
+            ApiRequest.orEmpty(asked.placementStrategy()),
+            tasks.options().subnets(),
+            tasks.options().securityGroups());
+    TaskRequests.Started started = requests.startOrWait(tasks, placement, ids, together);
+    TaskCalls.Tasks answer = answer(asked, started);
+    if (started.unplaced().isEmpty()) {
+      return answer;
+    }
+    String cluster = tasks.cluster();
+    Failure full =
+        new Failure(
+            site.realm().arn(Realm.Kind.CLUSTER, cluster),
+            "QUEUE_FULL",
+            ("At most %d tasks may wait for room in the cluster %s. Try again later, or raise the"
+                    + " limit with 'ordinal cluster limits --waiting-max N'.")
+                .formatted(LimitRows.of(site.store().latest(), cluster).waitingMax(), cluster));
+    return new TaskCalls.Tasks(
+        answer.tasks(), Stream.concat(Stream.of(full), answer.failures().stream()).toList());
   }
 
   TaskCalls.Tasks startOn(Run asked, ApiRequest request) {
@@ -126,7 +173,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
   }
 
   /** The IDs of the tasks. Requests with the same token start the same tasks. */
-  private static List<String> ids(Run asked, int count, ApiRequest request, Catalog seen) {
+  private List<String> ids(Run asked, int count, ApiRequest request, Catalog seen) {
     if (Strings.isNullOrEmpty(asked.clientToken())) {
       return IntStream.range(0, count).mapToObj(request::newId).toList();
     }
@@ -140,8 +187,12 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     List<String> possible =
         IntStream.range(0, STARTED_MAX).mapToObj(index -> TaskTemplate.id(origin, index)).toList();
     ClientToken token = ApiRequest.clientToken(asked.clientToken(), asked);
-    possible.forEach(
-        id -> seen.task(cluster, id).ifPresent(task -> task.value().requireSameRequest(token)));
+    for (String id : possible) {
+      seen.task(cluster, id).ifPresent(task -> task.value().requireSameRequest(token));
+      // The launch itself makes sure that its IDs are not among these, so they are no premise.
+      UnplacedRows.find(site.store().latest(), cluster, id)
+          .ifPresent(row -> row.value().task().requireSameRequest(token));
+    }
     return possible.subList(0, count);
   }
 
@@ -149,7 +200,9 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     String cluster = Cluster.nameIn(asked.cluster());
     Catalog now = site.store().latest();
     List<Versioned<Task>> tasks =
-        started.tasks().stream().flatMap(id -> now.task(cluster, id).stream()).toList();
+        started.tasks().stream()
+            .flatMap(id -> UnplacedRows.anyTask(now, cluster, id).stream())
+            .toList();
     return new TaskCalls.Tasks(
         tasks.stream().map(task -> DescribedTask.withTags(task, now)).toList(),
         failures(now, cluster, started.unplaced()));

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
@@ -77,7 +78,7 @@ record ProtectionCalls(ApiContext site) {
             cluster,
             Realm.Kind.TASK,
             wanted,
-            id -> catalog.task(cluster, id).map(Versioned::value));
+            id -> UnplacedRows.anyTask(catalog, cluster, id).map(Versioned::value));
     Found<Task> valid = new Found<>(new ArrayList<>(), new ArrayList<>(found.failures()));
     for (Task task : found.items()) {
       if (task.group().startsWith("service:") && !task.progress().isToStop()) {

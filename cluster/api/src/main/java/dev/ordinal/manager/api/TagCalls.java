@@ -1,8 +1,12 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.UnplacedRows;
+import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
@@ -10,6 +14,7 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.model.UnplacedTask;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -38,16 +43,41 @@ record TagCalls(ApiContext site) {
     site.store()
         .update(draft -> {
           ResourceName resource = resource(draft, asked, each -> requireWrite(rights, each));
-          List<Tag> before = draft.tags(resource);
+          List<Tag> before = tags(draft, resource);
           List<Tag> after = change.apply(before);
           if (resource.kind() == Realm.Kind.SERVICE
               && !Entitlement.tagsIn(after).equals(Entitlement.tagsIn(before))) {
             rights.requireUse(
                 draft.service(resource.cluster(), resource.name()).orElseThrow(), after);
           }
-          draft.setTags(resource, after);
+          setTags(draft, resource, before, after);
         });
     return new Done();
+  }
+
+  private static List<Tag> tags(Catalog catalog, ResourceName resource) {
+    return unplaced(catalog, resource)
+        .map(UnplacedTask::tags)
+        .orElseGet(() -> catalog.tags(resource));
+  }
+
+  private static void setTags(
+      Draft draft, ResourceName resource, List<Tag> before, List<Tag> after) {
+    UnplacedTask row = unplaced(draft, resource).orElse(null);
+    if (row == null) {
+      draft.setTags(resource, after);
+    } else {
+      Entitlement.checkTagChange(resource.kind(), before, after);
+      var _ = LimitTags.of(after); // The launch will read them.
+      UnplacedRows.put(draft, row.withTags(after));
+    }
+  }
+
+  /** A task without an instance has its tags in its own row. */
+  private static Optional<UnplacedTask> unplaced(Catalog catalog, ResourceName resource) {
+    return resource.kind() == Realm.Kind.TASK
+        ? UnplacedRows.find(catalog, resource.cluster(), resource.name()).map(Versioned::value)
+        : Optional.empty();
   }
 
   record Listed(List<Tag> tags) {}
@@ -55,7 +85,8 @@ record TagCalls(ApiContext site) {
   Listed list(Asked asked, ApiRequest request) {
     Catalog catalog = site.read(request);
     return new Listed(
-        catalog.tags(
+        tags(
+            catalog,
             resource(catalog, asked, each -> requireRead(request.rights(), catalog, each))));
   }
 
@@ -110,7 +141,9 @@ record TagCalls(ApiContext site) {
       guard.accept(possible.getFirst()); // A stranger does not learn whether it exists.
     }
     List<ResourceName> found =
-        possible.stream().filter(each -> catalog.arn(each).isPresent()).toList();
+        possible.stream()
+            .filter(each -> catalog.arn(each).isPresent() || unplaced(catalog, each).isPresent())
+            .toList();
     if (found.isEmpty()) {
       throw new EcsException(
           EcsException.Kind.RESOURCE_NOT_FOUND, "The resource %s was not found.", arn);

@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
@@ -36,7 +37,9 @@ record TaskCalls(ApiContext site) {
 
   record One(DescribedTask task) {}
 
-  /** Requests the end of a task. It has stopped when its agent reports so. */
+  /**
+   * Requests the end of a task. It has stopped when its agent reports so, or at once if it waits.
+   */
   One stop(Stop asked, ApiRequest request) {
     String id =
         Realm.nameIn(
@@ -53,14 +56,21 @@ record TaskCalls(ApiContext site) {
         site.change(draft -> {
           String name = draft.activeCluster(asked.cluster());
           Task task =
-              draft
-                  .task(name, id)
+              UnplacedRows.anyTask(draft, name, id)
                   .orElseThrow(() -> EcsException.invalid("The referenced task was not found."))
                   .value();
-          draft.update(task, task.progress().toStop(reason, site.now()));
+          if (task.isPlaced()) {
+            draft.update(task, task.progress().toStop(reason, site.now()));
+          } else {
+            UnplacedRows.waiting(draft, name, id)
+                .ifPresent(row -> UnplacedRows.put(draft, row.stopped(reason, site.now())));
+          }
           return name;
         });
-    return new One(site.store().latest().task(cluster, id).map(DescribedTask::of).orElseThrow());
+    return new One(
+        UnplacedRows.anyTask(site.store().latest(), cluster, id)
+            .map(DescribedTask::of)
+            .orElseThrow());
   }
 
   record Describe(
@@ -77,8 +87,7 @@ record TaskCalls(ApiContext site) {
             Realm.Kind.TASK,
             wanted,
             id ->
-                catalog
-                    .task(cluster, id)
+                UnplacedRows.anyTask(catalog, cluster, id)
                     .filter(task ->
                         AgentKeys.sees(
                             request.rights(), catalog, cluster, task.value().instanceId())));
@@ -134,7 +143,11 @@ record TaskCalls(ApiContext site) {
           ? catalog.groupFrom(cluster, group, asked.after())
           : catalog.liveTasksFrom(cluster, group, asked.after());
     }
-    return catalog.tasksFrom(cluster, asked.after()).map(Versioned::value);
+    return UnplacedRows.merged(
+        catalog.tasksFrom(cluster, asked.after()).map(Versioned::value),
+        desired == TaskStatus.STOPPED
+            ? UnplacedRows.stoppedFrom(catalog, cluster, asked.after())
+            : UnplacedRows.waitingFrom(catalog, cluster, asked.after()));
   }
 
   private static Predicate<Task> filter(Listing asked, String cluster, Catalog catalog) {
@@ -146,7 +159,7 @@ record TaskCalls(ApiContext site) {
         asked.serviceName() == null ? null : group(asked.serviceName(), cluster, catalog);
     String launchType = launchType(asked.launchType());
     return task ->
-        (instance == null || task.instanceId().equals(instance))
+        (instance == null || (task.isPlaced() && task.instanceId().equals(instance)))
             && (asked.family() == null || family(task).equals(asked.family()))
             && (asked.startedBy() == null || asked.startedBy().equals(task.startedBy()))
             && (launchType == null || launchType.equals(task.setup().launchType()))

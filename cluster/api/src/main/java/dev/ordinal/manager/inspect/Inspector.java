@@ -13,6 +13,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the evidence for diagnoses from one state of the store. */
@@ -33,7 +34,7 @@ public record Inspector(Catalog catalog, Moment now) {
   private Diagnosis diagnose(TaskSelection found) {
     ClusterEvidence evidence = evidence(found.cluster());
     return switch (found.kind()) {
-      case TASK -> TaskDiagnosis.of(found.tasks().getFirst(), evidence);
+      case TASK -> diagnoses(found.cluster()).apply(found.tasks().getFirst());
       case JOB ->
           found.tasks().stream()
               .map(task -> TaskDiagnosis.of(task, evidence))
@@ -47,6 +48,13 @@ public record Inspector(Catalog catalog, Moment now) {
             .addTo(examined.diagnose(), service.group(), examined.standing().waitReason());
       }
     };
+  }
+
+  /** Diagnoses the tasks of a cluster, with or without an instance. */
+  Function<Task, Diagnosis> diagnoses(String cluster) {
+    ClusterEvidence evidence = evidence(cluster);
+    UnplacedTasks unplaced = new UnplacedTasks(catalog, cluster, now);
+    return task -> task.isPlaced() ? TaskDiagnosis.of(task, evidence) : unplaced.diagnose(task);
   }
 
   ServiceDiagnosis examine(Service service, List<Task> tasks, ClusterEvidence evidence) {

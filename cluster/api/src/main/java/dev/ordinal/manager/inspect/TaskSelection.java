@@ -2,7 +2,7 @@ package dev.ordinal.manager.inspect;
 
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
@@ -28,7 +28,7 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
 
   static final Comparator<Task> LIVE_AND_NEW_FIRST =
       Comparator.comparing((Task task) -> task.progress().isToStop())
-          .thenComparingLong(task -> -task.createdAt().millis())
+          .thenComparingLong(task -> -task.acceptedAt().millis())
           .thenComparing(Task::taskArn);
 
   public TaskSelection {
@@ -123,9 +123,7 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
       return Optional.empty();
     }
     List<Task> found =
-        catalog
-            .tasksFrom(cluster, prefix)
-            .map(Versioned::value)
+        UnplacedRows.allFrom(catalog, cluster, prefix)
             .takeWhile(task -> task.id().startsWith(prefix))
             .limit(CANDIDATES_MAX)
             .toList();

@@ -1,19 +1,19 @@
 package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.Versioned;
-import dev.ordinal.manager.diagnosis.ClusterEvidence;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.UnplacedTask;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param shortId names only this task; it is the whole ID where two begin alike
  * @param status {@code PENDING}, {@code RUNNING}, {@code STOPPING} or {@code STOPPED}
+ * @param instance empty if it has none. A pending task then waits for room
  * @param cpu the units that it reserves; null from older versions
  * @param memory MiB, likewise
  * @param note the ports of a live task, or why a task has stopped
@@ -72,10 +73,17 @@ public record TaskSummary(
       @Nullable Integer limit) {
     private boolean matches(Task task) {
       return (statuses == null || statuses.contains(Status.of(task)))
-          && (instance == null || task.instanceId().startsWith(instance))
+          && (instance == null || (task.isPlaced() && task.instanceId().startsWith(instance)))
           && (family == null
               || Phrases.definition(task.taskDefinitionArn()).startsWith(family + ":"));
     }
+  }
+
+  /** Returns the status, or {@code PROVISIONING}. That is no constant, as older clients lack it. */
+  public String statusWord() {
+    return status == Status.PENDING && instance.isEmpty()
+        ? UnplacedTask.PROVISIONING
+        : status.name();
   }
 
   /** Live tasks first, and in each part the newest first. */
@@ -88,16 +96,19 @@ public record TaskSummary(
         named
             .map(TaskSelection::cluster)
             .orElseGet(() -> TaskSelection.activeCluster(catalog, query.cluster()));
-    List<Task> all = catalog.tasks(cluster).map(Versioned::value).toList();
+    List<Task> all = UnplacedRows.allFrom(catalog, cluster, "").toList();
     List<Task> matching =
         named.map(TaskSelection::tasks).orElse(all).stream()
             .filter(query::matches)
             .sorted(TaskSelection.LIVE_AND_NEW_FIRST)
             .toList();
     Set<String> ambiguous = ambiguousPrefixes(all);
-    ClusterEvidence evidence = inspector.evidence(cluster);
+    Function<Task, Diagnosis> diagnoses = inspector.diagnoses(cluster);
     return Summaries.of(
-        matching, query.limit(), inspector.now(), task -> of(task, ambiguous, evidence));
+        matching,
+        query.limit(),
+        inspector.now(),
+        task -> of(task, ambiguous, diagnoses.apply(task)));
   }
 
   /** {@code tasks} are sorted by ID, so equal prefixes are neighbours. */
@@ -114,7 +125,7 @@ public record TaskSummary(
     return ambiguous;
   }
 
-  private static TaskSummary of(Task task, Set<String> ambiguous, ClusterEvidence evidence) {
+  private static TaskSummary of(Task task, Set<String> ambiguous, Diagnosis diagnosis) {
     String prefix = Phrases.shortId(task.id());
     return new TaskSummary(
         task.id(),
@@ -123,10 +134,10 @@ public record TaskSummary(
         Phrases.definition(task.taskDefinitionArn()),
         Status.of(task),
         task.instanceId(),
-        task.createdAt(),
+        task.acceptedAt(),
         task.cpu(),
         task.memory(),
-        Phrases.cut(note(task, TaskDiagnosis.of(task, evidence)), NOTE_LENGTH_MAX));
+        Phrases.cut(note(task, diagnosis), NOTE_LENGTH_MAX));
   }
 
   private static String note(Task task, Diagnosis diagnosis) {

@@ -12,7 +12,9 @@ import dev.ordinal.manager.waiting.Waiting;
 import java.util.List;
 import java.util.Optional;
 
-/** Diagnoses jobs, daemons of Blox and wishes, which may have no task to look at. */
+/**
+ * Diagnoses jobs, daemons of Blox and the queues of schedulers, which may have no task to look at.
+ */
 record WaitingItems(Catalog catalog, String cluster, Moment now) {
   /** Empty if the name means none of them, or a job that does not wait. */
   Optional<Diagnosis> diagnose(String text) {
@@ -25,7 +27,13 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
       case "job:" -> job(name);
       case "daemon:" ->
           daemon(name).map(found -> withPause(Entitlement.OF_DAEMON.scheduler(), found));
-      case "scheduler:" -> Optional.of(withPause(name, wishes(name)));
+      case "scheduler:" ->
+          Optional.of(
+              withPause(
+                  name,
+                  name.equals(Entitlement.RUN_TASK)
+                      ? new UnplacedTasks(catalog, cluster, now).diagnoseQueue()
+                      : wishes(name)));
       default -> Optional.empty();
     };
   }

@@ -3,6 +3,8 @@ package dev.ordinal.engine.work;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.LimitRows;
+import dev.ordinal.manager.catalog.UnplacedRows;
+import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.Container;
@@ -16,8 +18,11 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.model.UnplacedTask;
 import dev.ordinal.manager.placement.DefinitionRules;
+import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
@@ -131,16 +136,23 @@ public record TaskTemplate(
             each.name());
       }
     }
-    if (!given.isEmpty() && MAPPER.writeValueAsString(given).length() > OVERRIDES_LENGTH_MAX) {
+    // The entries that are added below must not count when the result is checked again.
+    List<Task.Overrides.OfContainer> said =
+        given.stream().filter(each -> !each.equals(unchanged(each.name()))).toList();
+    if (!said.isEmpty() && MAPPER.writeValueAsString(said).length() > OVERRIDES_LENGTH_MAX) {
       throw EcsException.invalid("Overrides have at most %d characters.", OVERRIDES_LENGTH_MAX);
     }
     List<Task.Overrides.OfContainer> all = new ArrayList<>(given);
     for (String name : names) {
       if (given.stream().noneMatch(each -> name.equals(each.name()))) {
-        all.add(new Task.Overrides.OfContainer(name, null, null));
+        all.add(unchanged(name));
       }
     }
     return asked.with(all);
+  }
+
+  private static Task.Overrides.OfContainer unchanged(@Nullable String container) {
+    return new Task.Overrides.OfContainer(container, null, null);
   }
 
   /**
@@ -171,7 +183,34 @@ public record TaskTemplate(
         options.tags());
   }
 
-  private Task task(String id, String instance, Need need, Occasion occasion) {
+  /** Returns the task with this ID as it waits for room. */
+  public Task unplaced(String id, Occasion occasion) {
+    return task(id, null, Needs.of(definition), occasion);
+  }
+
+  /**
+   * Returns whether the task with this ID exists, with or without an instance.
+   *
+   * @throws EcsException if a different request with the same token has created it
+   */
+  public boolean exists(Catalog seen, String id) {
+    TaskRequest request = options.request();
+    Optional<Versioned<Task>> found = UnplacedRows.anyTask(seen, cluster, id);
+    found.ifPresent(
+        task -> task.value().requireSameRequest(request == null ? null : request.clientToken()));
+    return found.isPresent();
+  }
+
+  /** A task that has waited keeps its ARNs, even if their format has changed since. */
+  private List<Container> containers(String id, Occasion occasion) {
+    TaskRequest request = options.request();
+    Optional<UnplacedTask> waiting =
+        request == null || request.waitedSince() == null
+            ? Optional.empty()
+            : UnplacedRows.waiting(occasion.seen(), cluster, id);
+    if (waiting.isPresent()) {
+      return waiting.get().task().progress().containers();
+    }
     ArnFormat arns = occasion.arns();
     String arn = arns.task(cluster, id);
     List<Container> containers = new ArrayList<>();
@@ -179,13 +218,21 @@ public record TaskTemplate(
       containers.add(
           pending(container, arns.container(cluster, id, id(id, containers.size())), arn));
     }
-    Optional<ContainerInstance> host = occasion.seen().instance(cluster, instance);
+    return containers;
+  }
+
+  private Task task(String id, @Nullable String instance, Need need, Occasion occasion) {
+    ArnFormat arns = occasion.arns();
+    List<Container> containers = containers(id, occasion);
+    Optional<ContainerInstance> host =
+        instance == null ? Optional.empty() : occasion.seen().instance(cluster, instance);
     return new Task(
-        arn,
+        containers.getFirst().taskArn(),
         arns.realm().arn(Realm.Kind.CLUSTER, cluster),
         definition.taskDefinitionArn(),
         host.map(ContainerInstance::containerInstanceArn)
-            .orElseGet(() -> arns.instance(cluster, instance)),
+            .orElseGet(
+                () -> instance == null ? Task.NO_INSTANCE : arns.instance(cluster, instance)),
         overrides,
         startedBy,
         rules.group(),

@@ -12,6 +12,7 @@ import dev.ordinal.manager.catalog.Keys.InstanceName;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.UnplacedTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,7 @@ final class ChangeReader implements Subscription.Handler {
 
   private Changed read(JournalRecord record) {
     List<Task> tasks = new ArrayList<>();
+    List<Task> unplaced = new ArrayList<>();
     SortedSet<InstanceName> names = Keys.instancesOf(record.changes().stream().map(Change::key));
     for (Change change : record.changes()) {
       Content content = change.content();
@@ -66,9 +68,14 @@ final class ChangeReader implements Subscription.Handler {
         documents
             .tryRead(new Row(change.key(), content, record.order()), Task.class)
             .ifPresent(tasks::add);
+      } else if (content != null && UnplacedRows.has(change.key())) {
+        documents
+            .tryRead(new Row(change.key(), content, record.order()), UnplacedTask.class)
+            .ifPresent(row -> unplaced.add(row.task()));
       }
     }
-    return new Changed(record.order().value(), tasks, instances(record, names), services(record));
+    return new Changed(
+        record.order().value(), tasks, instances(record, names), services(record), unplaced);
   }
 
   /** Compares two snapshots, so every reader derives the same changes from a record. */

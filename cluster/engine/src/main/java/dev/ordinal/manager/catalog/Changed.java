@@ -11,13 +11,25 @@ import java.util.List;
  * @param tasks as they are after it, by cluster and ID
  * @param instances likewise, without deleted ones
  * @param services likewise, with their state before it
+ * @param unplaced the tasks that wait for room, or have stopped without an instance
  */
 public record Changed(
-    long order, List<Task> tasks, List<InstanceState> instances, List<ServiceChange> services) {
+    long order,
+    List<Task> tasks,
+    List<InstanceState> instances,
+    List<ServiceChange> services,
+    List<Task> unplaced) {
   public Changed {
     tasks = List.copyOf(tasks);
     instances = List.copyOf(instances);
     services = List.copyOf(services);
+    unplaced = List.copyOf(unplaced);
+  }
+
+  /** Without tasks that have no instance. */
+  public Changed(
+      long order, List<Task> tasks, List<InstanceState> instances, List<ServiceChange> services) {
+    this(order, tasks, instances, services, List.of());
   }
 
   /** Without services. */
@@ -26,6 +38,6 @@ public record Changed(
   }
 
   public boolean isEmpty() {
-    return tasks.isEmpty() && instances.isEmpty() && services.isEmpty();
+    return tasks.isEmpty() && instances.isEmpty() && services.isEmpty() && unplaced.isEmpty();
   }
 }

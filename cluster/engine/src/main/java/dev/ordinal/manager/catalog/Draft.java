@@ -65,6 +65,7 @@ public final class Draft extends Catalog {
     if (!cluster.isActive()) {
       view.delete(Keys.SHARING.key(cluster.clusterName()));
       delete(LimitRows.SHELF, cluster.clusterName());
+      delete(UnplacedRows.ADMITTED, cluster.clusterName());
     }
   }
 

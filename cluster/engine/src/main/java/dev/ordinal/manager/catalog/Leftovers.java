@@ -21,10 +21,12 @@ record Leftovers(Catalog seen) {
   }
 
   private Stream<Key> tasks(String cluster, Moment moment) {
-    return seen.taskGroups(cluster).values().stream()
-        .flatMap(group -> group.stopped().entrySet().stream())
-        .filter(task -> task.getValue() < moment.millis())
-        .map(task -> Keys.TASKS.key(cluster, task.getKey()));
+    Stream<Key> placed =
+        seen.taskGroups(cluster).values().stream()
+            .flatMap(group -> group.stopped().entrySet().stream())
+            .filter(task -> task.getValue() < moment.millis())
+            .map(task -> Keys.TASKS.key(cluster, task.getKey()));
+    return Stream.concat(placed, UnplacedRows.stoppedBefore(seen, cluster, moment));
   }
 
   private Stream<Key> instances(String cluster, Moment moment) {

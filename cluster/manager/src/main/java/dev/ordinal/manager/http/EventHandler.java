@@ -67,6 +67,7 @@ record EventHandler(ApiContext site, LineStream stream, Authorizer authorizer) {
         all.instances().stream().filter(state -> reads.test(state.cluster())).toList(),
         all.services().stream()
             .filter(change -> reads.test(change.after().service().clusterName()))
-            .toList());
+            .toList(),
+        all.unplaced().stream().filter(task -> reads.test(task.clusterName())).toList());
   }
 }

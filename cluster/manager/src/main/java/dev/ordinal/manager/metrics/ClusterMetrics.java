@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
@@ -15,6 +16,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.UnplacedTask;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ final class ClusterMetrics {
       MetricPage ofCluster = page.with("cluster", name);
       instances(seen.instanceStates(name), ofCluster);
       ShareMetrics.write(seen, name, ofCluster);
+      provisioning(inspector, name, ofCluster);
       ofCluster.gauge(
           "cluster_running_tasks",
           seen.count(name, ClusterCounter.RUNNING),
@@ -133,6 +136,16 @@ final class ClusterMetrics {
             "Tasks that run there, and that the store does not know.");
       }
     }
+  }
+
+  private static void provisioning(Inspector inspector, String cluster, MetricPage page) {
+    List<UnplacedTask> waiting = UnplacedRows.waiting(inspector.catalog(), cluster);
+    page.gauge(
+        "cluster_provisioning_tasks", waiting.size(), "Tasks of RunTask that wait for room.");
+    page.gauge(
+        "cluster_provisioning_seconds",
+        waiting.stream().mapToLong(row -> age(row.task().createdAt(), inspector)).max().orElse(0),
+        "The age of the oldest task of RunTask that waits for room.");
   }
 
   private static void queues(Inspector inspector, MetricPage page) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.output;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.inspect.TaskSelection;
@@ -56,6 +57,10 @@ final class LogSession implements AutoCloseable {
         TaskSelection.of(site.store().current(), query.cluster(), query.target());
     List<ContainerRef> all = containers(selection);
     requireContainer(selection, all);
+    if (selection.kind() == TaskSelection.Kind.TASK && !selection.tasks().getFirst().isPlaced()) {
+      serveUnplaced(selection);
+      return;
+    }
     all.forEach(container -> known.add(identity(container)));
     if (all.isEmpty()) {
       out.notice("%s has no tasks yet.".formatted(selection.name()));
@@ -69,6 +74,25 @@ final class LogSession implements AutoCloseable {
       follow(selection);
     } else if (selection.kind() == TaskSelection.Kind.TASK) {
       tellIfNeverStarted(selection.tasks().getFirst());
+    }
+  }
+
+  /** A task without an instance has no output. A follower waits until it gets one, or stops. */
+  private void serveUnplaced(TaskSelection selection)
+      throws ChannelException, InterruptedException {
+    Task task = selection.tasks().getFirst();
+    if (task.progress().isStopped()) {
+      out.notice(
+          "The task was stopped before it had an instance: " + task.progress().stoppedReason());
+      return;
+    }
+    out.notice("The task waits for room, so it has no output yet.");
+    while (query.follow() && !channel.await(LOOK_PAUSE)) {
+      caller.require(ClusterRight.READ_CLUSTER, selection.cluster());
+      if (UnplacedRows.waiting(site.store().latest(), selection.cluster(), task.id()).isEmpty()) {
+        run();
+        return;
+      }
     }
   }
 

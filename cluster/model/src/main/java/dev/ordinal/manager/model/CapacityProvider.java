@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,17 @@ public record CapacityProvider(
   public static CapacityProvider of(Realm realm, String name, @Nullable Kept group) {
     return new CapacityProvider(
         realm.arn(Realm.Kind.CAPACITY_PROVIDER, name), name, "ACTIVE", group, null);
+  }
+
+  /** Whether Amazon ECS would start machines for it. Its tasks may then wait for room. */
+  @Internal
+  public boolean hasManagedScaling() {
+    return autoScalingGroupProvider != null
+        && autoScalingGroupProvider
+            .json()
+            .at("/managedScaling/status")
+            .asString("")
+            .equals("ENABLED");
   }
 
   /** Returns the provider with the fields of {@code update} replaced. */

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Containers that run together on one instance.
  *
  * @param group the group by which placement counts tasks
+ * @param createdAt when it got its instance; see {@link #acceptedAt}
  * @param cpu units that it takes of its instance; null: those of its containers, as for tasks that
  *     older versions started
  * @param memory MiB, likewise
@@ -47,6 +48,9 @@ public record Task(
 
   /** How the reason begins if the task has run or waited for longer than it may. */
   @Internal public static final String OVER_LIMIT = "Task exceeded its limit";
+
+  /** The {@code containerInstanceArn} of an {@link UnplacedTask}. The task table has none such. */
+  @Internal public static final String NO_INSTANCE = "";
 
   static final String STOPPED_BY_USER = "Task stopped by user";
   static final String CONTAINER_EXITED = "Essential container in task exited";
@@ -407,6 +411,17 @@ public record Task(
     return Objects.requireNonNullElse(setup.limits(), TaskLimits.NONE);
   }
 
+  @Internal
+  public boolean isPlaced() {
+    return !NO_INSTANCE.equals(containerInstanceArn);
+  }
+
+  /** The time of creation that clients see. It comes before a wait for room. */
+  @Internal
+  public Moment acceptedAt() {
+    return Objects.requireNonNullElse(setup.request().waitedSince(), createdAt);
+  }
+
   public boolean isRunning() {
     return progress.lastStatus == TaskStatus.RUNNING;
   }
@@ -436,7 +451,7 @@ public record Task(
 
   /** Returns the task as clients see it. */
   public Task described() {
-    return with(progress, setup.described());
+    return with(acceptedAt(), progress, setup.described());
   }
 
   /** Returns the task with these CPU units and MiB. */
@@ -460,10 +475,10 @@ public record Task(
   }
 
   public Task with(Progress other) {
-    return with(other, setup.after(other));
+    return with(createdAt, other, setup.after(other));
   }
 
-  private Task with(Progress newProgress, TaskSetup newSetup) {
+  private Task with(Moment created, Progress newProgress, TaskSetup newSetup) {
     return new Task(
         taskArn,
         clusterArn,
@@ -472,7 +487,7 @@ public record Task(
         overrides,
         startedBy,
         group,
-        createdAt,
+        created,
         cpu,
         memory,
         newProgress,

@@ -1,16 +1,33 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a task keeps of the {@code RunTask} or {@code StartTask} request that started it.
  *
  * @param clientToken is stored, but not described
+ * @param waitedSince when the request was accepted, if the task then had to wait for room. Clients
+ *     see it as {@code createdAt}
  */
 public record TaskRequest(
     @Nullable ClientToken clientToken,
     @Nullable String referenceId,
-    @Nullable Kept networkConfiguration) {
+    @Nullable Kept networkConfiguration,
+    @Nullable Moment waitedSince) {
   /** Of a task that a scheduler started. */
   public static final TaskRequest NONE = new TaskRequest(null, null, null);
+
+  /** Of a task that has not waited. */
+  public TaskRequest(
+      @Nullable ClientToken clientToken,
+      @Nullable String referenceId,
+      @Nullable Kept networkConfiguration) {
+    this(clientToken, referenceId, networkConfiguration, null);
+  }
+
+  @Internal
+  public TaskRequest waitingSince(Moment accepted) {
+    return new TaskRequest(clientToken, referenceId, networkConfiguration, accepted);
+  }
 }

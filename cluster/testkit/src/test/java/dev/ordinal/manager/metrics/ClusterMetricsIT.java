@@ -51,6 +51,17 @@ class ClusterMetricsIT {
   }
 
   @Test
+  void gaugesShowTheTasksThatWaitForRoom(SimulatedCluster cluster) {
+    cluster.define("web", 100, 100);
+    new SimulatedEcs(cluster)
+        .call("RunTask", "{'taskDefinition': 'web', 'launchType': 'FARGATE', 'count': 2}");
+    assertThat(scrapeLater(cluster))
+        .contains(
+            "ordinal_cluster_provisioning_tasks{cluster=\"default\"} 2\n",
+            "ordinal_cluster_provisioning_seconds{cluster=\"default\"} 45\n");
+  }
+
+  @Test
   void aLostTaskDoesNotCountAsWaiting(SimulatedCluster cluster) {
     SimulatedInstance instance = cluster.addInstance(InstanceSpec.of(200, 200));
     cluster.addInstance(InstanceSpec.of(10, 10));

@@ -57,6 +57,7 @@ const amounts = (used, reserved, unit) =>
 export const TasksPage = ({ cluster, params, pulse }) => [
   h(Heading, { title: 'Tasks', about: `All tasks of the cluster “${cluster}”, the newest first.` }),
   h(TimeBar, { params, pulse }),
+  !params.at && h(Diagnosis, { cluster, name: 'scheduler:run-task' }),
   h(TaskList, { cluster, params }),
 ];
 

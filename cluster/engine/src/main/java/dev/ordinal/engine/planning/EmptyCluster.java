@@ -1,8 +1,6 @@
-package dev.ordinal.batch;
+package dev.ordinal.engine.planning;
 
 import com.google.common.base.Suppliers;
-import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.Shape;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -23,17 +21,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A cluster as it would be without any task, and with every instance active and connected. A job
- * that does not fit here waits in vain.
+ * A cluster as it would be without any task, and with every instance active and connected. Work
+ * that does not fit here waits in vain, unless instances join.
  */
-final class EmptyCluster {
+public final class EmptyCluster {
   private final Resources capacity;
   private final Supplier<List<Instance>> instances;
   private final Map<Request, Optional<WaitReason>> known = new HashMap<>();
 
-  private record Request(Shape shape, int together) {}
+  private record Request(Need need, Rules rules, int together) {}
 
-  EmptyCluster(Catalog seen, String cluster) {
+  public EmptyCluster(Catalog seen, String cluster) {
     List<InstanceState> states =
         seen.instanceStatesFrom(cluster, "")
             .filter(state -> state.instance().isRegistered())
@@ -45,11 +43,11 @@ final class EmptyCluster {
     this.instances = Suppliers.memoize(() -> states.stream().map(EmptyCluster::emptied).toList());
   }
 
-  Resources capacity() {
+  public Resources capacity() {
     return capacity;
   }
 
-  List<Instance> instances() {
+  public List<Instance> instances() {
     return instances.get();
   }
 
@@ -75,16 +73,16 @@ final class EmptyCluster {
         Collections.emptySortedMap());
   }
 
-  /** Why the job does not fit. Empty if it does, or if the cluster has no instances yet. */
-  Optional<WaitReason> whyNot(Candidate job) {
+  /** Says why so many tasks do not fit at once. Empty if they do, or if there is no instance. */
+  public Optional<WaitReason> whyNot(Need need, Rules rules, int together) {
     return instances().isEmpty()
         ? Optional.empty()
-        : known.computeIfAbsent(new Request(job.shape(), job.together()), this::whyNot);
+        : known.computeIfAbsent(new Request(need, rules, together), this::whyNot);
   }
 
   private Optional<WaitReason> whyNot(Request request) {
-    Need need = request.shape().need();
-    Rules all = request.shape().rules();
+    Need need = request.need();
+    Rules all = request.rules();
     // A constraint on other tasks may come true.
     Rules rules =
         new Rules(

@@ -1,0 +1,7 @@
+/** The queue of the tasks of {@code RunTask} that wait for room. */
+@Internal
+@NullMarked
+package dev.ordinal.engine.provisioning;
+
+import dev.ordinal.common.Internal;
+import org.jspecify.annotations.NullMarked;
