@@ -58,6 +58,11 @@ public final class Agent implements AutoCloseable {
   private final Leftovers leftovers;
   private final StatusReports status;
   private final TaskRun.Site site;
+  private final Fencing fencing;
+
+  /** Completes when it is known whether this agent has the instance of the last one. */
+  private final CompletableFuture<Boolean> isSuccessor = new CompletableFuture<>();
+
   private final CompletableFuture<String> refusal = new CompletableFuture<>();
   private final AtomicBoolean hasMetOldManager = new AtomicBoolean();
 
@@ -101,7 +106,9 @@ public final class Agent implements AutoCloseable {
     this.metadata =
         new MetadataEndpoint(
             identity.sibling("metadata"), new ResourceTags(manager, identity::read));
-    this.site = new TaskRun.Site(host, metadata, new StartTrials(host, runtime, threads));
+    this.fencing = new Fencing(host, identity, this::spawn, this::fence);
+    this.site =
+        new TaskRun.Site(host, metadata, new StartTrials(host, runtime, threads), fencing::verdict);
   }
 
   /**
@@ -127,6 +134,7 @@ public final class Agent implements AutoCloseable {
 
   /** Starts the agent, which works on its own threads. */
   public void start() {
+    fencing.resume();
     spawn(this::live);
   }
 
@@ -242,8 +250,8 @@ public final class Agent implements AutoCloseable {
     URI uri =
         ManagerSocket.uri(
             endpoints.path("endpoint").asString(), machine.cluster(), instance, incarnation);
-    try (ManagerSocket socket =
-        new ManagerSocket(manager, uri, this::take, this::disown, services)) {
+    var handlers = new ManagerSocket.Handlers(this::take, this::disown, this::confirm);
+    try (ManagerSocket socket = new ManagerSocket(manager, uri, handlers, services)) {
       onOpen.run();
       connection = socket;
       status.sendTo(socket::send);
@@ -279,6 +287,7 @@ public final class Agent implements AutoCloseable {
   }
 
   private void disownAll() throws InterruptedException {
+    isSuccessor.complete(false);
     SortedMap<String, TaskRun> all = new TreeMap<>(tasks);
     all.values().forEach(TaskRun::disown);
     for (TaskRun task : all.values()) {
@@ -298,13 +307,22 @@ public final class Agent implements AutoCloseable {
   /** The first sweep comes late, so that the tasks of an earlier agent are found before. */
   private void tidy() throws InterruptedException {
     for (long round = 1; ; round++) {
-      clean(leftovers::look);
+      clean(this::lookForLeftovers);
       host.sleep(TIDY_PAUSE);
       clean(runtime::reclaimDisk);
       if (round % ROUNDS_A_SWEEP == 0) {
         clean(() -> runtime.sweep(host.clock().instant()));
         clean(new OutputRetention(manager, machine.cluster(), runtime.output())::sweep);
       }
+    }
+  }
+
+  private void lookForLeftovers() throws InterruptedException {
+    leftovers.look();
+    List<String> left = leftovers.list();
+    // A manager has sent by now what it still wants.
+    if (isSuccessor.isDone()) {
+      fencing.forget(arn -> !tasks.containsKey(arn) && !left.contains(arn));
     }
   }
 
@@ -324,7 +342,26 @@ public final class Agent implements AutoCloseable {
     }
   }
 
+  private void confirm(long atNanos) {
+    fencing.confirm(atNanos);
+    isSuccessor.complete(true);
+  }
+
+  /** Stops a task. One of the last agent is taken over for that, without a manager. */
+  private void fence(PayloadMessage.OfTask outline) {
+    Outbox.Reporter reporter =
+        report -> {
+          // A clone of the machine must not report the end of a task that runs on its original.
+          host.await(isSuccessor);
+          if (isSuccessor.join()) {
+            report(outline.arn(), report);
+          }
+        };
+    begin(outline, reporter).ifPresent(TaskRun::checkFence);
+  }
+
   private void take(PayloadMessage payload) {
+    isSuccessor.complete(true);
     for (PayloadMessage.OfTask task : payload.tasks()) {
       if (task.lastStatus() == null && !hasMetOldManager.getAndSet(true)) {
         LOG.atWarn()
@@ -332,21 +369,33 @@ public final class Agent implements AutoCloseable {
                 "a manager of version 0.2.0 or older sends tasks without their secrets, health"
                     + " checks, dependencies and lasting volumes; upgrade all managers");
       }
-      Outbox outbox = new Outbox(host, report -> report(task.arn(), report));
-      TaskRun fresh = new TaskRun(site, task, runtime.sandbox(task), outbox);
-      TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
-      if (known == null) {
-        threads.execute(() -> run(task.arn(), fresh));
-      } else {
-        known.sentAgain(task).ifPresent(last -> spawn(() -> report(task.arn(), last)));
-      }
+      begin(task, report -> report(task.arn(), report))
+          .flatMap(known -> known.sentAgain(task))
+          .ifPresent(last -> spawn(() -> report(task.arn(), last)));
     }
+  }
+
+  /** Runs a task, or returns the run that it has already. */
+  private Optional<TaskRun> begin(PayloadMessage.OfTask task, Outbox.Reporter reporter) {
+    TaskRun fresh = new TaskRun(site, task, runtime.sandbox(task), new Outbox(host, reporter));
+    TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
+    if (known == null || !known.ended().isDone()) {
+      fencing.watch(task);
+    }
+    if (known == null) {
+      threads.execute(() -> run(task.arn(), fresh));
+    }
+    return Optional.ofNullable(known);
   }
 
   /** Remembers an ended task for a while, as an outdated payload may still name it. */
   private void run(String arn, TaskRun task) {
     try {
+      if (fencing.mayStart(arn)) {
+        fencing.save();
+      }
       task.run();
+      fencing.forget(arn::equals);
       hasFreedRoom = true;
       reconnectIfShrinkable();
       host.sleep(REMEMBERED);

@@ -149,7 +149,16 @@ public final class AgentOptions {
         manager,
         new Agent.Machine(cluster, cpu, memory, allAttributes(defaults), gpus),
         runtime,
-        Optional.of(folder.resolve("instance")));
+        identity(folder));
+  }
+
+  private static Identity identity(Path folder) {
+    return new Identity(Optional.of(folder.resolve("instance")));
+  }
+
+  /** Whether the last agent in this folder has left tasks that must stop if it stays cut off. */
+  public static boolean hasTasksToFence(Path folder) {
+    return identity(folder).readNote().isPresent();
   }
 
   private List<Attribute> allAttributes(Map<String, String> defaults) throws InterruptedException {

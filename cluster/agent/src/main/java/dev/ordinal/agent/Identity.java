@@ -14,12 +14,16 @@ public final class Identity {
   private static final Path HARDWARE_ID = Path.of("/sys/class/dmi/id/product_uuid");
 
   private static final String MACHINE = "machine";
+  private static final String NOTE = "fence";
 
   private final Optional<Path> file;
   private final Path hardwareId;
 
   /** The ARN, if there is no file. */
   private volatile @Nullable String known;
+
+  /** See {@link #readNote}; null also if there is a file. */
+  private volatile @Nullable String note;
 
   /**
    * @param file empty: it is kept in memory
@@ -49,7 +53,7 @@ public final class Identity {
             .isPresent();
   }
 
-  private static Optional<String> text(Path path) {
+  static Optional<String> text(Path path) {
     try {
       return Optional.of(Files.readString(path).strip()).filter(text -> !text.isEmpty());
     } catch (IOException unreadable) {
@@ -73,6 +77,30 @@ public final class Identity {
     return file.map(own -> own.resolveSibling(own.getFileName() + "." + extension));
   }
 
+  /** What the last agent has left for this one; empty: nothing. */
+  Optional<String> readNote() {
+    return file.isEmpty() ? Optional.ofNullable(note) : sibling(NOTE).flatMap(Identity::text);
+  }
+
+  /** Replaces the note for the next agent; empty: deletes it. */
+  void writeNote(Optional<String> text) throws IOException {
+    if (file.isEmpty()) {
+      note = text.orElse(null);
+    } else if (text.isEmpty()) {
+      Files.deleteIfExists(sibling(NOTE).orElseThrow());
+    } else {
+      replace(sibling(NOTE).orElseThrow(), text.get());
+    }
+  }
+
+  /** Other processes read the file, and must not find it empty. */
+  private static void replace(Path target, String text) throws IOException {
+    Files.createDirectories(target.getParent());
+    Path draft = target.resolveSibling(target.getFileName() + ".draft");
+    Files.writeString(draft, text);
+    Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+  }
+
   /** The ARN of the instance; empty: there is none yet. */
   public Optional<String> read() {
     try {
@@ -90,11 +118,7 @@ public final class Identity {
       return;
     }
     try {
-      Files.createDirectories(file.get().getParent());
-      // Other processes read the file, and must not find it empty.
-      Path draft = file.get().resolveSibling(file.get().getFileName() + ".draft");
-      Files.writeString(draft, instance + "\n");
-      Files.move(draft, file.get(), StandardCopyOption.ATOMIC_MOVE);
+      replace(file.get(), instance + "\n");
       Files.writeString(sibling(MACHINE).orElseThrow(), text(hardwareId).orElse(""));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file.get(), e);

@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,11 @@ final class TaskRun {
   private final TaskMetadata metadata;
   private final TaskLife life;
   private final StartTrials trials;
+  private final Function<String, Optional<LifeEvent.CutOff>> fence;
+
+  /** Completes when no container may start any more. */
+  private final CompletableFuture<Boolean> canceled = new CompletableFuture<>();
+
   private final Mailbox<LifeEvent> events;
   private final Workers threads;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -59,12 +65,21 @@ final class TaskRun {
   /** The latest start of each container, by name. */
   private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
 
-  /** What the tasks of one agent share. */
-  record Site(Host host, MetadataEndpoint metadata, StartTrials trials) {}
+  /**
+   * What the tasks of one agent share.
+   *
+   * @param fence says whether the task with an ARN must stop, because the agent is cut off
+   */
+  record Site(
+      Host host,
+      MetadataEndpoint metadata,
+      StartTrials trials,
+      Function<String, Optional<LifeEvent.CutOff>> fence) {}
 
   TaskRun(Site site, PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
     this.host = site.host();
     this.trials = site.trials();
+    this.fence = site.fence();
     this.events = new Mailbox<>(host, Integer.MAX_VALUE);
     this.threads = new Workers(host, "task");
     this.task = task;
@@ -101,6 +116,11 @@ final class TaskRun {
           .log("stopping a task that the store does not have on this machine");
       stop();
     }
+  }
+
+  /** Wakes the task if it must stop because the agent is cut off. */
+  void checkFence() {
+    fence.apply(task.arn()).ifPresent(events::offer);
   }
 
   UsageMeter meter() {
@@ -140,8 +160,10 @@ final class TaskRun {
   void run() throws InterruptedException {
     try {
       spawn(outbox::deliver);
+      observeFence();
       adopt();
       while (true) {
+        observeFence();
         List<LifeAction> actions = life.decide(host.clock().millis());
         if (life.isOver()) {
           sandbox.release(); // Before the last report, which frees the task's ports for others.
@@ -159,6 +181,11 @@ final class TaskRun {
       ended.complete(true);
       abandon();
     }
+  }
+
+  /** Comes before each decision, as an agent that was frozen must start nothing when it wakes. */
+  private void observeFence() {
+    fence.apply(task.arn()).ifPresent(life::observe);
   }
 
   /** Takes over the containers that an earlier agent started. */
@@ -198,6 +225,9 @@ final class TaskRun {
       case LifeAction.Pull(var name) -> spawn(() -> pull(name));
       case LifeAction.Start(var name) -> spawn(() -> start(name));
       case LifeAction.Stop(var name) -> spawn(Objects.requireNonNull(started.get(name))::stop);
+      case LifeAction.StopWithin(var name, var patience) ->
+          spawn(() -> Objects.requireNonNull(started.get(name)).stop(patience));
+      case LifeAction.CancelStart _ -> canceled.complete(true);
       case LifeAction.Report(var report) -> {
         metadata.note(report);
         outbox.add(report);
@@ -223,18 +253,19 @@ final class TaskRun {
     RunningContainer running;
     try {
       running =
-          TimeLimit.call(host, START_MAX, () -> sandbox.start(metadata.serve(container(name))));
+          TimeLimit.call(
+              host, START_MAX, canceled, () -> sandbox.start(metadata.serve(container(name))));
     } catch (ExecutionException failed) {
       events.offer(judge(name, failed));
       return;
     } catch (TimeoutException hung) {
       sandbox.cancelStart(container(name));
+      String why =
+          canceled.isDone()
+              ? "the agent was cut off"
+              : "the engine did not start it within %d minutes".formatted(START_MAX.toMinutes());
       events.offer(
-          new LifeEvent.Failed(
-              name,
-              "CannotStartContainerError: the engine did not start it within %d minutes"
-                  .formatted(START_MAX.toMinutes()),
-              MachineFault.INSTANCE));
+          new LifeEvent.Failed(name, "CannotStartContainerError: " + why, MachineFault.INSTANCE));
       return;
     }
     begin(name, running, events::offer);

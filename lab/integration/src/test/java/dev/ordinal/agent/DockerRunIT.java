@@ -91,7 +91,10 @@ class DockerRunIT {
       run =
           new TaskRun(
               new TaskRun.Site(
-                  Host.system(), metadata, new StartTrials(Host.system(), where, threads)),
+                  Host.system(),
+                  metadata,
+                  new StartTrials(Host.system(), where, threads),
+                  _ -> Optional.empty()),
               task,
               where.sandbox(task),
               new Outbox(Host.system(), reports::add));

@@ -20,10 +20,13 @@ final class ContainerLife {
     /** For the other images, and for its dependencies. */
     WAITING,
     STARTING,
+    CANCELING,
     RUNNING,
     /** Its restart policy applies, unless the task stops. */
     EXITED,
     STOPPING,
+    /** It stops without regard to its stop timeout. */
+    FENCED,
     ENDED
   }
 

@@ -2,12 +2,20 @@ package dev.ordinal.agent.life;
 
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Something that has happened to a task. */
 public sealed interface LifeEvent {
   /** The manager wants the task stopped. */
   record StopRequested() implements LifeEvent {}
+
+  /**
+   * The agent has been cut off for too long; see {@link Fence}.
+   *
+   * @param patience the time that is left until all containers must be killed
+   */
+  record CutOff(Duration lostAfter, Duration patience) implements LifeEvent {}
 
   /** The manager knows the task as running, so an earlier agent has dealt with every start. */
   record KnownAsRunning() implements LifeEvent {}

@@ -3,9 +3,11 @@ package dev.ordinal.agent.life;
 import dev.ordinal.agent.life.ContainerLife.Phase;
 import dev.ordinal.agent.life.ContainerPlan.Need;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.TaskTimes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All images are pulled first. Each container then starts when its dependencies allow it. The
  * task stops on request, or when an essential container has ended for good. A container is stopped
- * only after all that depend on it have ended.
+ * only after all that depend on it have ended. If its agent is cut off, all stop at once.
  *
  * <p>Call {@link #decide} after each {@link #observe}, and at {@link #deadlineMillis}. To take over
  * from an earlier agent, observe everything that it left before the first decision.
@@ -34,6 +36,11 @@ public final class TaskLife {
   private final List<ContainerPlan> plans;
   private TaskStatus status = TaskStatus.PENDING;
   private boolean isStopRequested;
+  private LifeEvent.@Nullable CutOff cutOff;
+
+  /** Why the agent has stopped the task on its own; null: it has not. */
+  private @Nullable String reason;
+
   private @Nullable Moment pullStartedAt;
   private @Nullable Moment pullStoppedAt;
   private @Nullable Moment stoppingAt;
@@ -51,6 +58,7 @@ public final class TaskLife {
   public void observe(LifeEvent event) {
     switch (event) {
       case LifeEvent.StopRequested _ -> isStopRequested = true;
+      case LifeEvent.CutOff verdict -> fence(verdict);
       case LifeEvent.KnownAsRunning _ -> status = TaskStatus.RUNNING;
       case LifeEvent.Pulled(var name) -> container(name).pulled();
       case LifeEvent.Warned(var name, var warning) -> container(name).warned(warning);
@@ -62,6 +70,17 @@ public final class TaskLife {
     }
   }
 
+  /** A task whose essential container has ended before keeps that outcome. */
+  private void fence(LifeEvent.CutOff verdict) {
+    if (cutOff == null && !hasLostAnEssential()) {
+      reason =
+          "%s for %d s, so its agent stopped the task"
+              .formatted(Task.CUT_OFF, verdict.lostAfter().toSeconds());
+      isStopRequested = true;
+    }
+    cutOff = verdict;
+  }
+
   /**
    * Returns what must be done now, and counts it as begun.
    *
@@ -71,7 +90,10 @@ public final class TaskLife {
     List<LifeAction> actions = new ArrayList<>();
     all().filter(container -> container.is(Phase.NEW)).forEach(this::giveUpIfPast);
     all().forEach(container -> giveUpIfBlocked(container, nowMillis));
-    if (isStopping()) {
+    if (cutOff != null) {
+      stopAtOnce(cutOff.patience(), actions);
+      noteStop(new Moment(nowMillis));
+    } else if (isStopping()) {
       stop(actions);
       noteStop(new Moment(nowMillis));
     } else {
@@ -183,7 +205,24 @@ public final class TaskLife {
             actions.add(new LifeAction.Stop(container.name()));
           }
         }
-        case STARTING, STOPPING, ENDED -> {}
+        case STARTING, CANCELING, STOPPING, FENCED, ENDED -> {}
+      }
+    }
+  }
+
+  private void stopAtOnce(Duration patience, List<LifeAction> actions) {
+    for (ContainerLife container : containers.values()) {
+      switch (container.phase()) {
+        case NEW, PULLING, WAITING, EXITED -> container.enter(Phase.ENDED);
+        case STARTING -> {
+          container.enter(Phase.CANCELING);
+          actions.add(new LifeAction.CancelStart(container.name()));
+        }
+        case RUNNING, STOPPING -> {
+          container.enter(Phase.FENCED);
+          actions.add(new LifeAction.StopWithin(container.name(), patience));
+        }
+        case CANCELING, FENCED, ENDED -> {}
       }
     }
   }
@@ -209,9 +248,8 @@ public final class TaskLife {
     TaskTimes times = new TaskTimes(pullStartedAt, pullStoppedAt, stoppingAt, executionStoppedAt);
     status = next;
     reported = parts;
-    actions.add(
-        new LifeAction.Report(
-            new TaskReport(status, hasFailed ? FAILED_TO_START : null, parts, times)));
+    String why = reason == null && hasFailed ? FAILED_TO_START : reason;
+    actions.add(new LifeAction.Report(new TaskReport(status, isOver() ? why : null, parts, times)));
   }
 
   private boolean isMet(Need need) {

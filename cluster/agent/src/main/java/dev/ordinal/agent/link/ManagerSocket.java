@@ -1,5 +1,6 @@
 package dev.ordinal.agent.link;
 
+import dev.ordinal.agent.life.ConfirmationClock;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
@@ -12,6 +13,7 @@ import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentPaths;
 import dev.ordinal.manager.protocol.AgentStatus;
 import dev.ordinal.manager.protocol.Frame;
+import dev.ordinal.manager.protocol.Heartbeat;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -44,22 +47,27 @@ public final class ManagerSocket implements AutoCloseable {
   private final Receiver receiver;
 
   /**
-   * Connects an instance to the manager at {@code uri}, and calls {@code tasks} for each payload.
+   * Takes the messages of a manager.
+   *
+   * @param disowned gets the ARN of each task that must stop without a report
+   * @param confirmed gets each time at which the store had the instance as connected, by the host's
+   *     monotonic clock
+   */
+  public record Handlers(
+      Consumer<PayloadMessage> tasks, Consumer<String> disowned, LongConsumer confirmed) {}
+
+  /**
+   * Connects an instance to the manager at {@code uri}.
    *
    * @param uri see {@link #uri}
-   * @param disowned gets the ARN of each task that must stop without a report
    * @param services serve the channels that the manager opens, by their kind
    * @throws ExecutionException if the connection fails
    */
   public ManagerSocket(
-      ManagerClient manager,
-      URI uri,
-      Consumer<PayloadMessage> tasks,
-      Consumer<String> disowned,
-      Map<String, ChannelService> services)
+      ManagerClient manager, URI uri, Handlers handlers, Map<String, ChannelService> services)
       throws InterruptedException, ExecutionException {
     this.host = manager.host();
-    this.receiver = new Receiver(host, tasks, disowned, services);
+    this.receiver = new Receiver(host, handlers, services);
     try {
       CompletableFuture<WebSocket> opened = manager.webSocket(uri).buildAsync(uri, receiver);
       host.await(opened);
@@ -128,8 +136,8 @@ public final class ManagerSocket implements AutoCloseable {
   /** Receives the manager's messages. */
   private static final class Receiver implements WebSocket.Listener {
     private final Host host;
-    private final Consumer<PayloadMessage> tasks;
-    private final Consumer<String> disowned;
+    private final Handlers handlers;
+    private final ConfirmationClock clock;
     private final StringBuilder text = new StringBuilder();
     private final CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
     private volatile long heardNanos;
@@ -139,15 +147,11 @@ public final class ManagerSocket implements AutoCloseable {
     private final ChannelMultiplexer channels;
     private final FrameAssembler frames;
 
-    Receiver(
-        Host host,
-        Consumer<PayloadMessage> tasks,
-        Consumer<String> disowned,
-        Map<String, ChannelService> services) {
+    Receiver(Host host, Handlers handlers, Map<String, ChannelService> services) {
       this.host = host;
       this.heardNanos = host.nanoTime();
-      this.tasks = tasks;
-      this.disowned = disowned;
+      this.handlers = handlers;
+      this.clock = new ConfirmationClock(heardNanos);
       this.channels =
           new ChannelMultiplexer(
               sender::binary,
@@ -184,18 +188,27 @@ public final class ManagerSocket implements AutoCloseable {
         if (frame.path("type").asString("").equals(PayloadMessage.TYPE)) {
           PayloadMessage payload =
               JsonMapper.shared().treeToValue(frame.path("message"), PayloadMessage.class);
-          tasks.accept(payload);
+          handlers.tasks().accept(payload);
           acknowledge(payload);
         } else if (frame.path("type").asString("").equals(Admission.TYPE)) {
           Admission admission =
               JsonMapper.shared().treeToValue(frame.path("message"), Admission.class);
           standing = admission.standing();
           wasAdmitted = wasAdmitted || standing == Admission.Standing.ADMITTED;
-          admission.disowned().forEach(disowned);
+          admission.disowned().forEach(handlers.disowned());
+        } else if (frame.path("type").asString("").equals(Heartbeat.TYPE)) {
+          confirm(JsonMapper.shared().treeToValue(frame.path("message"), Heartbeat.class));
         }
       }
       socket.request(1);
       return null;
+    }
+
+    private void confirm(Heartbeat heartbeat) {
+      Long ageMillis = heartbeat.ordinalConfirmedMillis();
+      if (ageMillis != null) {
+        handlers.confirmed().accept(clock.date(ageMillis, host.nanoTime()));
+      }
     }
 
     private void acknowledge(PayloadMessage payload) {

@@ -190,11 +190,12 @@ final class DockerContainer implements RunningContainer {
 
   @Override
   public void stop() throws InterruptedException {
-    isStopped = true;
     stop(patience);
   }
 
-  private void stop(Duration timeout) throws InterruptedException {
+  @Override
+  public void stop(Duration timeout) throws InterruptedException {
+    isStopped = true;
     while (true) {
       try {
         JsonNode _ =

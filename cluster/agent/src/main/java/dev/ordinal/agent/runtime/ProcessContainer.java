@@ -161,11 +161,16 @@ final class ProcessContainer implements RunningContainer {
 
   @Override
   public void stop() throws InterruptedException {
+    stop(patience);
+  }
+
+  @Override
+  public void stop(Duration timeout) throws InterruptedException {
     isStopped = true;
     List<ProcessHandle> tree = main.family().tree(); // Without marks, only now can they be found.
     boolean _ = main.family().parent().destroy();
     try {
-      boolean _ = main.process().waitFor(patience);
+      boolean _ = main.process().waitFor(timeout);
     } finally {
       tree.forEach(ProcessHandle::destroyForcibly);
     }

@@ -5,6 +5,7 @@ import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /** One run of a container, from a start to the next exit. */
@@ -34,4 +35,7 @@ public interface RunningContainer {
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */
   void stop() throws InterruptedException;
+
+  /** Asks it to end, and kills it after {@code patience}, also during another stop. */
+  void stop(Duration patience) throws InterruptedException;
 }

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,6 +112,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
     @Override
     public void stop() {
       exit.complete(KILLED);
+    }
+
+    @Override
+    public void stop(Duration patience) {
+      stop();
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.agent.runtime;
 import dev.ordinal.common.Host;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -18,11 +19,19 @@ public final class TimeLimit {
   /** Runs {@code work} on a thread of its own, and interrupts that after {@code limit}. */
   public static <T> T call(Host host, Duration limit, Callable<T> work)
       throws ExecutionException, TimeoutException, InterruptedException {
+    return call(host, limit, new CompletableFuture<>(), work);
+  }
+
+  /** The same with a time that is also over when {@code canceled} completes. */
+  public static <T> T call(
+      Host host, Duration limit, CompletableFuture<?> canceled, Callable<T> work)
+      throws ExecutionException, TimeoutException, InterruptedException {
     FutureTask<T> call = new FutureTask<>(work);
     Host.Worker worker = host.start("limited call", Thread.ofVirtual().factory(), call);
     boolean isInTime = false;
     try {
-      isInTime = host.await(worker.ended(), limit);
+      boolean _ = host.await(CompletableFuture.anyOf(worker.ended(), canceled), limit);
+      isInTime = worker.ended().isDone();
     } finally {
       if (!isInTime) {
         worker.interrupt();

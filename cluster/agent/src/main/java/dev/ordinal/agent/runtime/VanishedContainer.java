@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -33,4 +34,7 @@ record VanishedContainer() implements RunningContainer {
 
   @Override
   public void stop() {}
+
+  @Override
+  public void stop(Duration patience) {}
 }

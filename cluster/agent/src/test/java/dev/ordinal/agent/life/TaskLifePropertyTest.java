@@ -196,6 +196,8 @@ class TaskLifePropertyTest {
           life.observe(box.started());
         }
         case LifeAction.Stop(var name) -> exit(box(name), 143);
+        case LifeAction.StopWithin _, LifeAction.CancelStart _ ->
+            throw new AssertionError("it is not cut off");
         case LifeAction.Report _ -> throw new AssertionError("reports have no outcome");
       }
     }
@@ -207,6 +209,8 @@ class TaskLifePropertyTest {
           case LifeAction.Pull(var name) -> assertThat(box(name).startedMillis).isNegative();
           case LifeAction.Start(var name) -> checkStart(box(name));
           case LifeAction.Stop(var name) -> checkStop(box(name));
+          case LifeAction.StopWithin _, LifeAction.CancelStart _ ->
+              throw new AssertionError("it is not cut off");
           case LifeAction.Report(var report) -> checkOrder(report);
         }
         if (!(action instanceof LifeAction.Report)) {

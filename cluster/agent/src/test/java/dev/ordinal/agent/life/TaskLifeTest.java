@@ -12,6 +12,7 @@ import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,22 @@ class TaskLifeTest {
         .isEmpty();
     assertThat(MachineFault.in(reported("migrate").reason())).contains(MachineFault.INSTANCE);
     assertThat(reported("app").reason()).endsWith("which was interrupted with code 0");
+  }
+
+  @Test
+  void aCutOffStopsAllContainersAtOnceAndKeepsAnEarlierOutcome() {
+    Duration patience = Duration.ofSeconds(3);
+    begin(plan("app", true), plan("db", false), plan("side", false, new Need("db", Until.START)));
+    after(started("app"), started("db"));
+    after(started("side"));
+    assertThat(after(exited("app", 0, 0))).containsExactly(new Stop("side"));
+
+    assertThat(after(new LifeEvent.CutOff(Duration.ofMinutes(1), patience)))
+        .containsExactly(
+            new LifeAction.StopWithin("db", patience), new LifeAction.StopWithin("side", patience));
+    after(exited("db", 137, 0), exited("side", 137, 0));
+    assertThat(life.isOver()).isTrue();
+    assertThat(reports.getLast().reason()).isNull();
   }
 
   @Test

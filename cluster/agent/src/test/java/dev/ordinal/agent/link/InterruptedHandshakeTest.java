@@ -62,8 +62,7 @@ class InterruptedHandshakeTest {
             new ManagerSocket(
                 calls,
                 ManagerSocket.uri(address.toString(), "default", "one", "first"),
-                _ -> {},
-                _ -> {},
+                new ManagerSocket.Handlers(_ -> {}, _ -> {}, _ -> {}),
                 Map.of()))) {
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }

@@ -148,6 +148,15 @@ final class AgentRecords {
     return !(lackedLease && lackedBefore);
   }
 
+  /**
+   * Whether {@code seen} has the instance as connected by this connection, and that is still so.
+   */
+  boolean isConfirmed(Catalog seen) {
+    return isAnnounced
+        && presence.isHeld(name.cluster(), name.instance())
+        && seen.connection(name.cluster(), name.instance()).filter(connection::equals).isPresent();
+  }
+
   void withdraw() {
     if (isAnnounced) {
       isAnnounced = false;

@@ -60,7 +60,11 @@ public final class AgentSession {
   /** The agent's newest status, until it is stored. */
   private final AtomicReference<@Nullable AgentStatus> status = new AtomicReference<>();
 
+  private final long openedNanos;
   private long heartbeatNanos;
+
+  /** Whether the last heartbeat has confirmed the connection. */
+  private boolean hasConfirmed;
 
   /** Whether a task was not sent. The next heartbeat tries it again. */
   private boolean isDelayed;
@@ -78,7 +82,8 @@ public final class AgentSession {
       Duration heartbeat) {
     this.host = store.host();
     this.signals = new Mailbox<>(host, Integer.MAX_VALUE);
-    this.heartbeatNanos = host.nanoTime();
+    this.openedNanos = host.nanoTime();
+    this.heartbeatNanos = openedNanos;
     this.secrets = secrets;
     this.store = store;
     this.records = records;
@@ -195,6 +200,12 @@ public final class AgentSession {
       if (!disowned.isEmpty()) {
         admit(disowned);
       }
+      if (!hasConfirmed && isConfirmed(store.latest())) {
+        beat();
+        if (isDelayed) {
+          signals.offer(General.RETRY);
+        }
+      }
       tell(due);
       due = new ArrayList<>(List.of(next()));
       due.addAll(signals.drain());
@@ -236,11 +247,34 @@ public final class AgentSession {
         return General.ENDED;
       }
       heartbeatNanos = host.nanoTime();
-      link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true)));
+      beat();
       if (isDelayed) {
         return General.RETRY;
       }
     }
+  }
+
+  private boolean isConfirmed(Catalog seen) {
+    return records.hasIncarnation() && records.isConfirmed(seen);
+  }
+
+  private void beat() {
+    // Taken before the check, so that a pause of this process cannot make the check look newer.
+    long ageMillis = Duration.ofNanos(host.nanoTime() - openedNanos).toMillis();
+    hasConfirmed = isConfirmed(store.latest());
+    link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true, hasConfirmed ? ageMillis : null)));
+  }
+
+  /**
+   * Managers may give such a task up until the store has the connection, and its agent would not
+   * learn that in time. The agent also needs a confirmation before it may start the task.
+   */
+  private boolean awaitsConfirmation(Catalog catalog, Task task) {
+    return task.limits().lostAfterSeconds() != null
+        && !task.isRunning()
+        && !task.progress().isToStop()
+        && records.hasIncarnation()
+        && !(hasConfirmed && isConfirmed(catalog));
   }
 
   private void tell(List<Signal> due) {
@@ -281,7 +315,9 @@ public final class AgentSession {
     for (Task task : candidates) {
       String id = task.id();
       TaskStatus desired = task.progress().desiredStatus();
-      if (told.get(id) != desired) {
+      if (told.get(id) != desired && awaitsConfirmation(catalog, task)) {
+        isDelayed = true;
+      } else if (told.get(id) != desired) {
         try {
           messages
               .of(task)

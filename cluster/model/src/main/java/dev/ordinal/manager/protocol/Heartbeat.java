@@ -1,6 +1,14 @@
 package dev.ordinal.manager.protocol;
 
-/** A sign of life. Agents that receive nothing for a while reconnect. */
-public record Heartbeat(boolean healthy) {
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sign of life. Agents that receive nothing for a while reconnect.
+ *
+ * @param ordinalConfirmedMillis how long this connection had been open when its manager saw that
+ *     the store has the instance as connected by it; null: it did not see that. Only Ordinal's
+ *     agent gets it
+ */
+public record Heartbeat(boolean healthy, @Nullable Long ordinalConfirmedMillis) {
   public static final String TYPE = "HeartbeatMessage";
 }

@@ -71,12 +71,18 @@ enum MachineRule {
     }
   },
 
-  /** An agent stops a container only if the store says so, or an essential one does not run. */
+  /**
+   * An agent stops a container only if the store says so, if an essential one does not run, or if
+   * the task has a time after which it is lost.
+   */
   ASKED {
     @Override
     Optional<String> signaled(SimulatedContainer container, Evidence seen) {
       boolean isWanted =
-          seen.task(container).filter(task -> !task.progress().isToStop()).isPresent();
+          seen.task(container)
+              .filter(
+                  task -> !task.progress().isToStop() && task.limits().lostAfterSeconds() == null)
+              .isPresent();
       boolean isWhole =
           container.task().containers().stream()
               .filter(PayloadMessage.OfContainer::essential)

@@ -103,11 +103,15 @@ public final class SimulatedContainer implements RunningContainer {
 
   @Override
   public void stop() {
+    stop(
+        Duration.ofSeconds(
+            Objects.requireNonNullElse(definition.stopTimeout(), STOP_TIMEOUT_SECONDS)));
+  }
+
+  @Override
+  public void stop(Duration timeout) {
     if (exit == null) {
       engine.tell(ContainerEvent.Kind.SIGNALED, this);
-      Duration timeout =
-          Duration.ofSeconds(
-              Objects.requireNonNullElse(definition.stopTimeout(), STOP_TIMEOUT_SECONDS));
       if (!engine.has(SimulatedEngine.Defect.IGNORES_SIGNALS)) {
         timers.add(engine.after(script.stopTime(), () -> exit(script.stopCode())));
       }

@@ -81,15 +81,36 @@ final class NodeAgent implements AutoCloseable {
       }
       ready.countDown();
       return agent.refusal().get();
-    } catch (UnknownHostException | ExecutionException | RuntimeException failure) {
+    } catch (IOException | ExecutionException | RuntimeException failure) {
       return Complaint.words(failure);
     }
   }
 
   /** DNS publishes IP addresses, also for a machine that has joined by its name. */
-  private Map<String, String> address() throws UnknownHostException {
-    return Map.of(
-        Traffic.ADDRESS, InetAddress.getByName(settings.endpoints().host()).getHostAddress());
+  private Map<String, String> address() throws IOException {
+    Path last = data.resolve("address");
+    String known = Files.exists(last) ? Files.readString(last) : "";
+    try {
+      String address = InetAddress.getByName(settings.endpoints().host()).getHostAddress();
+      if (!address.equals(known)) {
+        remember(last, address);
+      }
+      return Map.of(Traffic.ADDRESS, address);
+    } catch (UnknownHostException unresolved) {
+      // A machine that is cut off has no resolver, and its agent must still stop tasks.
+      if (known.isEmpty() || !AgentOptions.hasTasksToFence(data)) {
+        throw unresolved;
+      }
+      return Map.of(Traffic.ADDRESS, known);
+    }
+  }
+
+  private static void remember(Path file, String address) {
+    try {
+      Files.writeString(file, address);
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("the address of this machine cannot be saved");
+    }
   }
 
   @Override

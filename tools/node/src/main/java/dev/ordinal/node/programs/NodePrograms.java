@@ -1,5 +1,6 @@
 package dev.ordinal.node.programs;
 
+import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.console.Console;
@@ -51,6 +52,11 @@ public final class NodePrograms implements AutoCloseable {
    * removed.
    */
   public boolean start() throws IOException, InterruptedException {
+    // A server waits for a majority below, and its agent may have to stop tasks meanwhile.
+    Optional<NodeAgent> early =
+        settings.agent() && AgentOptions.hasTasksToFence(folder.agent())
+            ? Optional.of(startAgent())
+            : Optional.empty();
     if (!enrolment.awaitMember()) {
       return false;
     }
@@ -61,11 +67,15 @@ public final class NodePrograms implements AutoCloseable {
       Console _ = plane.serveConsole(console());
     }
     if (settings.agent()) {
-      NodeAgent agent = new NodeAgent(folder, enrolment::managers);
-      stops.push(agent::close);
-      agent.awaitReady();
+      (early.isPresent() ? early.get() : startAgent()).awaitReady();
     }
     return true;
+  }
+
+  private NodeAgent startAgent() throws IOException {
+    NodeAgent agent = new NodeAgent(folder, enrolment::managers);
+    stops.push(agent::close);
+    return agent;
   }
 
   private Manager.Settings manager() {
