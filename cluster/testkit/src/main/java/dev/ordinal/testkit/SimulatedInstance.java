@@ -95,6 +95,11 @@ public final class SimulatedInstance {
 
   /** Kills the agent. Its manager notices that at once, and its containers keep running. */
   public void crashAgent() {
+    killAgent();
+    engine.running().forEach(SimulatedContainer::leaveUnattended);
+  }
+
+  private void killAgent() {
     if (isRunning()) {
       loop.announce(agent + " crashes");
       agent.kill();
@@ -106,7 +111,7 @@ public final class SimulatedInstance {
     if (!isOn) {
       throw new IllegalStateException(name() + " is off; call powerOn()");
     }
-    crashAgent();
+    killAgent();
     loop.announce(agent + " restarts");
     agent = startAgent();
   }
@@ -115,6 +120,7 @@ public final class SimulatedInstance {
   public void freezeAgent(Duration duration) {
     fault("has a frozen agent", duration, agent::thaw);
     agent.freeze();
+    engine.running().forEach(SimulatedContainer::leaveUnattended);
   }
 
   /** Lets no message pass between it and the managers. Both sides notice that within 45 s. */

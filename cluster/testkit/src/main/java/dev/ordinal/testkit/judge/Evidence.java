@@ -58,8 +58,20 @@ final class Evidence {
     return runs(task).stream().filter(each -> each.definition().name().equals(container)).toList();
   }
 
-  /** Whether its instance was deregistered by force. Its agent learns that only later. */
+  /** Whether the managers have given its task up, because its agent stayed away. */
+  boolean isLost(SimulatedContainer container) {
+    return task(container).stream()
+        .flatMap(task -> task.progress().containers().stream())
+        .anyMatch(
+            row -> row.exitCode() == null && String.valueOf(row.reason()).startsWith(Task.CUT_OFF));
+  }
+
+  /** Whether it may run although the store has given it up, because its agent could not know. */
   boolean isOrphan(SimulatedContainer container) {
+    return isDeregistered(container) || (container.wasUnattended() && isLost(container));
+  }
+
+  private boolean isDeregistered(SimulatedContainer container) {
     // The manager gives the tasks up first, and the instance in a later transaction.
     return task(container)
         .map(Task::instanceId)

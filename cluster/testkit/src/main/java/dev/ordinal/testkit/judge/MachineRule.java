@@ -161,7 +161,7 @@ enum MachineRule {
 
   private static Optional<String> wrongCode(
       Container row, List<SimulatedContainer> runs, Evidence seen) {
-    if (runs.isEmpty() || seen.isOrphan(runs.getLast())) {
+    if (runs.isEmpty() || seen.isOrphan(runs.getLast()) || seen.isLost(runs.getLast())) {
       return Optional.empty();
     }
     return runs.getLast()
