@@ -14,6 +14,7 @@ import dev.ordinal.terminal.Within;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,8 @@ public final class AgentOptions {
       names = "--gpus",
       split = ",",
       paramLabel = "ID",
-      description = "The GPUs for tasks, as 'nvidia-smi -L' shows their UUIDs. Default: none.")
+      description =
+          "The GPUs for tasks: all, or the indexes or UUIDs that 'nvidia-smi -L' shows. Default: none.")
   private List<String> gpus = List.of();
 
   @Option(
@@ -123,6 +125,14 @@ public final class AgentOptions {
     if (gpuModel != null && gpus.isEmpty()) {
       throw new IllegalArgumentException("--gpu-model needs --gpus");
     }
+    GpuOffer.checkForm(gpus);
+  }
+
+  /** Throws {@link IllegalArgumentException} unless this machine has the GPUs of a new instance. */
+  public void checkGpus() throws InterruptedException {
+    if (!gpus.isEmpty()) {
+      GpuOffer _ = GpuOffer.of(gpus, GpuInventory.detect(), List.of());
+    }
   }
 
   String size() {
@@ -138,18 +148,17 @@ public final class AgentOptions {
   public Agent agent(
       ManagerClient manager, String cluster, Path folder, Map<String, String> defaults)
       throws InterruptedException {
+    Agent.Machine machine = machine(cluster, folder, defaults);
+    boolean hasGpus = !gpus.isEmpty();
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
     OutputStore output =
         new OutputStore(folder.resolve("logs"), OutputLimits.ofMib(logContainerMib, logTotalMib));
     ContainerRuntime runtime =
         docker
-            ? new DockerRuntime(Optional.ofNullable(network), patience, imagePull, folder, output)
-            : new ProcessRuntime(folder.resolve("tasks"), patience, output);
-    return new Agent(
-        manager,
-        new Agent.Machine(cluster, cpu, memory, allAttributes(defaults), gpus),
-        runtime,
-        identity(folder));
+            ? new DockerRuntime(
+                Optional.ofNullable(network), patience, imagePull, folder, output, hasGpus)
+            : new ProcessRuntime(folder.resolve("tasks"), patience, output, hasGpus);
+    return new Agent(manager, machine, runtime, identity(folder));
   }
 
   private static Identity identity(Path folder) {
@@ -161,21 +170,40 @@ public final class AgentOptions {
     return identity(folder).readNote().isPresent();
   }
 
-  private List<Attribute> allAttributes(Map<String, String> defaults) throws InterruptedException {
+  private Agent.Machine machine(String cluster, Path folder, Map<String, String> defaults)
+      throws InterruptedException {
     Map<String, String> all = new LinkedHashMap<>(defaults);
     all.putAll(attributes);
     if (gpuModel != null) {
       all.put(Gpu.MODEL, gpuModel);
-    } else if (!gpus.isEmpty() && !all.containsKey(Gpu.MODEL)) {
-      GpuModel.detect(gpus)
-          .ifPresentOrElse(
-              model -> all.put(Gpu.MODEL, model),
-              () ->
-                  System.err.println(
-                      "nvidia-smi names no single model for the GPUs; set --gpu-model"));
     }
-    return all.entrySet().stream()
-        .map(each -> Attribute.of(each.getKey(), each.getValue()))
-        .toList();
+    List<String> offered = gpus.isEmpty() ? List.of() : offerGpus(identity(folder), all);
+    return new Agent.Machine(
+        cluster,
+        cpu,
+        memory,
+        all.entrySet().stream().map(each -> Attribute.of(each.getKey(), each.getValue())).toList(),
+        offered);
+  }
+
+  /** Returns their IDs, and adds their model to the attributes. */
+  private List<String> offerGpus(Identity identity, Map<String, String> all)
+      throws InterruptedException {
+    GpuInventory found = GpuInventory.detect();
+    boolean isAll = gpus.contains(GpuOffer.ALL);
+    // An agent of 0.4.0 or older has kept no list.
+    List<String> before =
+        identity.readGpus().orElse(identity.read().isPresent() && !isAll ? gpus : List.of());
+    GpuOffer offer = GpuOffer.of(gpus, found, before);
+    identity.writeGpus(isAll ? offer.ids() : gpus);
+    found.model(offer.ids()).ifPresent(model -> all.putIfAbsent(Gpu.MODEL, model));
+    List<String> warnings = new ArrayList<>(offer.warning().stream().toList());
+    if (!all.containsKey(Gpu.MODEL)) {
+      warnings.add("nvidia-smi names no single model for the GPUs; set --gpu-model");
+    }
+    if (!warnings.isEmpty()) {
+      System.err.println(String.join("; ", warnings));
+    }
+    return offer.ids();
   }
 }

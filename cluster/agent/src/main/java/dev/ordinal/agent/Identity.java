@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ public final class Identity {
 
   private static final String MACHINE = "machine";
   private static final String NOTE = "fence";
+  private static final String GPUS = "gpus";
 
   private final Optional<Path> file;
   private final Path hardwareId;
@@ -75,6 +77,21 @@ public final class Identity {
   /** A further file that belongs to this instance; empty: it has no files. */
   Optional<Path> sibling(String extension) {
     return file.map(own -> own.resolveSibling(own.getFileName() + "." + extension));
+  }
+
+  /** The IDs of the GPUs that the last agent was given; empty: they are not known. */
+  Optional<List<String>> readGpus() {
+    return sibling(GPUS).flatMap(Identity::text).map(text -> text.lines().toList());
+  }
+
+  void writeGpus(List<String> ids) {
+    try {
+      if (file.isPresent() && !readGpus().equals(Optional.of(ids))) {
+        replace(sibling(GPUS).orElseThrow(), String.join("\n", ids));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + sibling(GPUS).orElseThrow(), e);
+    }
   }
 
   /** What the last agent has left for this one; empty: nothing. */

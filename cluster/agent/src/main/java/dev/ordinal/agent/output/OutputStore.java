@@ -2,21 +2,18 @@ package dev.ordinal.agent.output;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,10 +30,11 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
   /** By task and container; null until the folder was read. */
   private @Nullable Map<String, Map<String, ContainerLog>> logs;
 
-  /** Creates and reads nothing yet. */
+  /** Creates and reads nothing yet, but closes the folder of an older agent to other users. */
   public OutputStore(Path folder, OutputLimits limits) {
     this.folder = folder.toAbsolutePath();
     this.limits = limits;
+    PrivateFolders.close(this.folder);
   }
 
   /** With the default limits, in a hidden subfolder of {@code parent}. */
@@ -120,8 +118,8 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
   private Map<String, Map<String, ContainerLog>> logs() {
     if (logs == null) {
       logs = new LinkedHashMap<>();
-      for (Path task : subfolders(folder)) {
-        subfolders(task).forEach(container -> load(task, container));
+      for (Path task : PrivateFolders.subfolders(folder)) {
+        PrivateFolders.subfolders(task).forEach(container -> load(task, container));
       }
     }
     return logs;
@@ -133,16 +131,6 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
     } catch (IOException | UncheckedIOException e) {
       LOG.atWarn().addKeyValue("folder", container).setCause(e).log("output cannot be read");
     }
-  }
-
-  /** The oldest first. */
-  private static List<Path> subfolders(Path parent) {
-    File[] found = parent.toFile().listFiles(File::isDirectory);
-    return Stream.of(found == null ? new File[0] : found)
-        .map(file -> Map.entry(file.toPath(), file.lastModified()))
-        .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .toList();
   }
 
   OutputLimits limits() {

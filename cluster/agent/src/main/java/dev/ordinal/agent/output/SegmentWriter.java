@@ -14,15 +14,15 @@ final class SegmentWriter implements AutoCloseable {
   /** Creates the files of an empty segment, and points the link {@code output} to the new one. */
   SegmentWriter(Segment segment) throws IOException {
     boolean isNew = segment.length() == 0;
-    Files.createDirectories(segment.folder());
-    this.data = new FileOutputStream(segment.data().toFile(), !isNew);
+    PrivateFolders.create(segment.folder());
+    this.data = PrivateFolders.open(segment.data(), !isNew);
     try {
       if (isNew) {
         Path link = segment.folder().resolve(ContainerLog.LATEST);
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, segment.data().getFileName());
       }
-      this.index = new FileOutputStream(segment.index().toFile(), !isNew);
+      this.index = PrivateFolders.open(segment.index(), !isNew);
     } catch (IOException e) {
       data.close();
       throw e;

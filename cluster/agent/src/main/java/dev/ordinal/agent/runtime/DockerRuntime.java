@@ -5,7 +5,6 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,9 +32,13 @@ public final class DockerRuntime implements ContainerRuntime {
   private final DockerImages images;
   private final OutputStore output;
   private final Path folder;
+  private final boolean hasGpus;
 
   /** The engine's description of itself; null: not asked for yet. */
   private volatile @Nullable JsonNode info;
+
+  /** Null: not looked for yet. */
+  private volatile @Nullable EngineFolders folders;
 
   /**
    * @param network of the engine, for the network modes bridge and awsvpc; empty: its default
@@ -54,6 +57,18 @@ public final class DockerRuntime implements ContainerRuntime {
       ImagePull pull,
       Path folder,
       OutputStore output) {
+    this(network, patience, pull, folder, output, false);
+  }
+
+  /** The same for an instance that may offer GPUs, which other tasks must not see. */
+  public DockerRuntime(
+      Optional<String> network,
+      Duration patience,
+      ImagePull pull,
+      Path folder,
+      OutputStore output,
+      boolean hasGpus) {
+    this.hasGpus = hasGpus;
     this.output = output;
     this.folder = folder;
     this.networks = new DockerNetworks(engine, network);
@@ -98,25 +113,25 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public Optional<String> impairment() throws InterruptedException {
     Optional<String> failure = engine.check().or(() -> DiskSpace.obstacleToWriting(folder));
-    return failure.isPresent()
-        ? failure
-        : engineFolder().map(DiskSpace::of).flatMap(DiskSpace::impairment);
+    return failure.isPresent() ? failure : folders().impairment();
   }
 
   @Override
   public void reclaimDisk() throws InterruptedException {
-    Optional<Path> root = engineFolder();
-    if (root.isPresent()) {
-      images.reclaim(() -> DiskSpace.of(root.get()).isShort());
-    }
+    images.reclaim(folders()::isShortForImages);
   }
 
-  /** Where the engine has its data; empty: the agent cannot see that. */
-  private Optional<Path> engineFolder() throws InterruptedException {
-    Path root = Path.of(info().path("DockerRootDir").asString(""));
-    return isHere() && root.isAbsolute() && Files.exists(root)
-        ? Optional.of(root)
-        : Optional.empty();
+  private EngineFolders folders() throws InterruptedException {
+    EngineFolders known = folders;
+    if (known == null) {
+      known = isHere() ? EngineFolders.of(info(), Path.of("/")) : EngineFolders.UNSEEN;
+      folders = known;
+    }
+    return known;
+  }
+
+  boolean hasGpus() {
+    return hasGpus;
   }
 
   /** Definitions name a plugin without its tag. */

@@ -72,6 +72,7 @@ final class DockerSandbox implements TaskSandbox {
     ContainerShape shape = prepare();
     try {
       ObjectNode request = shape.of(container, volumes.provide(container, engine));
+      new GpuVariables(task.gpuIds(container.name()), runtime.hasGpus()).setIn(request);
       run(container.name(), DockerLogLimits.apply(request, runtime.info()));
     } catch (Engine.Refused refused) {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());

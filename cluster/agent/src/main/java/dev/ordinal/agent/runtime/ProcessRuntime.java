@@ -3,6 +3,7 @@ package dev.ordinal.agent.runtime;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.ordinal.agent.output.OutputStore;
+import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -11,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +40,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   private final Path folder;
   private final Duration patience;
   private final OutputStore output;
+  private final boolean hasGpus;
   private final ProcessMarks marks = new ProcessMarks();
 
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
@@ -53,9 +56,29 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   /** The same with another place for the output, or other limits. */
   public ProcessRuntime(Path folder, Duration patience, OutputStore output) {
+    this(folder, patience, output, false);
+  }
+
+  /** The same for an instance that may offer GPUs, which other tasks must not see. */
+  public ProcessRuntime(Path folder, Duration patience, OutputStore output, boolean hasGpus) {
+    this.hasGpus = hasGpus;
     this.output = output;
     this.folder = folder;
     this.patience = patience;
+    closeOldFolders(folder);
+  }
+
+  /** Agents up to 0.4.0 let all users read the folders of containers. */
+  private static void closeOldFolders(Path folder) {
+    for (Path task : PrivateFolders.subfolders(folder)) {
+      PrivateFolders.subfolders(task).stream()
+          .filter(home -> Files.exists(home.resolve(ProcessOutput.FILE), LinkOption.NOFOLLOW_LINKS))
+          .forEach(PrivateFolders::close);
+    }
+  }
+
+  boolean hasGpus() {
+    return hasGpus;
   }
 
   @Override

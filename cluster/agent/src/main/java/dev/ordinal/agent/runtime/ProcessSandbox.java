@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.NetworkBinding;
@@ -89,7 +90,7 @@ final class ProcessSandbox implements TaskSandbox {
     List<String> command =
         Stream.concat(settings.entryPoint().stream(), settings.command().stream()).toList();
     try {
-      Path home = Files.createDirectories(folder.resolve(container.name()));
+      Path home = PrivateFolders.create(Files.createDirectories(folder).resolve(container.name()));
       // The agent's files exist before the task can take their names.
       Files.writeString(home.resolve(ProcessFamily.FILE), "");
       String id = ContainerSettings.id(task.arn());
@@ -135,10 +136,8 @@ final class ProcessSandbox implements TaskSandbox {
         variables.put("PORT_" + port.containerPort(), Integer.toString(port.hostPort()));
       }
     }
-    List<String> gpus = task.gpuIds(own.container().name());
-    if (!gpus.isEmpty()) {
-      variables.put("CUDA_VISIBLE_DEVICES", String.join(",", gpus));
-    }
+    variables.putAll(
+        new GpuVariables(task.gpuIds(own.container().name()), runtime.hasGpus()).ofProcess());
     return variables;
   }
 

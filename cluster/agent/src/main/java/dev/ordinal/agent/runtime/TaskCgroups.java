@@ -136,9 +136,17 @@ record TaskCgroups(Kind kind, Path root) {
       }
       case V2 -> Files.deleteIfExists(root.resolve(name(taskId)));
       case SYSTEMD -> {
-        String _ = HostPrograms.run(List.of("systemctl", "stop", parent(taskId)));
-        String _ = HostPrograms.run(List.of("systemctl", "revert", parent(taskId)));
+        for (List<String> command : removal(taskId)) {
+          String _ = HostPrograms.run(command);
+        }
       }
     }
+  }
+
+  /** A reload of systemd would take their GPUs from running containers. */
+  List<List<String>> removal(String taskId) {
+    return List.of(
+        List.of("systemctl", "stop", parent(taskId)),
+        List.of("systemctl", "revert", "--no-reload", parent(taskId)));
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 class ContainerShapeTest {
   private static JsonNode host(PayloadMessage.OfTask task, Optional<String> cgroup)
@@ -66,6 +67,19 @@ class ContainerShapeTest {
         """;
     assertThat(host(task("id", gpus, container("{}")), Optional.empty()).path("DeviceRequests"))
         .containsExactly(json("{'DeviceIDs': ['GPU-a', 'GPU-c'], 'Capabilities': [['gpu']]}"));
+  }
+
+  @Test
+  void aTasksOwnVariableShowsItNoFurtherGpu() {
+    ObjectNode request = json("{'Env': ['A=1', 'NVIDIA_VISIBLE_DEVICES=all']}");
+    new GpuVariables(List.of(), false).setIn(request);
+    assertThat(request).isEqualTo(json("{'Env': ['A=1', 'NVIDIA_VISIBLE_DEVICES=all']}"));
+    new GpuVariables(List.of("1"), true).setIn(request);
+    assertThat(request).isEqualTo(json("{'Env': ['A=1', 'NVIDIA_VISIBLE_DEVICES=1']}"));
+    new GpuVariables(List.of(), true).setIn(request);
+    assertThat(request)
+        .isEqualTo(
+            json("{'Env': ['A=1', 'CUDA_VISIBLE_DEVICES=', 'NVIDIA_VISIBLE_DEVICES=void']}"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.HealthStatus;
@@ -18,6 +19,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,6 +118,31 @@ class ProcessRuntimeIT {
               .formatted(foreign.getLocalPort());
       assertThat(start(fields, command).awaitExit(_ -> {}).fault())
           .isEqualTo(isFault ? MachineFault.INSTANCE : null);
+    }
+  }
+
+  @Test
+  void aProcessWithoutGpusSeesNoneOfItsInstance() throws Exception {
+    runtime = new ProcessRuntime(folder, PATIENCE, OutputStore.in(folder), true);
+    assertThat(outputOf("{'environment': {'CUDA_VISIBLE_DEVICES': '0'}}", "env"))
+        .contains("CUDA_VISIBLE_DEVICES=");
+  }
+
+  @Test
+  void otherUsersCannotReadOutputAlsoOfAnOlderAgent() throws Exception {
+    outputOf("{}", "echo", "secret");
+    List<Path> closed = List.of(folder.resolve(".logs"), folder.resolve("id/main"));
+    assertThat(Files.getPosixFilePermissions(folder.resolve("id/main/output")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    for (Path each : closed) {
+      assertThat(Files.getPosixFilePermissions(each))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+      Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+    new ProcessRuntime(folder, PATIENCE).close();
+    for (Path each : closed) {
+      assertThat(Files.getPosixFilePermissions(each))
+          .isEqualTo(PosixFilePermissions.fromString("rwx------"));
     }
   }
 

@@ -41,6 +41,14 @@ class TaskCgroupsTest {
   }
 
   @Test
+  void theEndOfATaskDoesNotReloadSystemd() {
+    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root).removal("a-b"))
+        .filteredOn(command -> !command.contains("stop"))
+        .isNotEmpty()
+        .allMatch(command -> command.contains("--no-reload"));
+  }
+
+  @Test
   void thereAreNoneWithoutTheControllersOrADriver() throws Exception {
     assertThat(TaskCgroups.of("cgroupfs", root)).isEmpty();
     Files.createFile(root.resolve("cgroup.controllers"));

@@ -73,7 +73,8 @@ final class MachineOptions {
     return dir.folder();
   }
 
-  Setup setup(Role role, String address, List<String> agentOptions) throws IOException {
+  Setup setup(Role role, String address, List<String> agentOptions)
+      throws IOException, InterruptedException {
     boolean runsTasks = agent || role == Role.WORKER;
     if (role == Role.WORKER && !(ports.isEmpty() && replica.isEmpty())) {
       throw new IllegalArgumentException("--port and --replica need --server");
@@ -81,7 +82,7 @@ final class MachineOptions {
       throw new IllegalArgumentException(
           "the arguments %s are for an agent; add --agent".formatted(agentOptions));
     }
-    var _ = AgentOptions.parse(agentOptions);
+    AgentOptions.parse(agentOptions).checkGpus();
     Endpoints endpoints =
         new Endpoints(address, Maps.transformValues(ports, MachineOptions::number));
     return new Setup(
