@@ -62,7 +62,7 @@ public final class AgentOptions {
       split = ",",
       paramLabel = "ID",
       description =
-          "The GPUs for tasks: all, or the indexes or UUIDs that 'nvidia-smi -L' shows. Default: none.")
+          "The GPUs for tasks: all, or indexes or UUIDs from 'nvidia-smi -L'. Default: none.")
   private List<String> gpus = List.of();
 
   @Option(

@@ -65,6 +65,17 @@ class MachineFaultTest {
   }
 
   @Test
+  void anEarlierTrialDoesNotClearAGpu() {
+    cluster.taskBehavior(_ -> TaskBehavior.failsToStart("no such command"));
+    run(2);
+    instance.engine().breakGpu("0");
+    run(2);
+    assertThat(cluster.tasks())
+        .flatMap(MachineFault::of)
+        .containsExactly(new MachineFault.Gpus(List.of("0")));
+  }
+
+  @Test
   void aSilentRegistryIsToBlame() {
     instance.engine().impair(SimulatedEngine.Defect.FAILS_PULLS);
     run(0);

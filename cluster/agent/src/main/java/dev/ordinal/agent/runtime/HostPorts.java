@@ -37,7 +37,7 @@ final class HostPorts {
     return new Given(
         bindings,
         bindings.stream()
-            .filter(each -> each.protocol().equals("tcp") && !own.contains(each.hostPort()))
+            .filter(each -> "tcp".equals(each.protocol()) && !own.contains(each.hostPort()))
             .map(NetworkBinding::hostPort)
             .filter(HostPorts::isHeld)
             .findFirst());

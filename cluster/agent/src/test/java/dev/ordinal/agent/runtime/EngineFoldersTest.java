@@ -10,13 +10,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 class EngineFoldersTest {
-  private static final String INFO =
-      """
-      {'DockerRootDir': '/docker', 'Driver': 'overlayfs', 'Containerd': {'Address': '%s'},
-       'DriverStatus': [['driver-type', 'io.containerd.snapshotter.v1']]}
-      """;
+  private static JsonNode info(String address) {
+    return json(
+        """
+        {'DockerRootDir': '/docker', 'Driver': 'overlayfs', 'Containerd': {'Address': '%s'},
+         'DriverStatus': [['driver-type', 'io.containerd.snapshotter.v1']]}
+        """
+            .formatted(address));
+  }
 
   @TempDir private Path machine;
 
@@ -50,7 +54,7 @@ class EngineFoldersTest {
     write("proc/3/cmdline", String.join("\0", "containerd", "--config", "/b.toml"));
     write("b.toml", "root = '/b'\n[debug]\n  address = '/d'\n[grpc]\n  address = '/run/b.sock'\n");
 
-    EngineFolders found = EngineFolders.of(json(INFO.formatted(address)), machine);
+    EngineFolders found = EngineFolders.of(info(address), machine);
 
     assertThat(found.images()).map(Path::getParent).containsOnly(machine.resolve(folder));
     assertThat(found.others()).containsExactly(machine.resolve("docker"));
