@@ -32,6 +32,11 @@ public final class RequestLoop implements AutoCloseable {
   /** Time alone can end a wait or begin a reservation, so a queue is looked at this often. */
   private static final Duration LOOK = Duration.ofSeconds(1);
 
+  /** A long queue that does not change is looked at less often, and takes a percent of a core. */
+  private static final int LOOK_FACTOR = 100;
+
+  private static final Duration LOOK_MAX = Duration.ofSeconds(10);
+
   private final Engine engine;
   private final Host host;
   private final Mailbox<Boolean> alarm;
@@ -76,21 +81,27 @@ public final class RequestLoop implements AutoCloseable {
 
   private void run() {
     long lookedNanos = host.nanoTime();
+    Duration look = LOOK;
     try {
       while (true) {
-        Boolean _ = active.isEmpty() ? alarm.take() : alarm.poll(LOOK);
-        if (due.isEmpty() || host.nanoTime() - lookedNanos >= LOOK.toNanos()) {
+        Boolean _ = active.isEmpty() ? alarm.take() : alarm.poll(look);
+        if (due.isEmpty() || host.nanoTime() - lookedNanos >= look.toNanos()) {
           lookedNanos = host.nanoTime();
           due.addAll(active.keySet());
         }
         long begun = host.processorNanos();
         List.copyOf(due).forEach(this::pass);
-        long rest = (host.processorNanos() - begun) * REST_FACTOR;
-        host.sleep(Duration.ofNanos(Math.clamp(rest, REST_MIN.toNanos(), LOOK.toNanos())));
+        long cost = host.processorNanos() - begun;
+        look = between(LOOK, cost * LOOK_FACTOR, LOOK_MAX);
+        host.sleep(between(REST_MIN, cost * REST_FACTOR, LOOK));
       }
     } catch (InterruptedException closed) {
       // Nothing is left to do.
     }
+  }
+
+  private static Duration between(Duration least, long nanos, Duration most) {
+    return Duration.ofNanos(Math.clamp(nanos, least.toNanos(), most.toNanos()));
   }
 
   private void pass(String cluster) {
@@ -104,7 +115,7 @@ public final class RequestLoop implements AutoCloseable {
         LOG.atWarn()
             .addKeyValue("cluster", cluster)
             .setCause(failure)
-            .log("the waiting tasks of RunTask could not be served; next attempt in a second");
+            .log("the waiting tasks of RunTask could not be served; the next pass tries again");
       }
     }
   }

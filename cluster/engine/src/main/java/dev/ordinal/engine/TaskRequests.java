@@ -211,7 +211,7 @@ public final class TaskRequests {
         unplaced.keySet().removeAll(present);
         return new Started(List.copyOf(present), List.copyOf(unplaced.values()));
       }
-      if (open.getFirst().where() instanceof Where.Best) {
+      if (competesWithQueue(open.getFirst())) {
         leaveRoomForQueue(round, template);
       }
       // If another request with this token takes the first ID, none of these tasks may start.
@@ -225,6 +225,14 @@ public final class TaskRequests {
       }
       round.finish().forEach(result -> note(result, open, unplaced));
     }
+  }
+
+  /** A task that fits nowhere takes nothing from a long queue, and need not read it. */
+  private boolean competesWithQueue(NewTask task) {
+    String cluster = task.template().cluster();
+    return task.where() instanceof Where.Best
+        && UnplacedRows.hasWaiting(engine.store().latest(), cluster)
+        && engine.round(cluster).leaveToOthers(WorkItem.of(task)).isEmpty();
   }
 
   /** Counts the room as taken that waiting tasks of the same or a higher rank are about to get. */

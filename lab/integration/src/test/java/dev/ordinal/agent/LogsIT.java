@@ -192,6 +192,34 @@ class LogsIT {
   }
 
   @Test
+  void followingATaskThatWaitsForRoomShowsItsOutputLater() throws Exception {
+    cluster.define("late", "echo here");
+    String task =
+        cluster
+            .ecs()
+            .run(
+                """
+                {'taskDefinition': 'late', 'launchType': 'FARGATE',
+                 'placementConstraints':
+                   [{'type': 'memberOf', 'expression': 'attribute:go exists'}]}
+                """);
+    LogReader reader = cluster.open(of(task).following());
+    assertThat(next(reader)).contains("waits for room");
+    String instance =
+        cluster
+            .ecs()
+            .call("ListContainerInstances", "{}")
+            .at("/containerInstanceArns/0")
+            .asString();
+    cluster
+        .ecs()
+        .call(
+            "PutAttributes",
+            "{'attributes': [{'name': 'go', 'targetId': '%s'}]}".formatted(instance));
+    assertThat(LoggingCluster.all(reader)).contains("STDOUT here\n");
+  }
+
+  @Test
   void anOldAgentIsNamed() {
     cluster.ecs().call("CreateCluster", "{'clusterName': 'old'}");
     try (FakeInstance _ = new FakeInstance(cluster.manager().port(), "old", "")) {

@@ -2,6 +2,7 @@ package dev.ordinal.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.manager.testing.TestManager;
 import java.net.URI;
@@ -79,6 +80,33 @@ class AwsSdkIT {
         ecs.describeTasks(request -> request.tasks(started.taskArn())).tasks().getFirst();
     assertThat(stopped.stoppedReason()).isEqualTo("done");
     assertThat(stopped.containers().getFirst().exitCode()).isEqualTo(137);
+  }
+
+  @Test
+  void aFargateTaskWaitsForRoom() {
+    ecs.createCluster(request -> request.clusterName("empty"));
+    ecs.registerTaskDefinition(request ->
+        request
+            .family("app")
+            .containerDefinitions(
+                ContainerDefinition.builder().name("app").image("any").memory(100).build()));
+    Task waiting =
+        ecs.runTask(request -> request.cluster("empty").taskDefinition("app").launchType("FARGATE"))
+            .tasks()
+            .getFirst();
+    assertThat(waiting.lastStatus()).isEqualTo("PROVISIONING");
+    assertThat(waiting.containerInstanceArn()).isNull();
+
+    manager.addInstance("empty", "t2.micro", "us-east-1a");
+    Task running =
+        await()
+            .until(
+                () ->
+                    ecs.describeTasks(request -> request.cluster("empty").tasks(waiting.taskArn()))
+                        .tasks()
+                        .getFirst(),
+                task -> task.lastStatus().equals("RUNNING"));
+    assertThat(running.createdAt()).isEqualTo(waiting.createdAt());
   }
 
   @Test

@@ -169,6 +169,15 @@ class LookingAroundIT {
   }
 
   @Test
+  void aTaskThatWaitsForRoomIsListedAndExplained() {
+    define("'memory': 1000000");
+    call("RunTask", "'taskDefinition': '%s', 'launchType': 'FARGATE'".formatted(cluster));
+    String task = awaitPending();
+    assertThat(rows("tasks").getFirst()).contains(" PROVISIONING - ");
+    awaitWhy(task, "has waited for", "too little memory", "cluster limits --wait");
+  }
+
+  @Test
   void aMissingSecretIsNamed() {
     createService("'memory': 16, 'secrets': [{'name': 'A', 'valueFrom': 'db-password'}]", 1, "");
     await().until(() -> !rows("tasks", "--status", "stopping").isEmpty());

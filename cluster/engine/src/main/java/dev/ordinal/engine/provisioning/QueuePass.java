@@ -17,7 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Offers waiting units to the engine, in the order of their queue. A long queue has few shapes, so
@@ -28,9 +30,11 @@ public final class QueuePass {
   private final String cluster;
   private final EmptyCluster empty;
   private final Reservations reservations;
+  private final Set<String> holders;
   private final Function<WorkItem, Optional<ItemResult>> engine;
   private final Map<WaitingUnit.Shape, Blocked> withoutRoom = new HashMap<>();
   private final Map<WaitingUnit.Shape, WaitReason> reasons = new HashMap<>();
+  private final Map<WaitingUnit.Shape, Optional<WaitReason>> hopeless = new HashMap<>();
   private final List<Blocked> blocked = new ArrayList<>();
   private final List<Invalid> invalid = new ArrayList<>();
   private int offered;
@@ -56,6 +60,10 @@ public final class QueuePass {
     this.cluster = cluster;
     this.empty = new EmptyCluster(seen, cluster);
     this.reservations = ReservationRows.in(seen, cluster);
+    this.holders =
+        reservations.owners(WaitingUnit.OWNER_PREFIX).stream()
+            .map(owner -> owner.substring(WaitingUnit.OWNER_PREFIX.length()))
+            .collect(Collectors.toSet());
     this.engine = engine;
   }
 
@@ -74,7 +82,7 @@ public final class QueuePass {
   /** Returns what the unit takes from the cluster. */
   private Resources offer(WaitingUnit unit) {
     Blocked known = withoutRoom.get(unit.shape());
-    if (known != null && reservations.of(unit.owner()).isEmpty()) {
+    if (known != null && !holders.contains(unit.name())) {
       blocked.add(new Blocked(unit, known.why(), known.placeable()));
       return Resources.NONE;
     }
@@ -121,7 +129,9 @@ public final class QueuePass {
   /** Returns why the unit would not fit even if nothing else ran. */
   public Optional<WaitReason> neverFits(Blocked one) {
     NoPlace why = one.why();
-    return empty.whyNot(why.need(), why.task().template().rules(), one.unit().rows().size());
+    return hopeless.computeIfAbsent(
+        one.unit().shape(),
+        shape -> empty.whyNot(why.need(), why.task().template().rules(), shape.count()));
   }
 
   /** Returns why the unit waits. It looks at every instance, once for each shape. */

@@ -25,16 +25,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One waiting task, or those that must start together. */
-public record WaitingUnit(List<UnplacedTask> rows) {
+/** One waiting task, or those that must start together. It keeps at hand what orders the queue. */
+public final class WaitingUnit {
   /** The owner of a unit's reservations is this text and the unit's name. */
   public static final String OWNER_PREFIX = Entitlement.RUN_TASK + ":";
 
-  static final Comparator<WaitingUnit> BY_AGE =
-      Comparator.comparingLong(unit -> unit.first().ticket().sequence());
+  static final Comparator<WaitingUnit> BY_AGE = Comparator.comparingLong(unit -> unit.sequence);
 
-  public WaitingUnit {
-    rows = List.copyOf(rows);
+  private final List<UnplacedTask> rows;
+  private final long sequence;
+  private final Entitlement entitlement;
+  private final Shape shape;
+
+  private WaitingUnit(List<UnplacedTask> rows) {
+    UnplacedTask first = rows.getFirst();
+    this.rows = List.copyOf(rows);
+    this.sequence = first.ticket().sequence();
+    this.entitlement = first.task().entitlement();
+    this.shape = new Shape(first.ticket().shape(), rows.size());
   }
 
   /** If a unit has no place, then no other unit of its shape has one. */
@@ -62,6 +70,10 @@ public record WaitingUnit(List<UnplacedTask> rows) {
     return TaskTemplate.id(parts.toString(), 0);
   }
 
+  public List<UnplacedTask> rows() {
+    return rows;
+  }
+
   private UnplacedTask first() {
     return rows.getFirst();
   }
@@ -75,7 +87,7 @@ public record WaitingUnit(List<UnplacedTask> rows) {
   }
 
   public Entitlement entitlement() {
-    return first().task().entitlement();
+    return entitlement;
   }
 
   public Moment since() {
@@ -83,7 +95,7 @@ public record WaitingUnit(List<UnplacedTask> rows) {
   }
 
   Shape shape() {
-    return new Shape(first().ticket().shape(), rows.size());
+    return shape;
   }
 
   /** Whether no task has left the queue or changed. */

@@ -62,7 +62,8 @@ class ProvisioningApiTest {
     }
     ecs.call(
         "PutClusterCapacityProviders",
-        "{'cluster': 'default', 'capacityProviders': ['ENABLED', 'DISABLED'], 'defaultCapacityProviderStrategy': []}");
+        "{'cluster': 'default', 'capacityProviders': ['ENABLED', 'DISABLED'],"
+            + " 'defaultCapacityProviderStrategy': []}");
 
     assertThat(List.of(ecs.run("c256", ""), runOn("FARGATE_SPOT"), runOn("ENABLED")))
         .allSatisfy(answer -> {
@@ -75,11 +76,10 @@ class ProvisioningApiTest {
 
     ecs.limit(true, 60, 10);
     assertThat(field(runWith(""), "lastStatus")).containsExactly("PROVISIONING");
-    String start = "{'taskDefinition': 'c256', 'containerInstances': ['%s']}";
-    assertThat(
-            ecs.call("StartTask", start.formatted(cluster.instances().getFirst().id()))
-                .path("failures"))
-        .hasSize(1);
+    String start =
+        "{'taskDefinition': 'c256', 'containerInstances': ['%s']}"
+            .formatted(cluster.instances().getFirst().id());
+    assertThat(ecs.call("StartTask", start).path("failures")).hasSize(1);
     assertThat(ecs.waiting()).isEqualTo(4);
   }
 
@@ -88,9 +88,14 @@ class ProvisioningApiTest {
     String id =
         ecs.one(
             "c256",
-            ", 'startedBy': 'me', 'overrides': {'cpu': '300', 'containerOverrides': [{'name': 'c256', 'command': ['go']}]}"
-                + ", 'tags': [{'key': 'ordinal:time-limit', 'value': '1h'}, {'key': 'ordinal:lost-after', 'value': '2m'},"
-                + " {'key': 'ordinal:share', 'value': 'team'}]");
+            """
+            , 'startedBy': 'me',
+            'overrides': {'cpu': '300',
+              'containerOverrides': [{'name': 'c256', 'command': ['go']}]},
+            'tags': [{'key': 'ordinal:time-limit', 'value': '1h'},
+              {'key': 'ordinal:lost-after', 'value': '2m'},
+              {'key': 'ordinal:share', 'value': 'team'}]
+            """);
     JsonNode waiting = ecs.describe(id);
     assertThat(waiting.path("desiredStatus").asString()).isEqualTo("RUNNING");
     assertThat(waiting.has("containerInstanceArn")).isFalse();
@@ -132,9 +137,12 @@ class ProvisioningApiTest {
   void overridesOfTheLargestSizeSurviveTheWait() {
     ecs.call(
         "RegisterTaskDefinition",
-        "{'family': 'pair', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 10}, {'name': 'b', 'image': 'i', 'memory': 10}]}");
-    String overrides = ", 'overrides': {'containerOverrides': [{'name': 'a', 'command': ['%s']}]}";
-    String id = ecs.one("pair", overrides.formatted("x".repeat(8_160)));
+        "{'family': 'pair', 'containerDefinitions': [{'name': 'a', 'image': 'i', 'memory': 10},"
+            + " {'name': 'b', 'image': 'i', 'memory': 10}]}");
+    String overrides =
+        ", 'overrides': {'containerOverrides': [{'name': 'a', 'command': ['%s']}]}"
+            .formatted("x".repeat(8_160));
+    String id = ecs.one("pair", overrides);
     cluster.addInstance(InstanceSpec.of(256, 100));
     cluster.settle();
     assertThat(ecs.statuses(id)).containsExactly("RUNNING");

@@ -90,7 +90,7 @@ class ProvisioningQueueTest {
         .containsExactlyInAnyOrder("a", "a", "b", "b");
   }
 
-  /** The queue has not seen the room yet, because the request comes in the same instant. */
+  /** The only manager is frozen, so the queue has not used the room yet. */
   @Test
   void aNewRequestPassesOnlyLowerRanks() {
     cluster.addInstance(InstanceSpec.of(512, 100));
@@ -238,10 +238,12 @@ class ProvisioningQueueTest {
   @Test
   void aPassPlansEachShapeOnce() {
     for (int request = 0; request < 6; request++) {
-      String overrides =
-          ", 'overrides': {'containerOverrides': [{'name': '%s', 'command': ['%d']}]}";
       String family = request % 2 == 0 ? "c256" : "c512";
-      ecs.run(family, ", 'count': 10" + overrides.formatted(family, request));
+      String overrides =
+          ", 'overrides': {'containerOverrides': [{'name': '%s', 'command': ['%d']}]}"
+              .formatted(family, request);
+
+      ecs.run(family, ", 'count': 10" + overrides);
     }
     Catalog seen = cluster.catalog();
     Round round = new Engine(cluster.store(), cluster.realm()).round("default");
