@@ -26,6 +26,7 @@ import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.testkit.judge.Judge;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.IdleSkipping;
+import dev.ordinal.testkit.machine.ContainerEvent;
 import dev.ordinal.testkit.store.SimulatedStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -329,6 +330,11 @@ public final class SimulatedCluster implements AutoCloseable {
     return new SimulatedShares(this);
   }
 
+  /** Sets when the tasks of a dead machine end, and how long {@code RunTask} waits. */
+  public SimulatedLimits limits() {
+    return new SimulatedLimits(this);
+  }
+
   /** Starts one more scheduler of services. The ports of all running tasks count as open. */
   public SimulatedScheduler serviceScheduler() {
     return reconcile(
@@ -426,6 +432,11 @@ public final class SimulatedCluster implements AutoCloseable {
     faults.start(List.of(kinds.length == 0 ? Fault.values() : kinds));
   }
 
+  /** Lets no further random fault begin. Those that have begun take their course. */
+  public void stopFaults() {
+    faults.stop();
+  }
+
   /**
    * Stops the random faults, and waits until all faults are over and the store agrees with the
    * machines. What the test itself has crashed or powered off stays down.
@@ -452,6 +463,12 @@ public final class SimulatedCluster implements AutoCloseable {
    */
   public void onCommit(Consumer<JournalRecord> listener) {
     journal.onCommit(listener);
+  }
+
+  /** Tells {@code listener} what really happens on the machines. It must not wait. */
+  @Internal
+  public void onContainer(Consumer<ContainerEvent> listener) {
+    machines.listen(listener);
   }
 
   /** A hash of all transactions so far. */

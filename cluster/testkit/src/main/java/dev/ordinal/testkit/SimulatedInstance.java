@@ -95,6 +95,11 @@ public final class SimulatedInstance {
 
   /** Kills the agent. Its manager notices that at once, and its containers keep running. */
   public void crashAgent() {
+    killAgent();
+    engine.running().forEach(SimulatedContainer::leaveUnattended);
+  }
+
+  private void killAgent() {
     if (isRunning()) {
       loop.announce(agent + " crashes");
       agent.kill();
@@ -106,7 +111,7 @@ public final class SimulatedInstance {
     if (!isOn) {
       throw new IllegalStateException(name() + " is off; call powerOn()");
     }
-    crashAgent();
+    killAgent();
     loop.announce(agent + " restarts");
     agent = startAgent();
   }
@@ -115,6 +120,7 @@ public final class SimulatedInstance {
   public void freezeAgent(Duration duration) {
     fault("has a frozen agent", duration, agent::thaw);
     agent.freeze();
+    engine.running().forEach(SimulatedContainer::leaveUnattended);
   }
 
   /** Lets no message pass between it and the managers. Both sides notice that within 45 s. */
@@ -139,7 +145,26 @@ public final class SimulatedInstance {
    */
   public void stopEngine(Duration duration) {
     fault("has no engine", duration, engine.impair(SimulatedEngine.Defect.IS_DOWN));
-    engine.running().forEach(container -> container.exit(POWER_LOST));
+    engine.running().forEach(container -> container.interrupt(POWER_LOST));
+  }
+
+  /**
+   * Makes every start of a container with this GPU fail.
+   *
+   * @param gpu its ID; those of an instance count from 0
+   * @throws IllegalArgumentException if the instance has no such GPU
+   */
+  public void breakGpu(String gpu, Duration duration) {
+    if (!engine.machine().gpus().contains(gpu)) {
+      throw new IllegalArgumentException(
+          "%s has no GPU %s; it has %s".formatted(name(), gpu, engine.machine().gpus()));
+    }
+    fault("has the broken GPU " + gpu, duration, engine.breakGpu(gpu));
+  }
+
+  /** Makes every pull of an image fail, as if the registry did not answer. */
+  public void failPulls(Duration duration) {
+    fault("pulls no image", duration, engine.impair(SimulatedEngine.Defect.FAILS_PULLS));
   }
 
   /** Makes every start fail for lack of space. The agent notices that within 10 s. */
@@ -166,7 +191,7 @@ public final class SimulatedInstance {
       loop.fault(AgentLink.SILENCE_MAX, () -> {});
       uplink.cut();
       agent.kill();
-      engine.running().forEach(container -> container.exit(POWER_LOST));
+      engine.running().forEach(container -> container.interrupt(POWER_LOST));
     }
   }
 

@@ -1,11 +1,21 @@
 package dev.ordinal.agent.life;
 
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Something that has happened to a task. */
 public sealed interface LifeEvent {
   /** The manager wants the task stopped. */
   record StopRequested() implements LifeEvent {}
+
+  /**
+   * The agent has been cut off for too long; see {@link Fence}.
+   *
+   * @param patience the time that is left until all containers must be killed
+   */
+  record CutOff(Duration lostAfter, Duration patience) implements LifeEvent {}
 
   /** The manager knows the task as running, so an earlier agent has dealt with every start. */
   record KnownAsRunning() implements LifeEvent {}
@@ -19,8 +29,13 @@ public sealed interface LifeEvent {
   /** The container has started, or was found as an earlier agent left it. */
   record Started(String container, ContainerStart start) implements LifeEvent {}
 
-  /** The container's image could not be pulled, or the container could not be started. */
-  record Failed(String container, String reason) implements LifeEvent {}
+  /**
+   * The container's image could not be pulled, or the container could not be started.
+   *
+   * @param fault null: the task is to blame
+   */
+  record Failed(String container, String reason, @Nullable MachineFault fault)
+      implements LifeEvent {}
 
   /** The container's health check has a result. */
   record Checked(String container, HealthStatus health) implements LifeEvent {}

@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -23,7 +24,7 @@ record VanishedContainer() implements RunningContainer {
 
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) {
-    return ContainerExit.because("ContainerVanishedError: it ended with an earlier agent");
+    return ContainerExit.vanished(null, "it ended with an earlier agent", 0);
   }
 
   @Override
@@ -33,4 +34,7 @@ record VanishedContainer() implements RunningContainer {
 
   @Override
   public void stop() {}
+
+  @Override
+  public void stop(Duration patience) {}
 }

@@ -182,10 +182,11 @@ class TaskLifePropertyTest {
       switch (action) {
         case LifeAction.Pull(var name) -> {
           box(name).isPulled = !fails;
-          life.observe(fails ? new LifeEvent.Failed(name, "pull") : new LifeEvent.Pulled(name));
+          life.observe(
+              fails ? new LifeEvent.Failed(name, "pull", null) : new LifeEvent.Pulled(name));
         }
         case LifeAction.Start(var name) when fails ->
-            life.observe(new LifeEvent.Failed(name, "no"));
+            life.observe(new LifeEvent.Failed(name, "no", null));
         case LifeAction.Start(var name) -> {
           Box box = box(name);
           box.isRunning = true;
@@ -195,6 +196,8 @@ class TaskLifePropertyTest {
           life.observe(box.started());
         }
         case LifeAction.Stop(var name) -> exit(box(name), 143);
+        case LifeAction.StopWithin _, LifeAction.CancelStart _ ->
+            throw new AssertionError("it is not cut off");
         case LifeAction.Report _ -> throw new AssertionError("reports have no outcome");
       }
     }
@@ -206,6 +209,8 @@ class TaskLifePropertyTest {
           case LifeAction.Pull(var name) -> assertThat(box(name).startedMillis).isNegative();
           case LifeAction.Start(var name) -> checkStart(box(name));
           case LifeAction.Stop(var name) -> checkStop(box(name));
+          case LifeAction.StopWithin _, LifeAction.CancelStart _ ->
+              throw new AssertionError("it is not cut off");
           case LifeAction.Report(var report) -> checkOrder(report);
         }
         if (!(action instanceof LifeAction.Report)) {

@@ -9,8 +9,10 @@ import dev.ordinal.agent.life.LifeAction.Start;
 import dev.ordinal.agent.life.LifeAction.Stop;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +73,33 @@ class TaskLifeTest {
     assertThat(reports.getLast().reason()).isEqualTo("Task failed to start");
     assertThat(reported("app").reason())
         .isEqualTo("DependencyError: needs SUCCESS of container migrate, which exited with code 3");
+  }
+
+  @Test
+  void anInterruptedMigrationHasNotSucceeded() {
+    begin(plan("app", true, new Need("migrate", Until.SUCCESS)), plan("migrate", false));
+    after(started("migrate"));
+
+    assertThat(after(new LifeEvent.Exited("migrate", ContainerExit.interrupted(0, "a reboot", 0))))
+        .isEmpty();
+    assertThat(MachineFault.in(reported("migrate").reason())).contains(MachineFault.INSTANCE);
+    assertThat(reported("app").reason()).endsWith("which was interrupted with code 0");
+  }
+
+  @Test
+  void aCutOffStopsAllContainersAtOnceAndKeepsAnEarlierOutcome() {
+    Duration patience = Duration.ofSeconds(3);
+    begin(plan("app", true), plan("db", false), plan("side", false, new Need("db", Until.START)));
+    after(started("app"), started("db"));
+    after(started("side"));
+    assertThat(after(exited("app", 0, 0))).containsExactly(new Stop("side"));
+
+    assertThat(after(new LifeEvent.CutOff(Duration.ofMinutes(1), patience)))
+        .containsExactly(
+            new LifeAction.StopWithin("db", patience), new LifeAction.StopWithin("side", patience));
+    after(exited("db", 137, 0), exited("side", 137, 0));
+    assertThat(life.isOver()).isTrue();
+    assertThat(reports.getLast().reason()).isNull();
   }
 
   @Test
@@ -135,6 +164,7 @@ class TaskLifeTest {
     assertThat(life.isOver()).isTrue();
     assertThat(reports.getLast().reason()).isNull();
     assertThat(reported("app").reason()).startsWith("ContainerVanishedError");
+    assertThat(MachineFault.in(reported("app").reason())).contains(MachineFault.INSTANCE);
   }
 
   @Test

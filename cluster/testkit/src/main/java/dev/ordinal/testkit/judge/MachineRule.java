@@ -71,12 +71,18 @@ enum MachineRule {
     }
   },
 
-  /** An agent stops a container only if the store says so, or an essential one does not run. */
+  /**
+   * An agent stops a container only if the store says so, if an essential one does not run, or if
+   * the task has a time after which it is lost.
+   */
   ASKED {
     @Override
     Optional<String> signaled(SimulatedContainer container, Evidence seen) {
       boolean isWanted =
-          seen.task(container).filter(task -> !task.progress().isToStop()).isPresent();
+          seen.task(container)
+              .filter(
+                  task -> !task.progress().isToStop() && task.limits().lostAfterSeconds() == null)
+              .isPresent();
       boolean isWhole =
           container.task().containers().stream()
               .filter(PayloadMessage.OfContainer::essential)
@@ -155,7 +161,7 @@ enum MachineRule {
 
   private static Optional<String> wrongCode(
       Container row, List<SimulatedContainer> runs, Evidence seen) {
-    if (runs.isEmpty() || seen.isOrphan(runs.getLast())) {
+    if (runs.isEmpty() || seen.isOrphan(runs.getLast()) || seen.isLost(runs.getLast())) {
       return Optional.empty();
     }
     return runs.getLast()

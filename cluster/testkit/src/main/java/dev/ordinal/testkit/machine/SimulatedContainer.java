@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedContainer implements RunningContainer {
 
   private static final int KILLED = 137;
-  private static final int TERMINATED = 143;
+
   private static final int STOP_TIMEOUT_SECONDS = 30;
 
   private final SimulatedEngine engine;
@@ -32,6 +32,7 @@ public final class SimulatedContainer implements RunningContainer {
   private final List<Timer> timers = new ArrayList<>();
   private Optional<HealthStatus> health;
   private @Nullable ContainerExit exit;
+  private boolean wasUnattended;
 
   /** Completes when it exits or its health changes. */
   private CompletableFuture<Boolean> changed = new CompletableFuture<>();
@@ -73,8 +74,21 @@ public final class SimulatedContainer implements RunningContainer {
 
   /** Ends it now, unless it has ended. */
   public void exit(int code) {
+    end(new ContainerExit(code, null, ranMillis()));
+  }
+
+  /** Lets its machine end it now, unless it has ended. */
+  public void interrupt(int code) {
+    end(ContainerExit.interrupted(code, "the engine or the machine has stopped", ranMillis()));
+  }
+
+  private long ranMillis() {
+    return engine.host().clock().millis() - start.atMillis();
+  }
+
+  private void end(ContainerExit how) {
     if (exit == null) {
-      exit = new ContainerExit(code, null, engine.host().clock().millis() - start.atMillis());
+      exit = how;
       timers.forEach(Timer::cancel);
       engine.tell(ContainerEvent.Kind.EXITED, this);
       wake();
@@ -90,13 +104,17 @@ public final class SimulatedContainer implements RunningContainer {
 
   @Override
   public void stop() {
+    stop(
+        Duration.ofSeconds(
+            Objects.requireNonNullElse(definition.stopTimeout(), STOP_TIMEOUT_SECONDS)));
+  }
+
+  @Override
+  public void stop(Duration timeout) {
     if (exit == null) {
       engine.tell(ContainerEvent.Kind.SIGNALED, this);
-      Duration timeout =
-          Duration.ofSeconds(
-              Objects.requireNonNullElse(definition.stopTimeout(), STOP_TIMEOUT_SECONDS));
       if (!engine.has(SimulatedEngine.Defect.IGNORES_SIGNALS)) {
-        timers.add(engine.after(script.stopTime(), () -> exit(TERMINATED)));
+        timers.add(engine.after(script.stopTime(), () -> exit(script.stopCode())));
       }
       timers.add(engine.after(timeout, () -> exit(KILLED)));
     }
@@ -120,6 +138,15 @@ public final class SimulatedContainer implements RunningContainer {
   @Override
   public boolean hasExited() {
     return exit != null;
+  }
+
+  /** Notes that its agent is dead or frozen, so that nobody can stop it. */
+  public void leaveUnattended() {
+    wasUnattended = true;
+  }
+
+  public boolean wasUnattended() {
+    return wasUnattended;
   }
 
   /** Empty while it runs. */
