@@ -109,7 +109,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, seen);
     boolean together = ApiRequest.orEmpty(asked.tags()).contains(Tags.TOGETHER);
-    if (mayWait(tasks, seen)) {
+    if (mayWait(tasks, seen) && UnplacedRows.isSupported(seen)) {
       return runOrWait(asked, tasks, ids, together);
     }
     TaskRequests.Started started = requests.start(tasks, ids, together);

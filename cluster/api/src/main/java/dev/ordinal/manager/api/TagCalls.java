@@ -1,6 +1,5 @@
 package dev.ordinal.manager.api;
 
-import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
@@ -68,7 +67,6 @@ record TagCalls(ApiContext site) {
       draft.setTags(resource, after);
     } else {
       Entitlement.checkTagChange(resource.kind(), before, after);
-      var _ = LimitTags.of(after); // The launch will read them.
       UnplacedRows.put(draft, row.withTags(after));
     }
   }

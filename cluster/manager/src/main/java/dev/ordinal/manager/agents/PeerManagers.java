@@ -135,7 +135,7 @@ public final class PeerManagers implements AutoCloseable {
 
   private void write(KeyPair own) {
     String key = Base64.getEncoder().encodeToString(own.getPublic().getEncoded());
-    presence.publish(new ManagerAddress(id, url.join().toString(), key, true));
+    presence.publish(new ManagerAddress(id, url.join().toString(), key, true, true));
   }
 
   /** Opens a channel to another manager. */
