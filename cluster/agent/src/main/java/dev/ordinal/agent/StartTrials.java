@@ -65,7 +65,7 @@ final class StartTrials {
         broken.add(trial.getKey());
       }
     }
-    return broken.isEmpty() ? null : new MachineFault.Gpus(broken);
+    return broken.isEmpty() ? null : MachineFault.ofGpus(broken);
   }
 
   private synchronized long begun() {

@@ -23,8 +23,8 @@ final class LimitsVerb extends StoreVerb {
       names = "--lost-after",
       paramLabel = "TIME",
       description =
-          "End a task whose agent has been cut off for this time, such as 5m, or never. It holds for"
-              + " jobs, wishes and RunTask that start from now on. A new cluster has never.")
+          "End a task whose agent has been cut off for this time, such as 5m, or never. It holds"
+              + " for jobs, wishes and RunTask that start from now on. A new cluster has never.")
   private @Nullable String lostAfter;
 
   @Option(

@@ -61,7 +61,7 @@ class MachineFaultTest {
   void onlyTheBrokenGpuIsToBlame() {
     instance.engine().breakGpu("1");
     run(2);
-    assertThat(faults()).containsExactly(new MachineFault.Gpus(List.of("1")));
+    assertThat(faults()).containsExactly(MachineFault.ofGpus(List.of("1")));
   }
 
   @Test
@@ -72,7 +72,7 @@ class MachineFaultTest {
     run(2);
     assertThat(cluster.tasks())
         .flatMap(MachineFault::of)
-        .containsExactly(new MachineFault.Gpus(List.of("0")));
+        .containsExactly(MachineFault.ofGpus(List.of("0")));
   }
 
   @Test

@@ -256,7 +256,7 @@ class DockerRunIT {
     String gpu =
         "{'associations': [{'name': 'GPU-missing', 'type': 'gpu', 'containers': ['main']}]}";
     assertThat(MachineFault.in(run(gpu, container("{}", "true")).ended().last("main").reason()))
-        .contains(new MachineFault.Gpus(List.of("GPU-missing")));
+        .contains(MachineFault.ofGpus(List.of("GPU-missing")));
   }
 
   @Test

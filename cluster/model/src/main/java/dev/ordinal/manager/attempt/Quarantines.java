@@ -68,12 +68,11 @@ public final class Quarantines {
   private static void count(
       List<Quarantine> all, MachineFault fault, Task task, String reason, Moment now) {
     String why = Ascii.truncate(reason, REASON_MAX, "...");
-    switch (fault) {
-      case MachineFault.Instance() -> count(all, new Failure(null, task.id(), why), now);
-      case MachineFault.Registry() ->
-          count(all, new Failure(null, task.taskDefinitionArn(), why), now);
-      case MachineFault.Gpus(List<String> ids) ->
-          ids.stream()
+    switch (fault.kind()) {
+      case INSTANCE -> count(all, new Failure(null, task.id(), why), now);
+      case REGISTRY -> count(all, new Failure(null, task.taskDefinitionArn(), why), now);
+      case GPUS ->
+          fault.gpus().stream()
               .filter(task.gpuIds()::contains)
               .forEach(gpu -> count(all, new Failure(gpu, task.id(), why), now));
     }

@@ -10,54 +10,58 @@ import org.jspecify.annotations.Nullable;
 /**
  * An agent's finding that a container has ended through no fault of its task. It is stored as the
  * end of the container's reason, which every release keeps.
+ *
+ * @param gpus the IDs of the broken GPUs; empty for the other kinds
  */
 @Internal
-public sealed interface MachineFault {
-  /** The instance has interrupted the container, or cannot start any. */
-  MachineFault INSTANCE = new Instance();
+public record MachineFault(Kind kind, List<String> gpus) {
+  public static final MachineFault INSTANCE = new MachineFault(Kind.INSTANCE, List.of());
+  public static final MachineFault REGISTRY = new MachineFault(Kind.REGISTRY, List.of());
 
-  /** The registry of the image did not answer this instance. */
-  MachineFault REGISTRY = new Registry();
+  private static final Pattern GPU_MARK = Pattern.compile(" \\[fault of GPU ([^\\[\\]]+)]$");
 
-  /** See {@link #INSTANCE}. */
-  record Instance() implements MachineFault {}
+  public MachineFault {
+    gpus = List.copyOf(gpus);
+  }
 
-  /** See {@link #REGISTRY}. */
-  record Registry() implements MachineFault {}
+  /** What is at fault. */
+  public enum Kind {
+    /** The instance has interrupted the container, or cannot start any. */
+    INSTANCE,
+    /** The registry of the image did not answer this instance. */
+    REGISTRY,
+    /** The instance starts containers, but none with one of these GPUs. */
+    GPUS
+  }
 
-  /** The instance starts containers, but none with one of these GPUs. */
-  record Gpus(List<String> ids) implements MachineFault {
-    private static final Pattern MARK = Pattern.compile(" \\[fault of GPU ([^\\[\\]]+)]$");
-
-    public Gpus {
-      ids = List.copyOf(ids);
-    }
+  public static MachineFault ofGpus(List<String> ids) {
+    return new MachineFault(Kind.GPUS, ids);
   }
 
   /** Returns the reason of a container that has ended by this fault. */
-  default String mark(String reason) {
+  public String mark(String reason) {
     return reason
-        + switch (this) {
-          case Instance() -> " [fault of the instance]";
-          case Registry() -> " [no answer from the registry]";
-          case Gpus(List<String> ids) -> " [fault of GPU " + String.join(",", ids) + "]";
+        + switch (kind) {
+          case INSTANCE -> " [fault of the instance]";
+          case REGISTRY -> " [no answer from the registry]";
+          case GPUS -> " [fault of GPU " + String.join(",", gpus) + "]";
         };
   }
 
   /** Returns a reason that names no fault, although it may quote a user's text. */
-  static String unmarked(String reason) {
+  public static String unmarked(String reason) {
     return in(reason).isPresent() ? reason + "." : reason;
   }
 
   /** Returns the faults that the containers of a task have ended by. */
-  static List<MachineFault> of(Task task) {
+  public static List<MachineFault> of(Task task) {
     return task.progress().containers().stream()
         .flatMap(each -> in(each.reason()).stream())
         .toList();
   }
 
   /** Returns the fault that the reason of a container names. */
-  static Optional<MachineFault> in(@Nullable String reason) {
+  public static Optional<MachineFault> in(@Nullable String reason) {
     if (reason == null || !reason.endsWith("]")) {
       return Optional.empty();
     } else if (reason.endsWith(INSTANCE.mark(""))) {
@@ -65,9 +69,7 @@ public sealed interface MachineFault {
     } else if (reason.endsWith(REGISTRY.mark(""))) {
       return Optional.of(REGISTRY);
     }
-    Matcher gpus = Gpus.MARK.matcher(reason);
-    return gpus.find()
-        ? Optional.of(new Gpus(List.of(gpus.group(1).split(","))))
-        : Optional.empty();
+    Matcher gpus = GPU_MARK.matcher(reason);
+    return gpus.find() ? Optional.of(ofGpus(List.of(gpus.group(1).split(",")))) : Optional.empty();
   }
 }

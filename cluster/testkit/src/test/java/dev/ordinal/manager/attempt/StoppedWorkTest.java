@@ -18,6 +18,7 @@ import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,8 +139,7 @@ class StoppedWorkTest {
         .isEqualTo(
             new AttemptEnd(
                 EndCause.LIMIT, false, false, "Task exceeded its limit of 30 s of run time"));
-    Moment started = task.progress().startedAt();
-    assertThat(started).isNotNull();
+    Moment started = Objects.requireNonNull(task.progress().startedAt());
     assertThat(Duration.ofMillis(task.stoppedMillis() - started.millis()))
         .isBetween(LIMIT, LIMIT.plusSeconds(3));
   }
