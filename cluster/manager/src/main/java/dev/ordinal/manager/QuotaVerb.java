@@ -21,7 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code ordinal cluster quota}. */
 @Command(name = "quota", description = "Shows or changes the guarantee and the ceiling of a share.")
 final class QuotaVerb extends StoreVerb {
-  private static final String NONE = "none";
 
   @Parameters(paramLabel = "SHARE", description = "Its name.")
   private String share = "";
@@ -62,29 +61,10 @@ final class QuotaVerb extends StoreVerb {
                   : "share %s has no quota, so nothing was removed".formatted(share));
       return 0;
     } else if (sets) {
-      control.setQuota(
-          share,
-          new Quota(
-              changed(before.guarantee(), guarantee, 0),
-              changed(before.ceiling(), ceiling, Resources.NO_LIMIT)));
+      control.setQuota(share, before.changed(guarantee, ceiling));
     }
     print(store.latest(), cluster);
     return 0;
-  }
-
-  private static Resources changed(Resources before, Map<String, String> given, long none) {
-    for (String name : given.keySet()) {
-      if (Stream.of(Resources.Kind.values()).noneMatch(kind -> kind.word().equals(name))) {
-        throw new IllegalArgumentException(
-            "a resource is cpu, memory or gpu, not '%s'".formatted(name));
-      }
-    }
-    return Resources.from(kind ->
-        switch (given.get(kind.word())) {
-          case null -> before.get(kind);
-          case NONE -> none;
-          case String amount -> kind.parse(amount);
-        });
   }
 
   private void print(Catalog seen, String cluster) {
@@ -130,6 +110,6 @@ final class QuotaVerb extends StoreVerb {
             .filter(kind -> amounts.get(kind) != none)
             .map(kind -> kind.withUnit(amounts.get(kind)))
             .collect(Collectors.joining(", "));
-    return text.isEmpty() ? NONE : text;
+    return text.isEmpty() ? "none" : text;
   }
 }

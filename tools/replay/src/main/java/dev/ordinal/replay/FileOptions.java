@@ -1,6 +1,8 @@
 package dev.ordinal.replay;
 
 import dev.ordinal.replay.source.CsvTrace;
+import dev.ordinal.replay.source.SacctTrace;
+import dev.ordinal.replay.source.SwfTrace;
 import dev.ordinal.replay.trace.Pressure;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.Durations;
@@ -8,10 +10,12 @@ import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A trace in CSV files: a picocli mixin. */
+/** A trace in files: a picocli mixin. */
 final class FileOptions {
   @Option(
       names = "--nodes",
@@ -24,8 +28,29 @@ final class FileOptions {
       paramLabel = "FILE",
       description =
           "The tasks, as CSV: name, cpu_milli, memory_mib, num_gpu, gpu_milli, and optionally"
-              + " creation_time, deletion_time, qos, priority, gpu_spec.")
+              + " creation_time, deletion_time, qos, priority, gpu_spec, count, share, precedence,"
+              + " time_limit.")
   private @Nullable Path pods;
+
+  @Option(
+      names = "--swf",
+      paramLabel = "FILE",
+      description =
+          "The jobs, in the Standard Workload Format. Without --nodes they share one pool.")
+  private @Nullable Path swf;
+
+  @Option(
+      names = "--sacct",
+      paramLabel = "FILE",
+      description = "The jobs, as Slurm's 'sacct --parsable2' prints them.")
+  private @Nullable Path sacct;
+
+  @Within.Decimal(min = 1, max = 1000)
+  @Option(
+      names = "--limit-factor",
+      paramLabel = "FACTOR",
+      description = "Give a task without a time limit one of so many times its run time.")
+  private @Nullable Double limitFactor;
 
   @Option(
       names = "--skip",
@@ -53,10 +78,26 @@ final class FileOptions {
   private boolean endless;
 
   Trace read(long seed) throws IOException {
-    if (nodes == null || pods == null) {
+    Trace trace = limitFactor == null ? read() : read().withLimits(limitFactor);
+    return new Pressure(skip, compress, load, endless).applyTo(trace, seed);
+  }
+
+  private Trace read() throws IOException {
+    if (Stream.of(pods, swf, sacct).filter(Objects::nonNull).count() > 1) {
       throw new IllegalArgumentException(
-          "name a trace with --nodes and --pods, or a span of a real cluster with --since");
+          "name the tasks with only one of --pods, --swf and --sacct");
+    } else if (endless && limitFactor != null) {
+      throw new IllegalArgumentException(
+          "--endless removes all time limits; leave --limit-factor out");
+    } else if (swf != null) {
+      return SwfTrace.read(swf, nodes);
+    } else if (nodes != null && sacct != null) {
+      return SacctTrace.read(sacct, nodes);
+    } else if (nodes != null && pods != null) {
+      return CsvTrace.read(nodes, pods);
     }
-    return new Pressure(skip, compress, load, endless).applyTo(CsvTrace.read(nodes, pods), seed);
+    throw new IllegalArgumentException(
+        "name a trace with --nodes and --pods, with --nodes and --sacct, or with --swf,"
+            + " or a span of a real cluster with --since");
   }
 }

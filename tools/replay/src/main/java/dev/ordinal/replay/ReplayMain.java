@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
     version = Verb.VERSION,
     description = {
       "Plays a trace against schedulers on a simulated cluster, and compares them.",
-      "The trace is two CSV files, or a span of a real cluster, which is only read."
+      "The trace is in files, or a span of a real cluster, which is only read."
     })
 public final class ReplayMain extends Verb {
   /** A strong reference keeps the level set. The verb reports errors better than gRPC's log. */
@@ -90,6 +90,7 @@ public final class ReplayMain extends Verb {
   private @Nullable Path page;
 
   @Mixin private FileOptions files = new FileOptions();
+  @Mixin private SharingOptions sharing = new SharingOptions();
   @Mixin private SpanOptions span = new SpanOptions();
 
   private ReplayMain() {}
@@ -163,7 +164,7 @@ public final class ReplayMain extends Verb {
     if (contenders.isEmpty() && runs.isEmpty()) {
       throw usage("there is no scheduler to run; name a Java file, or a shipped one");
     }
-    Player player = new Player(trace, seed, progress);
+    Player player = new Player(trace, sharing.settings(trace), seed, progress);
     contenders.forEach(each -> runs.add(player.play(each.name(), List.of(each))));
     if (compete) {
       runs.add(player.play(COMPETING, contenders));

@@ -31,7 +31,7 @@ public record TaskLimits(@Nullable Long runSeconds, @Nullable Long lostAfterSeco
   /** An agent may need almost so long to turn to another manager. */
   private static final long LOST_AFTER_SECONDS_MIN = 60;
 
-  private static final long SECONDS_MAX = Duration.ofDays(3_650).toSeconds();
+  public static final long SECONDS_MAX = Duration.ofDays(3_650).toSeconds();
 
   public TaskLimits {
     check("a time limit", runSeconds, 1);

@@ -1,6 +1,8 @@
 package dev.ordinal.manager.share;
 
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The limits of a share.
@@ -33,5 +35,29 @@ public record Quota(Resources guarantee, Resources ceiling) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the quota with the amounts that a user has written, by the name of their resource. The
+   * amount {@code none} removes a limit, and the other resources keep theirs.
+   */
+  public Quota changed(Map<String, String> newGuarantee, Map<String, String> newCeiling) {
+    return new Quota(
+        changed(guarantee, newGuarantee, 0), changed(ceiling, newCeiling, Resources.NO_LIMIT));
+  }
+
+  private static Resources changed(Resources before, Map<String, String> given, long none) {
+    for (String name : given.keySet()) {
+      if (Stream.of(Resources.Kind.values()).noneMatch(kind -> kind.word().equals(name))) {
+        throw new IllegalArgumentException(
+            "a resource is cpu, memory or gpu, not '%s'".formatted(name));
+      }
+    }
+    return Resources.from(kind ->
+        switch (given.get(kind.word())) {
+          case null -> before.get(kind);
+          case "none" -> none;
+          case String amount -> kind.parse(amount);
+        });
   }
 }

@@ -25,7 +25,7 @@ record CsvLayout(
   /** The header is among the first so many rows. */
   private static final int HEAD_ROWS = 20;
 
-  private static final char[] SEPARATORS = {',', ';', '\t'};
+  private static final char[] SEPARATORS = {',', ';', '\t', '|'};
 
   /** The first line may tell a spreadsheet the separator, as {@code sep=;} does. */
   private static final String DECLARATION = "sep=";

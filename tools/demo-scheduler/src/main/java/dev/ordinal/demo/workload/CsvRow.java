@@ -1,6 +1,7 @@
 package dev.ordinal.demo.workload;
 
 import de.siegmar.fastcsv.reader.CsvRecord;
+import java.util.List;
 
 /** One row of a {@link CsvTable}, with typed access to its fields. */
 public final class CsvRow {
@@ -60,6 +61,16 @@ public final class CsvRow {
     return fields.getStartingLineNumber();
   }
 
+  /** The names of the table's columns, as the file has them. */
+  public List<String> header() {
+    return layout.header();
+  }
+
+  /** Returns the name by which a column with this title is found. */
+  public static String columnOf(String title) {
+    return CsvLayout.normal(title);
+  }
+
   /** Whether the table has this column. */
   public boolean has(String column) {
     return layout.columns().containsKey(column);
@@ -107,7 +118,8 @@ public final class CsvRow {
     return text(column).isEmpty() ? 0 : (int) integer(column, 0, high);
   }
 
-  MalformedCsvException malformed(String column, String allowed) {
+  /** Returns the error for a field that is not as {@code allowed} says. */
+  public MalformedCsvException malformed(String column, String allowed) {
     return new MalformedCsvException(
         "%s: '%s' is not allowed; it must be %s".formatted(place(column), text(column), allowed));
   }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of a CSV file, as programs write it and as people save it from a spreadsheet. Fields are
- * separated by commas, semicolons or tabs, or as a line {@code sep=} says. Columns are found by
- * name, in any order and letter case; unknown ones, empty rows and a title above the header are
- * ignored. The text is UTF-8, or UTF-16 with a byte order mark. A line that starts with {@code #}
- * is a comment.
+ * separated by commas, semicolons, tabs or vertical bars, or as a line {@code sep=} says. Columns
+ * are found by name, in any order and letter case; unknown ones, empty rows and a title above the
+ * header are ignored. The text is UTF-8, or UTF-16 with a byte order mark. A line that starts with
+ * {@code #} is a comment.
  */
 public final class CsvTable {
   private CsvTable() {}

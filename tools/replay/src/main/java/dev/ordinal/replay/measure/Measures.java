@@ -1,10 +1,12 @@
 package dev.ordinal.replay.measure;
 
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.replay.trace.Resources;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -88,11 +90,7 @@ public final class Measures {
         .forEach((name, own) ->
             schedulers.put(
                 name, new Report.OfScheduler(run.conflicts().getOrDefault(name, 0L), own)));
-    long lost =
-        tasks.stream()
-            .flatMap(TaskHistory::preemptions)
-            .mapToLong(each -> each.held().until() - each.held().from())
-            .sum();
+    Report.Tasks all = tasks(tasks, run.end());
     return new Report.Run(
         run.name(),
         allocation(run, Resources::cpu),
@@ -101,15 +99,20 @@ public final class Measures {
         instancesInUse(run),
         level(waiting.total()),
         run.conflicts().values().stream().mapToLong(count -> count).sum(),
-        seconds(lost),
-        tasks(tasks, run.end()),
+        all.lostSeconds(),
+        all,
         grouped(run, this::reportedClass),
+        grouped(run, Measures::share),
         schedulers);
   }
 
   private String reportedClass(TaskHistory history) {
     String own = history.task().taskClass();
     return largestClasses.contains(own) ? own : OTHER_CLASSES;
+  }
+
+  private static String share(TaskHistory history) {
+    return Objects.requireNonNullElse(history.task().terms().share(), Entitlement.DEFAULT_SHARE);
   }
 
   private Report.Level allocation(RunHistory run, ToLongFunction<Resources> resource) {
@@ -119,7 +122,8 @@ public final class Measures {
         .forEach(each -> capacity.add(each.registered(), resource.applyAsLong(each.capacity())));
     StepFunction.Sum used = new StepFunction.Sum();
     for (TaskHistory each : run.tasks()) {
-      long amount = resource.applyAsLong(each.task().demand().resources());
+      long amount =
+          resource.applyAsLong(each.task().demand().resources()) * each.task().terms().count();
       each.attempts().forEach(attempt -> used.add(attempt.held(), amount));
     }
     return level(used.total().percentOf(capacity.total()));
@@ -130,9 +134,12 @@ public final class Measures {
     run.tasks().stream()
         .flatMap(each -> each.attempts().stream())
         .forEach(attempt ->
-            tasksOn
-                .computeIfAbsent(attempt.instance(), _ -> new StepFunction.Sum())
-                .add(attempt.held(), 1));
+            attempt
+                .instances()
+                .forEach(id ->
+                    tasksOn
+                        .computeIfAbsent(id, _ -> new StepFunction.Sum())
+                        .add(attempt.held(), 1)));
     StepFunction.Sum inUse = new StepFunction.Sum();
     tasksOn.values().forEach(inUse::addWherePositive);
     return level(inUse.total());
@@ -162,6 +169,8 @@ public final class Measures {
         LongStream.of(waits).filter(wait -> wait >= SECOND).count(),
         tasks.stream().filter(TaskHistory::isLeftWaiting).count(),
         tasks.stream().flatMap(TaskHistory::preemptions).count(),
+        seconds(tasks.stream().mapToLong(TaskHistory::lost).sum()),
+        rounded(tasks.stream().mapToDouble(each -> each.slowdown(end)).average().orElseThrow()),
         new Report.Waits(
             seconds(Math.round(LongStream.of(waits).average().orElseThrow())),
             IntStream.rangeClosed(0, 100)

@@ -36,6 +36,7 @@ public record Report(
       double lostSeconds,
       Tasks tasks,
       SortedMap<String, Tasks> classes,
+      SortedMap<String, Tasks> shares,
       SortedMap<String, OfScheduler> schedulers) {}
 
   /** A quantity over time. The series has the mean of each step. */
@@ -46,9 +47,16 @@ public record Report(
    *
    * @param delayed how many waited a second or more
    * @param leftWaiting how many still waited at the end
+   * @param lostSeconds how long those that were preempted had run, in all
    */
   public record Tasks(
-      int count, long delayed, long leftWaiting, long preemptions, Waits waitSeconds) {}
+      int count,
+      long delayed,
+      long leftWaiting,
+      long preemptions,
+      double lostSeconds,
+      double meanSlowdown,
+      Waits waitSeconds) {}
 
   /**
    * How long tasks waited.

@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** What became of one task in a run. Its attempts are in order. */
 public record TaskHistory(TraceTask task, String scheduler, List<Attempt> attempts) {
+  /** Otherwise a few very short tasks would decide the mean slowdown. */
+  private static final long SLOWDOWN_MILLIS_MIN = 10_000;
+
   public TaskHistory {
     attempts = List.copyOf(attempts);
   }
@@ -37,6 +40,19 @@ public record TaskHistory(TraceTask task, String scheduler, List<Attempt> attemp
     return waits().stream()
         .mapToLong(wait -> Math.max(0, Math.min(end, wait.until()) - wait.from()))
         .sum();
+  }
+
+  /** Its time in the cluster against its own run time, which counts as 10 s at least. */
+  double slowdown(long end) {
+    double own = task.duration() == Trace.NEVER ? end - task.arrival() : task.duration();
+    double inCluster = own + waited(end) + (double) lost() / task.terms().count();
+    return Math.max(1, inCluster / Math.max(own, SLOWDOWN_MILLIS_MIN));
+  }
+
+  /** How long its tasks had run when they were preempted, in all. */
+  long lost() {
+    return task.terms().count()
+        * preemptions().mapToLong(each -> each.held().until() - each.held().from()).sum();
   }
 
   Stream<Attempt> preemptions() {

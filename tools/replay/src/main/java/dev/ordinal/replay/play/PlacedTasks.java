@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +38,12 @@ final class PlacedTasks {
   /** Whether each task was preempted, in the last attempt of the transaction that ends it. */
   private final Map<String, Boolean> ending = new LinkedHashMap<>();
 
+  private int running;
   private int finished;
   private long lastChange;
 
-  private record Placement(PlayedTask played, long end) {}
+  /** One attempt of a task or gang. Its tasks end together. */
+  private record Placement(PlayedTask played, List<String> tasks, long end) {}
 
   PlacedTasks(SimulatedCluster cluster, TraceClock clock, Timetable timetable) {
     this.cluster = cluster;
@@ -50,52 +53,67 @@ final class PlacedTasks {
 
   /** The number of tasks that run or have finished. */
   int started() {
-    return live.size() + finished;
+    return running + finished;
   }
 
   long lastChange() {
     return lastChange;
   }
 
-  /** Takes a task that has changed. It may be new, or told to stop. */
-  void observe(Task task, PlayedTask played, String instance) {
-    if (!live.containsKey(task.id()) && !task.progress().isStopped()) {
+  /** Takes the changed tasks of one task or gang of the trace. They may be new, or told to stop. */
+  void observe(PlayedTask played, List<Task> tasks, Function<Task, String> instanceOf) {
+    List<Task> fresh =
+        tasks.stream()
+            .filter(task -> !live.containsKey(task.id()) && !task.progress().isStopped())
+            .toList();
+    if (!fresh.isEmpty()) {
       lastChange = clock.now();
       long end = LongMath.saturatedAdd(lastChange, played.task().duration());
-      played.started(instance, lastChange);
-      live.put(task.id(), new Placement(played, end));
-      pending.add(task.id());
-      timetable.at(end).ends().add(task.id());
+      played.started(fresh.stream().map(instanceOf).toList(), lastChange);
+      Placement placement = new Placement(played, fresh.stream().map(Task::id).toList(), end);
+      placement.tasks().forEach(id -> live.put(id, placement));
+      pending.addAll(placement.tasks());
+      running++;
+      timetable.at(end).ends().add(placement.tasks().getFirst());
     }
-    if (task.progress().isToStop()) {
-      timetable.at(clock.now()).ends().add(task.id());
-    }
+    tasks.stream()
+        .filter(task -> task.progress().isToStop())
+        .forEach(task -> timetable.at(clock.now()).ends().add(task.id()));
   }
 
   /**
-   * The writes that end these tasks. Call {@link #committed} after them.
+   * The writes that end these tasks, and the others of their gangs. Call {@link #committed} after
+   * them.
    *
    * @param withStarts whether to store also that the others run
    */
   List<Consumer<Draft>> reports(List<String> ends, boolean withStarts) {
     List<Consumer<Draft>> writes = new ArrayList<>();
-    ends.forEach(pending::remove);
+    List<String> all =
+        ends.stream()
+            .map(live::get)
+            .filter(Objects::nonNull)
+            .flatMap(each -> each.tasks().stream())
+            .distinct()
+            .toList();
+    all.forEach(pending::remove);
     if (withStarts) {
       pending.forEach(id -> writes.add(draft -> run(draft, id)));
     }
     pending.clear();
-    ends.stream()
-        .distinct()
-        .filter(live::containsKey)
-        .forEach(id -> writes.add(draft -> end(draft, id)));
+    all.forEach(id -> writes.add(draft -> end(draft, id)));
     return writes;
   }
 
   /** A preempted task of a policy arrives again. The batch scheduler sees to its own. */
   void committed() {
-    ending.forEach((id, wasCutShort) -> {
-      PlayedTask played = Objects.requireNonNull(live.remove(id)).played();
-      boolean preempted = wasCutShort && !played.task().isPinned();
+    for (Placement placement : ending.keySet().stream().map(live::get).distinct().toList()) {
+      PlayedTask played = placement.played();
+      boolean preempted =
+          placement.tasks().stream().anyMatch(id -> ending.getOrDefault(id, false))
+              && !played.task().isPinned();
+      placement.tasks().forEach(live::remove);
+      running--;
       lastChange = clock.now();
       played.ended(lastChange, preempted);
       if (!preempted) {
@@ -103,24 +121,18 @@ final class PlacedTasks {
       } else if (played.owner() instanceof Contender.OfPolicy) {
         timetable.at(lastChange).arrivals().add(played);
       }
-    });
+    }
     ending.clear();
-  }
-
-  private void run(Draft draft, String id) {
-    Task task = draft.task(cluster.name(), id).orElseThrow().value();
-    draft.update(task, running(task));
   }
 
   private void end(Draft draft, String id) {
     Task task = draft.task(cluster.name(), id).orElseThrow().value();
-    boolean isCutShort =
-        task.progress().isToStop() || clock.now() < Objects.requireNonNull(live.get(id)).end();
+    Placement placement = Objects.requireNonNull(live.get(id));
+    boolean isCutShort = task.progress().isToStop() || clock.now() < placement.end();
     ending.put(id, isCutShort);
-    PlayedTask played = Objects.requireNonNull(live.get(id)).played();
-    if (played.owner() instanceof Contender.OfPolicy(String scheduler, _)) {
+    if (placement.played().owner() instanceof Contender.OfPolicy(String scheduler, _)) {
       // The trace decides what arrives again: also what its own policy stops, but no pinned task.
-      new TaskQueue(cluster.name(), scheduler).withdraw(draft, played.lastName());
+      new TaskQueue(cluster.name(), scheduler).withdraw(draft, placement.played().lastName());
     }
     draft.update(
         task,
@@ -128,6 +140,11 @@ final class PlacedTasks {
             .after(
                 report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0),
                 new Moment(cluster.now().toEpochMilli())));
+  }
+
+  private void run(Draft draft, String id) {
+    Task task = draft.task(cluster.name(), id).orElseThrow().value();
+    draft.update(task, running(task));
   }
 
   private static Task.Progress running(Task task) {

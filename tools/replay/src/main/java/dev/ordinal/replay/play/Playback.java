@@ -11,6 +11,7 @@ import dev.ordinal.kit.UnexplainedPolicy;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.replay.measure.RunHistory;
 import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Trace;
@@ -22,6 +23,7 @@ import dev.ordinal.testkit.loop.IdleSkipping;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** One run: it lets instances and tasks arrive, and reads from the journal what becomes of them. */
 final class Playback {
@@ -53,8 +56,8 @@ final class Playback {
   /** The IDs of the tasks that have changed since the last look. */
   private final Set<String> changed = new LinkedHashSet<>();
 
-  /** Only a policy can tell a running task from a pending one; the batch scheduler does not. */
-  private boolean hasPolicies;
+  /** Only policies, time limits and preemption tell a running task from a pending one. */
+  private boolean needsStarts;
 
   private CompletableFuture<Boolean> hasChanges = new CompletableFuture<>();
 
@@ -71,7 +74,11 @@ final class Playback {
 
   RunHistory play(String name, List<Contender> contenders) {
     cluster.managers().forEach(SimulatedManager::crash); // No agent needs them.
-    hasPolicies = contenders.stream().anyMatch(Contender.OfPolicy.class::isInstance);
+    needsStarts =
+        contenders.stream()
+                .anyMatch(each -> !(each instanceof Contender.Batch batch) || batch.preempts())
+            || Sharing.policy(cluster.catalog(), cluster.name()).preemption()
+            || trace.tasks().stream().anyMatch(task -> task.terms().limitSeconds() != null);
     cluster.onCommit(this::committed);
     instances.plan((time, change) -> timetable.at(time).instanceChanges().add(change), this::evict);
     Map<String, SimulatedScheduler> schedulers = new TreeMap<>();
@@ -177,7 +184,7 @@ final class Playback {
 
   /** Schedulers see the ends and arrivals of one time together, unless those are very many. */
   private void commit(List<String> ends, List<PlayedTask> arrivals) {
-    List<Consumer<Draft>> writes = new ArrayList<>(placed.reports(ends, hasPolicies));
+    List<Consumer<Draft>> writes = new ArrayList<>(placed.reports(ends, needsStarts));
     arrivals.forEach(each -> writes.add(submitter.submission(each)));
     for (List<Consumer<Draft>> some : Lists.partition(writes, WRITES_IN_TRANSACTION)) {
       cluster.store().update(draft -> some.forEach(write -> write.accept(draft)));
@@ -210,7 +217,8 @@ final class Playback {
     hasChanges = new CompletableFuture<>();
     Catalog seen = cluster.catalog();
     seen.tasks(cluster.name(), ids.stream())
-        .forEach(task -> placed.observe(task, submitter.find(task), instances.nameOf(task)));
+        .collect(Collectors.groupingBy(submitter::find, LinkedHashMap::new, Collectors.toList()))
+        .forEach((played, tasks) -> placed.observe(played, tasks, instances::nameOf));
     progress.accept(placed.started() + " of " + trace.tasks().size() + " tasks started");
   }
 }

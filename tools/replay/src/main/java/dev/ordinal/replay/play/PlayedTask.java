@@ -56,19 +56,19 @@ final class PlayedTask {
         + (attempt == 0 ? "" : "-" + attempt);
   }
 
-  void started(String instance, long now) {
+  void started(List<String> instances, long now) {
     if (attempts.size() == ATTEMPTS_MAX) {
       throw new IllegalArgumentException(
           "task %s was stopped %d times; a scheduler seems to stop tasks without end"
               .formatted(task.name(), ATTEMPTS_MAX));
     }
-    attempts.add(new Attempt(instance, new Period(now, Trace.NEVER), false));
+    attempts.add(new Attempt(instances, new Period(now, Trace.NEVER), false));
   }
 
   void ended(long now, boolean preempted) {
     Attempt last = attempts.removeLast();
     long from = last.held().from();
-    attempts.add(new Attempt(last.instance(), new Period(from, Math.max(from, now)), preempted));
+    attempts.add(new Attempt(last.instances(), new Period(from, Math.max(from, now)), preempted));
   }
 
   TaskHistory history() {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * @param progress gets a line whenever a task starts
  */
-public record Player(Trace trace, long seed, Consumer<String> progress) {
+public record Player(Trace trace, SharingSettings sharing, long seed, Consumer<String> progress) {
   /** The name of the scheduler that starts the pinned tasks. */
   public static final String PINNED = "pinned";
 
@@ -41,6 +41,7 @@ public record Player(Trace trace, long seed, Consumer<String> progress) {
   private RunHistory playHere(String name, List<Contender> contenders) {
     try (SimulatedCluster cluster =
         SimulatedCluster.builder().seed(seed).shippedSchedulers(false).audit(false).start()) {
+      sharing.applyTo(cluster);
       return new Playback(cluster, trace, line -> progress.accept(name + ": " + line))
           .play(name, contenders);
     } catch (AssertionError failure) {

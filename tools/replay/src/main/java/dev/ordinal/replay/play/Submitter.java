@@ -8,17 +8,23 @@ import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.kit.TaskSpec;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.testkit.SimulatedCluster;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Gives tasks to their schedulers as a client would: as jobs, or as rows of a queue. */
 final class Submitter {
@@ -62,17 +68,21 @@ final class Submitter {
    * A task ends with an error when its instance leaves the trace, so its job gets endless retries.
    */
   private Consumer<Draft> job(PlayedTask played) {
+    Terms terms = played.task().terms();
     JobRequest request =
         new JobRequest(
             cluster.name(),
             definitions.arnOf(played.task()),
             List.of(),
-            1,
-            false,
+            terms.count(),
+            terms.count() > 1,
             played.task().priority(),
-            "default",
+            Objects.requireNonNullElse(terms.share(), Entitlement.DEFAULT_SHARE),
             Integer.MAX_VALUE,
-            0);
+            0,
+            null,
+            terms.precedence(),
+            new TaskLimits(terms.limitSeconds(), null));
     Job job =
         Job.submitted(
             played.nextName(), request, new Moment(cluster.now().toEpochMilli()), byJob.size());
@@ -87,11 +97,22 @@ final class Submitter {
         instance == null
             ? TaskSpec.NONE.withTag(TraceTask.CLASS_TAG, tagValue(task.taskClass()))
             : TaskSpec.NONE.withTag(INSTANCE_TAG, instance);
-    Submission submission = new Submission(definitions.arnOf(task), 1, task.priority(), spec);
+    Submission submission =
+        new Submission(
+            definitions.arnOf(task), task.terms().count(), task.priority(), on(task.terms(), spec));
     String name = played.nextName();
-    byTaskId.put(
-        new Scheduler.Identity(scheduler, cluster.realm(), cluster.name()).taskId(name, 0), played);
+    Scheduler.Identity owner = new Scheduler.Identity(scheduler, cluster.realm(), cluster.name());
+    IntStream.range(0, submission.count())
+        .forEach(index -> byTaskId.put(owner.taskId(name, index), played));
     return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, name, submission);
+  }
+
+  private static TaskSpec on(Terms terms, TaskSpec plain) {
+    TaskSpec spec = terms.share() == null ? plain : plain.withShare(terms.share());
+    spec = terms.precedence() == null ? spec : spec.withPrecedence(terms.precedence());
+    return terms.limitSeconds() == null
+        ? spec
+        : spec.withTimeLimit(Duration.ofSeconds(terms.limitSeconds()));
   }
 
   /** A class is any text, and a tag is not. */

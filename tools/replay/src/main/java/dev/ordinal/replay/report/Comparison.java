@@ -9,9 +9,12 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The figures that the terminal and the page show: a line for each, with a cell for each run. */
 final class Comparison {
+  private static final int SHARES_MAX = 20;
+
   private final Report report;
 
   /** Which values of a figure are better. */
@@ -33,7 +36,7 @@ final class Comparison {
 
   record Cell(double value, String text) {}
 
-  /** The figures of each scheduler in a run that has several. */
+  /** The figures of each scheduler or share in a run that has several. */
   record Breakdown(String run, List<String> columns, List<List<String>> rows) {}
 
   Comparison(Report report) {
@@ -76,6 +79,48 @@ final class Comparison {
   }
 
   List<Breakdown> breakdowns() {
+    return Stream.concat(byScheduler().stream(), byShare().stream()).toList();
+  }
+
+  /** Shows the shares with the most tasks. The JSON has all. */
+  private List<Breakdown> byShare() {
+    List<String> columns =
+        List.of(
+            "share",
+            "tasks",
+            "left waiting",
+            "mean wait",
+            "p99 wait",
+            "slowdown",
+            "preempted",
+            "run time lost");
+    return report.runs().stream()
+        .filter(run -> run.shares().size() > 1)
+        .map(run ->
+            new Breakdown(
+                run.name(),
+                columns,
+                run.shares().entrySet().stream()
+                    .sorted(Comparator.comparingInt(each -> -each.getValue().count()))
+                    .limit(SHARES_MAX)
+                    .map(each -> row(each.getKey(), each.getValue()))
+                    .toList()))
+        .toList();
+  }
+
+  private static List<String> row(String share, Report.Tasks tasks) {
+    return List.of(
+        share,
+        count(tasks.count()),
+        count(tasks.leftWaiting()),
+        Unit.SECONDS.text(tasks.waitSeconds().mean()),
+        Unit.SECONDS.text(percentile(tasks, 99)),
+        Unit.DECIMAL.text(tasks.meanSlowdown()),
+        count(tasks.preemptions()),
+        Unit.SECONDS.text(tasks.lostSeconds()));
+  }
+
+  private List<Breakdown> byScheduler() {
     List<String> columns =
         List.of(
             "scheduler",
@@ -138,7 +183,8 @@ final class Comparison {
             time("mean", run -> run.tasks().waitSeconds().mean()),
             time("median", run -> percentile(run.tasks(), 50)),
             time("p99", run -> percentile(run.tasks(), 99)),
-            time("longest", run -> percentile(run.tasks(), 100))));
+            time("longest", run -> percentile(run.tasks(), 100)),
+            line("slowdown, mean", Unit.DECIMAL, Better.LOWER, run -> run.tasks().meanSlowdown())));
   }
 
   private Section contention() {

@@ -8,8 +8,10 @@ import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.workload.CsvRow;
 import dev.ordinal.demo.workload.MalformedCsvException;
 import dev.ordinal.demo.workload.WorkloadReader;
+import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.replay.trace.TraceTask;
@@ -17,48 +19,80 @@ import dev.ordinal.scheduler.chain.GpuNeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the demo's two CSV files, with the columns for times, class and priority. */
+/** Reads the demo's two CSV files, with the columns for times, class, priority and terms. */
 public final class CsvTrace {
   private static final String CREATION = "creation_time";
   private static final String DELETION = "deletion_time";
   private static final String PRIORITY = "priority";
-  private static final String NO_CLASS = "default";
+  private static final String COUNT = "count";
+  private static final String LIMIT = "time_limit";
+  private static final String PRECEDENCE = "precedence";
+  private static final Set<String> USED =
+      Set.of(
+          "name",
+          "cpu_milli",
+          "memory_mib",
+          "num_gpu",
+          "gpu_milli",
+          "gpu_spec",
+          "qos",
+          "share",
+          CREATION,
+          DELETION,
+          PRIORITY,
+          COUNT,
+          LIMIT,
+          PRECEDENCE);
+
+  static final String NO_CLASS = "default";
+
+  /** The CPU units of a core, in the files of a trace. */
+  static final long CORE = 1_000;
 
   /** Seconds since 1970 fit, and milliseconds since then are refused. */
   private static final long SECONDS_MAX = 4_000_000_000L;
 
-  private static final long SECOND = 1_000;
+  static final long SECOND = 1_000;
 
-  private final Set<String> notes = new LinkedHashSet<>();
+  private final TraceBuilder trace;
 
   /** The first spelling of each class. */
   private final Map<String, String> classes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-  private CsvTrace() {}
+  private CsvTrace(TraceBuilder trace) {
+    this.trace = trace;
+  }
 
   /** Throws an {@link IOException} that names the place if a file is malformed. */
   public static Trace read(Path nodes, Path pods) throws IOException {
-    CsvTrace reader = new CsvTrace();
-    List<Node> pool = WorkloadReader.readNodes(nodes).nodes();
-    List<TraceTask> tasks = reader.fitting(WorkloadReader.readTasks(pods, reader::task), pool);
-    if (tasks.isEmpty()) {
-      throw new IllegalArgumentException(
-          "no task of %s fits on a node of %s; check the units of both".formatted(pods, nodes));
-    }
-    return new Trace(
-        "%s on %s".formatted(pods.getFileName(), nodes.getFileName()),
-        pool.stream().map(CsvTrace::instance).toList(),
-        tasks,
-        Trace.NEVER,
-        List.copyOf(reader.notes));
+    CsvTrace reader = new CsvTrace(new TraceBuilder(readInstances(nodes)));
+    List<List<String>> headers =
+        WorkloadReader.readTasks(
+            pods,
+            (task, row) -> {
+              reader.trace.add(reader.task(task, row));
+              return row.header();
+            });
+    reader.trace.noteUnused(unused(headers.getFirst(), USED));
+    return reader.trace.build(
+        String.valueOf(pods.getFileName()), String.valueOf(nodes.getFileName()));
+  }
+
+  static List<TraceInstance> readInstances(Path nodes) throws IOException {
+    return WorkloadReader.readNodes(nodes).nodes().stream().map(CsvTrace::instance).toList();
+  }
+
+  static List<String> unused(List<String> header, Set<String> used) {
+    return header.stream()
+        .filter(title -> !title.isEmpty() && !used.contains(CsvRow.columnOf(title)))
+        .toList();
   }
 
   private static TraceInstance instance(Node node) {
@@ -72,10 +106,10 @@ public final class CsvTrace {
 
   private TraceTask task(PendingTask task, CsvRow row) throws MalformedCsvException {
     if (!row.has(CREATION)) {
-      notes.add("The tasks have no column creation_time, so all arrive at once.");
+      trace.note("The tasks have no column creation_time, so all arrive at once.");
     }
     if (!row.has(DELETION)) {
-      notes.add("The tasks have no column deletion_time, so none ends.");
+      trace.note("The tasks have no column deletion_time, so none ends.");
     }
     long created = row.has(CREATION) ? row.integer(CREATION, 0, SECONDS_MAX) : 0;
     long duration =
@@ -102,7 +136,28 @@ public final class CsvTrace {
         demand,
         created * SECOND,
         duration,
-        null);
+        null,
+        terms(row));
+  }
+
+  private static Terms terms(CsvRow row) throws MalformedCsvException {
+    return new Terms(
+        row.text(COUNT).isEmpty() ? 1 : (int) row.integer(COUNT, 1, Trace.TASKS_MAX),
+        Terms.shareOf(row.text("share")),
+        precedence(row),
+        row.text(LIMIT).isEmpty()
+            ? null
+            : Long.valueOf(row.integer(LIMIT, 1, Terms.LIMIT_SECONDS_MAX)));
+  }
+
+  private static @Nullable Integer precedence(CsvRow row) throws MalformedCsvException {
+    try {
+      return row.text(PRECEDENCE).isEmpty()
+          ? null
+          : Precedence.parse(row.text(PRECEDENCE).toLowerCase(Locale.ROOT));
+    } catch (IllegalArgumentException wrong) {
+      throw row.malformed(PRECEDENCE, "0 to 1000, or job, task, service or daemon");
+    }
   }
 
   private static int priorityOf(String qos) {
@@ -111,32 +166,5 @@ public final class CsvTrace {
       case "burstable" -> 1;
       default -> 0;
     };
-  }
-
-  /** The other tasks would wait for ever under any scheduler, and hide all differences. */
-  private List<TraceTask> fitting(List<TraceTask> tasks, List<Node> nodes) {
-    List<NodeShape> shapes = nodes.stream().map(Node::shape).distinct().toList();
-    List<TraceTask> fitting = new ArrayList<>();
-    List<TraceTask> others = new ArrayList<>();
-    for (TraceTask task : tasks) {
-      (shapes.stream().anyMatch(shape -> fits(task.demand(), shape)) ? fitting : others).add(task);
-    }
-    if (!others.isEmpty()) {
-      notes.add(
-          String.format(
-              Locale.ROOT,
-              "Tasks that fit on no empty node are left out: %,d, the first being %s.",
-              others.size(),
-              others.getFirst().name()));
-    }
-    return fitting;
-  }
-
-  private static boolean fits(Demand demand, NodeShape shape) {
-    List<String> models = demand.gpu().models();
-    return demand.cpu() <= shape.cpuMilli()
-        && demand.memory() <= shape.memoryMib()
-        && demand.gpu().count() <= shape.gpus()
-        && (models.isEmpty() || models.contains(shape.model()));
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Period;
+import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class TaskLog {
 
     void endAttempt(long until, boolean preempted) {
       Attempt last = attempts.removeLast();
-      attempts.add(new Attempt(last.instance(), new Period(last.held().from(), until), preempted));
+      attempts.add(new Attempt(last.instances(), new Period(last.held().from(), until), preempted));
     }
 
     long duration() {
@@ -136,7 +137,8 @@ final class TaskLog {
               life.demand,
               life.arrival,
               life.duration(),
-              life.isPinned ? life.attempts.getFirst().instance() : null);
+              life.isPinned ? life.attempts.getFirst().instances().getFirst() : null,
+              Terms.PLAIN);
       histories.add(new TaskHistory(task, request.scheduler(), life.attempts));
     }
     return histories;

@@ -35,7 +35,7 @@ public record Pressure(Duration skip, long compress, double load, boolean endles
     List<TraceTask> tasks =
         loaded.stream()
             .map(task -> task.arrivingAt(compressed(task.arrival()) - start))
-            .map(task -> endless ? task.lasting(Trace.NEVER) : task)
+            .map(task -> endless ? task.limitedTo(null).lasting(Trace.NEVER) : task)
             .toList();
     return new Trace(
         trace.source() + words(trace.tasks().size() - kept.size()),

@@ -26,7 +26,7 @@ public record Trace(
   public static final int INSTANCES_MAX = 10_000;
 
   public Trace {
-    requireTasksWithinLimit(tasks.size());
+    requireTasksWithinLimit(tasks.stream().mapToLong(task -> task.terms().count()).sum());
     if (instances.size() > INSTANCES_MAX) {
       throw new IllegalArgumentException(
           String.format(
@@ -55,6 +55,29 @@ public record Trace(
 
   public long lastArrival() {
     return tasks.isEmpty() ? 0 : tasks.getLast().arrival();
+  }
+
+  /**
+   * Returns the trace in which a task without a time limit has one of so many times its duration.
+   */
+  public Trace withLimits(double factor) {
+    List<TraceTask> limited =
+        tasks.stream()
+            .map(task ->
+                task.terms().limitSeconds() != null || task.duration() == NEVER
+                    ? task
+                    : task.limitedTo(
+                        Math.clamp(
+                            (long) Math.ceil(task.duration() * factor / 1_000),
+                            1,
+                            Terms.LIMIT_SECONDS_MAX)))
+            .toList();
+    return new Trace(
+        source + ", with limits of " + factor + " times the run time",
+        instances,
+        limited,
+        end,
+        notes);
   }
 
   /** The tasks that schedulers place. */

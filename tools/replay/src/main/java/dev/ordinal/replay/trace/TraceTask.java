@@ -1,9 +1,10 @@
 package dev.ordinal.replay.trace;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task of a trace.
+ * A task of a trace, or a gang of equal ones.
  *
  * @param taskClass the class for which its wait is reported
  * @param duration how long it holds its room, or {@link Trace#NEVER}
@@ -17,7 +18,8 @@ public record TraceTask(
     Demand demand,
     long arrival,
     long duration,
-    @Nullable String pinnedTo) {
+    @Nullable String pinnedTo,
+    Terms terms) {
   /** The tag in which a waiting task has its class. */
   public static final String CLASS_TAG = "qos";
 
@@ -26,14 +28,22 @@ public record TraceTask(
   }
 
   public TraceTask named(String other) {
-    return new TraceTask(other, taskClass, priority, demand, arrival, duration, pinnedTo);
+    return new TraceTask(other, taskClass, priority, demand, arrival, duration, pinnedTo, terms);
   }
 
   public TraceTask arrivingAt(long time) {
-    return new TraceTask(name, taskClass, priority, demand, time, duration, pinnedTo);
+    return new TraceTask(name, taskClass, priority, demand, time, duration, pinnedTo, terms);
   }
 
   public TraceTask lasting(long millis) {
-    return new TraceTask(name, taskClass, priority, demand, arrival, millis, pinnedTo);
+    return new TraceTask(name, taskClass, priority, demand, arrival, millis, pinnedTo, terms);
+  }
+
+  /** Returns the task with this time limit, or with none. It runs no longer than that. */
+  public TraceTask limitedTo(@Nullable Long seconds) {
+    long millis =
+        seconds == null ? duration : Math.min(duration, TimeUnit.SECONDS.toMillis(seconds));
+    return new TraceTask(
+        name, taskClass, priority, demand, arrival, millis, pinnedTo, terms.limitedTo(seconds));
   }
 }

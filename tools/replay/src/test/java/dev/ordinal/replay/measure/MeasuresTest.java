@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Period;
 import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.replay.trace.TraceTask;
@@ -82,7 +83,7 @@ class MeasuresTest {
   private static TaskHistory task(String taskClass, long second, Attempt... attempts) {
     Demand demand = new Demand(500, 100, GpuNeed.share(250));
     return new TaskHistory(
-        new TraceTask("task", taskClass, 0, demand, second * 1_000, 1, null),
+        new TraceTask("task", taskClass, 0, demand, second * 1_000, 1, null, Terms.PLAIN),
         "mine",
         List.of(attempts));
   }

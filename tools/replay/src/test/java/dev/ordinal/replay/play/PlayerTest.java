@@ -11,6 +11,7 @@ import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Period;
 import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.replay.trace.TraceTask;
@@ -97,7 +98,7 @@ class PlayerTest {
             IntStream.range(0, 10).mapToObj(_ -> task(0, 0, 10)).toArray(TraceTask[]::new));
     List<Contender> rivals =
         List.of(Contender.shipped("first-fit", trace), Contender.shipped("best-fit", trace));
-    Player player = new Player(trace, 1, _ -> {});
+    Player player = new Player(trace, SharingSettings.NONE, 1, _ -> {});
 
     RunHistory run = player.play("both", rivals);
 
@@ -117,7 +118,7 @@ class PlayerTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("mine started a task that the trace does not have");
     assertThat(
-            new Player(URGENT_COMES_LATER, 1, _ -> {})
+            new Player(URGENT_COMES_LATER, SharingSettings.NONE, 1, _ -> {})
                 .play("mine", List.of(mine(_ -> List.of())))
                 .notes())
         .singleElement()
@@ -138,7 +139,8 @@ class PlayerTest {
         new Demand(1_000, 0, GpuNeed.whole(1)),
         second * 1_000,
         seconds * 1_000,
-        null);
+        null,
+        Terms.PLAIN);
   }
 
   private static Trace trace(List<TraceInstance> instances, TraceTask... tasks) {
@@ -147,7 +149,7 @@ class PlayerTest {
 
   /** The attempts of each task, in whole seconds. */
   private static List<String> play(Trace trace, Contender contender) {
-    return new Player(trace, 1, _ -> {})
+    return new Player(trace, SharingSettings.NONE, 1, _ -> {})
         .play(contender.name(), List.of(contender)).tasks().stream()
             .map(task ->
                 task.attempts().stream().map(PlayerTest::text).collect(Collectors.joining(", ")))
@@ -155,7 +157,7 @@ class PlayerTest {
   }
 
   private static String text(Attempt attempt) {
-    return attempt.instance()
+    return String.join("+", attempt.instances())
         + " "
         + attempt.held().from() / 1_000
         + "-"

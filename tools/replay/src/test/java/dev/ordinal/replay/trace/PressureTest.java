@@ -59,6 +59,7 @@ class PressureTest {
         new Demand(1, 1, GpuNeed.NONE),
         400_000 + number * 10_000,
         7_000,
-        null);
+        null,
+        Terms.PLAIN);
   }
 }

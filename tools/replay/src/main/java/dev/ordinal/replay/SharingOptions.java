@@ -1,0 +1,76 @@
+package dev.ordinal.replay;
+
+import com.google.common.base.Splitter;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.share.Quota;
+import dev.ordinal.replay.play.SharingSettings;
+import dev.ordinal.replay.trace.Trace;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import picocli.CommandLine.Option;
+
+/** Quotas and preemption: a picocli mixin. */
+final class SharingOptions {
+  @Option(
+      names = "--guarantee",
+      paramLabel = "SHARE:AMOUNTS",
+      description =
+          "What a share can take back, such as vision:cpu=64000,gpu=8. It needs --preemption.")
+  private List<String> guarantees = List.of();
+
+  @Option(
+      names = "--ceiling",
+      paramLabel = "SHARE:AMOUNTS",
+      description = "The most that a share may use, in the same form.")
+  private List<String> ceilings = List.of();
+
+  @Option(names = "--preemption", description = "Stop tasks for higher ranks and for guarantees.")
+  private boolean preempts;
+
+  /**
+   * Throws {@link IllegalArgumentException} for an option that would have no effect on the trace.
+   */
+  SharingSettings settings(Trace trace) {
+    if (!guarantees.isEmpty() && !preempts) {
+      throw new IllegalArgumentException(
+          "--guarantee has no effect without --preemption; add that");
+    }
+    Set<String> shares = new TreeSet<>();
+    trace
+        .scheduled()
+        .forEach(task -> Optional.ofNullable(task.terms().share()).ifPresent(shares::add));
+    SortedMap<String, Quota> quotas = new TreeMap<>();
+    for (String text : ceilings) {
+      String share = share(text, shares);
+      quotas.put(share, quotas.getOrDefault(share, Quota.NONE).changed(Map.of(), amounts(text)));
+    }
+    for (String text : guarantees) {
+      String share = share(text, shares);
+      quotas.put(share, quotas.getOrDefault(share, Quota.NONE).changed(amounts(text), Map.of()));
+    }
+    return new SharingSettings(quotas, preempts);
+  }
+
+  private static String share(String text, Set<String> known) {
+    if (!text.matches("[^:]+:\\w+=[^,=]+(,\\w+=[^,=]+)*")) {
+      throw new IllegalArgumentException(
+          "a quota has the form vision:cpu=64000,gpu=8, not '%s'".formatted(text));
+    }
+    String share = text.substring(0, text.indexOf(':'));
+    if (!known.contains(share)) {
+      throw new IllegalArgumentException(
+          "the trace has no share %s; it has %s"
+              .formatted(share, known.isEmpty() ? "none" : Phrases.some(List.copyOf(known))));
+    }
+    return share;
+  }
+
+  private static Map<String, String> amounts(String text) {
+    return Splitter.on(',').withKeyValueSeparator('=').split(text.substring(text.indexOf(':') + 1));
+  }
+}

@@ -1,0 +1,128 @@
+package dev.ordinal.replay.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.replay.trace.Demand;
+import dev.ordinal.replay.trace.Terms;
+import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.replay.trace.TraceTask;
+import dev.ordinal.scheduler.chain.GpuNeed;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SwfTraceTest {
+  private static final String HEADER = "; Version: 2\n; MaxProcs: 16\n";
+  private static final String JOBS =
+      """
+      1 100 5 60 12 -1 -1 12 120 -1 1 7 3 -1 2 -1 -1 -1
+      2 130 -1 -1 -1 -1 -1 4 50 -1 5 7 3 -1 2 -1 -1 -1
+      3 160 -1 90 -1 -1 -1 4 50 -1 0 8 -1 -1 -1 -1 -1 -1
+      """;
+
+  @TempDir private Path folder;
+
+  private Path file(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name), text);
+  }
+
+  private Trace read(String text) throws IOException {
+    return SwfTrace.read(file("jobs.swf", text), null);
+  }
+
+  @Test
+  void jobsShareOnePoolAndEverythingLeftOutIsNamed() throws IOException {
+    Trace trace = read(HEADER + JOBS);
+
+    assertThat(trace.instances()).singleElement().matches(pool -> pool.capacity().cpu() == 16_000);
+    assertThat(trace.tasks())
+        .containsExactly(
+            new TraceTask(
+                "job-1",
+                "queue-2",
+                0,
+                new Demand(12_000, 0, GpuNeed.NONE),
+                100_000,
+                60_000,
+                null,
+                new Terms(1, "group-3", null, 120L)),
+            new TraceTask(
+                "job-3",
+                "default",
+                0,
+                new Demand(4_000, 0, GpuNeed.NONE),
+                160_000,
+                50_000,
+                null,
+                new Terms(1, "user-8", null, 50L)));
+    assertThat(trace.notes())
+        .containsExactly(
+            "A replay does not use these columns: wait time, status.",
+            "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.",
+            "Tasks that would outlast their time limit end at it: 1.");
+  }
+
+  @Test
+  void aJobThatExceedsANodeBecomesAGangOrIsLeftOutWithItsPartOfTheWork() throws IOException {
+    String nodes = "sn,cpu_milli,memory_mib,gpu,model\na,8000,1,0,\n";
+    Path jobs = file("jobs.swf", JOBS);
+
+    TraceTask gang =
+        SwfTrace.read(jobs, file("two.csv", nodes + "b,8000,1,0,\n")).tasks().getFirst();
+
+    assertThat(gang.terms().count()).isEqualTo(2);
+    assertThat(gang.demand().cpu()).isEqualTo(6_000);
+    assertThat(SwfTrace.read(jobs, file("one.csv", nodes)).notes())
+        .anyMatch(
+            note -> note.endsWith("1, the first being job-1. They are 78.3 % of the CPU time."));
+  }
+
+  @Test
+  void aFileAsPeopleSaveItGivesTheSameTasks() throws IOException {
+    List<TraceTask> clean = read(HEADER + JOBS).tasks();
+    Path packed = folder.resolve("jobs.swf.gz");
+    try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+      out.write((HEADER + JOBS).getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThat(SwfTrace.read(packed, null).tasks()).isEqualTo(clean);
+    for (String separator : List.of("\t", ",", ";", "   ")) {
+      String jobs = JOBS.replace(" ", separator).replace("\n", "\r\n\r\n");
+      assertThat(read("\uFEFFOur jobs\n" + HEADER + jobs).tasks()).as(separator).isEqualTo(clean);
+    }
+  }
+
+  @Test
+  void aWrongLineIsNamed() {
+    assertThatThrownBy(() -> read(HEADER + JOBS + "4 1 2\n"))
+        .hasMessageContaining("line 6: a job has 18 fields");
+    assertThatThrownBy(() -> read(JOBS.replace(" 60 ", " 1h ")))
+        .hasMessageContaining("line 1: the run time is '1h'");
+    assertThatThrownBy(() -> read(HEADER)).hasMessageContaining("has no job");
+  }
+
+  @Test
+  void aDamagedFileIsReadOrRefused() throws IOException {
+    Random random = new Random(1);
+    for (int round = 0; round < 300; round++) {
+      StringBuilder text = new StringBuilder(HEADER + JOBS);
+      text.insert(
+          random.nextInt(text.length()),
+          List.of("-", "9999999", ".", " ", "\n", ";", "e9").get(random.nextInt(7)));
+      try {
+        assertThat(read(text.toString()).tasks())
+            .allMatch(task -> task.duration() >= 0 && task.demand().cpu() > 0);
+      } catch (IllegalArgumentException refused) {
+        assertThat(refused).hasMessageContaining("jobs.swf");
+      }
+    }
+  }
+}
