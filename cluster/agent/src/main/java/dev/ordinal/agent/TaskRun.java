@@ -264,8 +264,13 @@ final class TaskRun {
           canceled.isDone()
               ? "the agent was cut off"
               : "the engine did not start it within %d minutes".formatted(START_MAX.toMinutes());
+      // The task's own volume may hang, so only a trial convicts the machine.
+      MachineFault found = canceled.isDone() ? null : trials.blame(task.gpuIds(name));
       events.offer(
-          new LifeEvent.Failed(name, "CannotStartContainerError: " + why, MachineFault.INSTANCE));
+          new LifeEvent.Failed(
+              name,
+              "CannotStartContainerError: " + why,
+              Objects.requireNonNullElse(found, MachineFault.MISMATCH)));
       return;
     }
     begin(name, running, events::offer);

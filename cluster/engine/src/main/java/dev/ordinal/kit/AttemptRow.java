@@ -11,14 +11,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A submission from its first start until its outcome. It is not kept in the queue meanwhile, where
- * schedulers of earlier releases would take it for a waiting one.
+ * A submission from its first start until its outcome. It is not kept in the queue while it runs,
+ * where schedulers of earlier releases would take it for a waiting one.
  *
  * @param position the order ID of its submission, by which it returns to its place in the queue
  * @param wish the name from which the IDs of its tasks are derived
  * @param count the number of these tasks
  * @param attempt the number of the attempt that runs, or else of the next one, from 0
- * @param pausedUntil when it returns to the queue; null unless it is {@code PAUSED}
+ * @param queuedFrom when its pause ends, after it has returned to the queue; null: it has started
  */
 record AttemptRow(
     SubmissionRow submission,
@@ -27,15 +27,8 @@ record AttemptRow(
     int count,
     int attempt,
     Attempts attempts,
-    State state,
-    @Nullable Moment pausedUntil) {
+    @Nullable Moment queuedFrom) {
   static final String SHELF = "attempts";
-
-  enum State {
-    STARTED,
-    PAUSED,
-    QUEUED
-  }
 
   static Shelf<AttemptRow> shelf(String cluster, String scheduler) {
     return new Shelf<>(SHELF, AttemptRow.class, List.of(cluster, scheduler));
@@ -59,7 +52,6 @@ record AttemptRow(
                 wish.count(),
                 earlier.map(AttemptRow::attempt).orElse(0),
                 earlier.map(AttemptRow::attempts).orElse(Attempts.NONE),
-                State.STARTED,
                 null))
         .map(row -> new RowChange<>(queue.attempts(), name, row));
   }
@@ -69,19 +61,15 @@ record AttemptRow(
     return IntStream.range(0, count).mapToObj(index -> owner.taskId(wish, index, attempt)).toList();
   }
 
-  AttemptRow paused(int nextAttempt, Attempts counted, Moment until) {
-    return new AttemptRow(
-        submission, position, wish, count, nextAttempt, counted, State.PAUSED, until);
-  }
-
   /** Returns it to the queue. A newer submission of its name replaces it, as in the queue. */
   void requeue(Draft draft, TaskQueue queue, String name) {
-    draft.put(
-        queue.attempts(),
-        name,
-        new AttemptRow(submission, position, wish, count, attempt, attempts, State.QUEUED, null));
+    draft.put(queue.attempts(), name, this);
     if (queue.shelf().version(draft, name) == 0) {
       draft.put(queue.shelf(), name, submission);
     }
+  }
+
+  AttemptRow queued(int nextAttempt, Attempts counted, Moment from) {
+    return new AttemptRow(submission, position, wish, count, nextAttempt, counted, from);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.kit;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.attempt.Attempts;
+import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -30,6 +31,8 @@ import org.slf4j.LoggerFactory;
 final class QueueAttempts {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
   private static final int BATCH_MAX = 200;
+  private static final String RESTARTING =
+      Task.STOPPED_BY_SCHEDULER + " (restart of the submission)";
 
   private final ClusterStore store;
   private final Scheduler.Identity self;
@@ -40,7 +43,7 @@ final class QueueAttempts {
 
   private final Map<String, String> namesByTask = new HashMap<>();
 
-  /** These submissions have changed, or they pause. */
+  /** These submissions have changed. */
   private final Set<String> due = new LinkedHashSet<>();
 
   QueueAttempts(ClusterStore store, Scheduler.Identity self, TaskQueue queue) {
@@ -91,7 +94,7 @@ final class QueueAttempts {
           ids.forEach(id -> namesByTask.put(id, name));
         });
     boolean hasStep = step(seen, name).isPresent();
-    if (!hasStep && row.filter(each -> each.state() == AttemptRow.State.PAUSED).isEmpty()) {
+    if (!hasStep) {
       due.remove(name);
     }
     return hasStep;
@@ -101,32 +104,32 @@ final class QueueAttempts {
     AttemptRow row = seen.on(queue.attempts(), name).orElse(null);
     if (row == null) {
       return Optional.empty();
+    } else if (row.queuedFrom() == null) {
+      return afterStart(seen, name, row);
     }
-    return switch (row.state()) {
-      case STARTED -> afterStart(seen, name, row);
-      case PAUSED ->
-          row.pausedUntil() != null && row.pausedUntil().millis() > now().millis()
-              ? Optional.empty()
-              : Optional.of(draft -> row.requeue(draft, queue, name));
-      case QUEUED ->
-          queue.shelf().version(seen, name) == 0 ? Optional.of(forgetting(name)) : Optional.empty();
-    };
+    boolean isWithdrawn = queue.shelf().version(seen, name) == 0;
+    return isWithdrawn ? Optional.of(forgetting(name)) : Optional.empty();
   }
 
   /** Tasks that have started together start again together, so an interruption stops them all. */
   private Optional<Consumer<Draft>> afterStart(Catalog seen, String name, AttemptRow row) {
     List<Task> tasks = seen.tasks(self.cluster(), row.taskIds(self).stream()).toList();
-    if (tasks.stream().allMatch(task -> task.progress().isStopped())) {
-      List<AttemptEnd> ends = tasks.stream().map(task -> end(seen, task)).toList();
+    List<Task> running = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
+    List<AttemptEnd> ends =
+        tasks.stream()
+            .filter(task -> task.progress().isToStop())
+            .map(task -> end(seen, task))
+            .toList();
+    if (ends.stream()
+        .anyMatch(end -> end.cause() == EndCause.PERSON && !end.description().equals(RESTARTING))) {
+      return Optional.of(forgetting(name));
+    } else if (tasks.stream().allMatch(task -> task.progress().isStopped())) {
       return Optional.of(
           afterEnd(name, row, ends.isEmpty() ? AttemptEnd.UNKNOWN : AttemptEnd.ofGang(ends)));
     }
-    List<Task> running = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
-    boolean isInterrupted =
-        tasks.stream()
-            .anyMatch(task -> task.progress().isToStop() && end(seen, task).isInterruption());
-    return isInterrupted && !running.isEmpty()
-        ? Optional.of(draft -> running.forEach(draft::stop))
+    return ends.stream().anyMatch(AttemptEnd::isInterruption) && !running.isEmpty()
+        ? Optional.of(
+            draft -> running.forEach(task -> draft.stop(self.cluster(), task.id(), RESTARTING)))
         : Optional.empty();
   }
 
@@ -136,12 +139,7 @@ final class QueueAttempts {
       case Attempts.Retry(Attempts counted, Duration pause) ->
           draft -> {
             Moment until = new Moment(now().millis() + pause.toMillis());
-            AttemptRow paused = row.paused(unusedAttempt(draft, row), counted, until);
-            if (pause.isZero()) {
-              paused.requeue(draft, queue, name);
-            } else {
-              draft.put(queue.attempts(), name, paused);
-            }
+            row.queued(unusedAttempt(draft, row), counted, until).requeue(draft, queue, name);
           };
       case Attempts.Failed(_, String reason) ->
           end.isInterruption()

@@ -3,6 +3,7 @@ package dev.ordinal.kit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Need;
 import java.util.ArrayList;
@@ -27,7 +28,8 @@ final class QueueReader {
   /** The valid rows of the last pass. An unchanged row is parsed into the same object. */
   private IdentityHashMap<SubmissionRow, Entry> known = new IdentityHashMap<>();
 
-  private record Entry(WaitingTask task, long position, Optional<TaskDefinition> definition) {}
+  private record Entry(
+      WaitingTask task, long position, long fromMillis, Optional<TaskDefinition> definition) {}
 
   QueueReader(TaskQueue queue) {
     this.queue = queue;
@@ -56,7 +58,8 @@ final class QueueReader {
             invalid);
     known = present;
     entries.sort(URGENT_FIRST);
-    return entries.stream().map(Entry::task).toList();
+    long now = seen.documents().now().millis();
+    return entries.stream().filter(each -> each.fromMillis() <= now).map(Entry::task).toList();
   }
 
   private Entry entry(
@@ -67,11 +70,13 @@ final class QueueReader {
     if (last != null && last.definition().equals(definition)) {
       return last;
     }
+    Optional<AttemptRow> earlier = seen.on(queue.attempts(), name);
     return switch (templates.resolve(asked.definition(), asked.spec())) {
       case Templates.Valid(_, Need need) ->
           new Entry(
               new WaitingTask(queue, name, asked, need),
-              seen.on(queue.attempts(), name).map(AttemptRow::position).orElse(row.version()),
+              earlier.map(AttemptRow::position).orElse(row.version()),
+              earlier.map(AttemptRow::queuedFrom).map(Moment::millis).orElse(Long.MIN_VALUE),
               definition);
       case Templates.Invalid(String problem) -> throw new IllegalArgumentException(problem);
     };

@@ -38,7 +38,8 @@ final class LimitsVerb extends StoreVerb {
   @Option(
       names = "--wait",
       paramLabel = "TIME",
-      description = "How long such a task waits. A new cluster has 30m.")
+      description =
+          "How long such a task waits, also one that waits already. A new cluster has 30m.")
   private @Nullable String wait;
 
   @Within(min = 0, max = ClusterLimits.WAITING_MAX)

@@ -101,6 +101,8 @@ public final class BatchMain {
     return at.with(jobs -> {
       Catalog seen = jobs.store().current();
       JobState job = Jobs.known(seen, name);
+      JobDiagnosis.warnings(seen, job.job().wish().cluster(), List.of(job))
+          .forEach(System.err::println);
       Forecast forecast = Forecast.of(seen, job.job().wish().cluster(), jobs.now());
       System.out.println(Lines.of(job, Optional.empty()));
       forecast

@@ -1,9 +1,11 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.diagnosis.ClusterEvidence;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Gives {@code cluster why} the reason that {@code batch explain} prints. */
@@ -32,6 +35,44 @@ public final class JobDiagnosis implements JobWaits {
         .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())
         .filter(state -> state.count(JobTask.State.WAITING) > 0)
         .map(state -> findings(catalog, state, now).after(summary(state)));
+  }
+
+  @Override
+  public Optional<String> summary(Catalog catalog, String cluster, String name) {
+    return JobRows.find(catalog, name)
+        .filter(state -> state.job().wish().cluster().equals(cluster))
+        .map(JobDiagnosis::progress);
+  }
+
+  private static String progress(JobState state) {
+    Job job = state.job();
+    End end = job.end();
+    String done =
+        "%d of %s done"
+            .formatted(
+                state.count(JobTask.State.SUCCEEDED), Phrases.count(job.wish().count(), "task"));
+    return "Job %s is %s: %s."
+        .formatted(
+            job.name(),
+            state.status(),
+            end == null || end.reason().isEmpty() ? done : end.reason());
+  }
+
+  /** Returns a warning for each of these jobs that has a task on an instance without an agent. */
+  static List<String> warnings(Catalog catalog, String cluster, List<JobState> jobs) {
+    Set<String> groups =
+        catalog.roster(cluster).unavailable().values().stream()
+            .filter(instance -> !instance.agentConnected())
+            .flatMap(instance -> instance.tasks().stream())
+            .map(Placed::group)
+            .collect(Collectors.toSet());
+    return jobs.stream()
+        .map(JobState::job)
+        .filter(job -> !job.isOver() && groups.contains(job.group()))
+        .map(job ->
+            "%s has a task whose agent is away; see 'ordinal cluster why %1$s'"
+                .formatted(job.name()))
+        .toList();
   }
 
   @Override

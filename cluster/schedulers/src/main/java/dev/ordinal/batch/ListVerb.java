@@ -47,6 +47,7 @@ final class ListVerb implements Callable<Integer> {
             Lines.of(
                 found.get(i), job.isOver() ? Optional.empty() : forecast.get().turn(job.name())));
       }
+      JobDiagnosis.warnings(seen, at.cluster(), found).forEach(System.err::println);
     });
   }
 }

@@ -116,6 +116,30 @@ class QueueAttemptsTest {
   }
 
   @Test
+  void aSubmissionThatAPersonStopsOnADeadMachineDoesNotReturn() {
+    cluster.limits().setLostAfter(Duration.ofMinutes(1));
+    submit("pair", 2);
+    cluster.instances().getFirst().powerOff();
+
+    cluster.running().forEach(task -> cluster.call("StopTask", Map.of("task", task.id())));
+    cluster.advance(Duration.ofMinutes(3));
+
+    assertNothingIsLeft();
+  }
+
+  @Test
+  void aSubmissionThatPausesCanBeWithdrawnByDeletingItsRow() {
+    cluster.instances().forEach(each -> each.failStarts(Duration.ofSeconds(1)));
+    cluster.submit("mine", "report", Submission.of("work"));
+    cluster.advance(Duration.ofMillis(500));
+
+    cluster.store().update(draft -> draft.delete(queue.shelf(), "report"));
+
+    assertNothingIsLeft();
+    assertThat(cluster.running()).isEmpty();
+  }
+
+  @Test
   void aSubmissionThatHasReturnedCanBeWithdrawnByDeletingItsRow() {
     submit("report", 1);
     preempt(2);

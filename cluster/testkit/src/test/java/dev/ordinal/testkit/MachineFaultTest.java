@@ -52,7 +52,7 @@ class MachineFaultTest {
     run(1);
     cluster.eventually(
         "marked",
-        Duration.ofSeconds(200),
+        Duration.ofSeconds(260),
         _ -> assertThat(faults()).containsExactly(MachineFault.INSTANCE));
     mend.run();
   }

@@ -266,7 +266,7 @@ class DockerRunIT {
           "{'portMappings': [{'containerPort': 80, 'hostPort': %d}]}"
               .formatted(foreign.getLocalPort());
       String reason = run("{}", container(fields, "true")).ended().last("main").reason();
-      assertThat(MachineFault.in(reason)).as(reason).contains(MachineFault.INSTANCE);
+      assertThat(MachineFault.in(reason)).as(reason).contains(MachineFault.MISMATCH);
     }
   }
 

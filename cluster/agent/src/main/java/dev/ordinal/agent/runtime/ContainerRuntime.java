@@ -88,8 +88,9 @@ public interface ContainerRuntime extends AutoCloseable {
       return fault;
     }
 
-    static StartFailed byInstance(String cause) {
-      return new StartFailed("CannotStartContainerError: " + cause, MachineFault.INSTANCE);
+    /** Creates the failure of a container that may start on another instance. */
+    static StartFailed here(String cause) {
+      return new StartFailed("CannotStartContainerError: " + cause, MachineFault.MISMATCH);
     }
 
     static StartFailed because(String cause) {

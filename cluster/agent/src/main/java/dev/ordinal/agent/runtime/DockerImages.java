@@ -32,6 +32,10 @@ final class DockerImages {
   static final Duration SILENCE_MAX = Duration.ofMinutes(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(DockerImages.class);
+
+  /** A pull may wait so long behind others that move. */
+  private static final Duration QUEUED_MAX = Duration.ofMinutes(30);
+
   private static final String FAILURE = "CannotPullContainerError: ";
 
   private final Engine engine;
@@ -217,7 +221,8 @@ final class DockerImages {
 
   private Duration silence(long heardNanos) {
     long now = System.nanoTime();
-    return Duration.ofNanos(Math.min(now - heardNanos, now - movedNanos));
+    long own = now - heardNanos;
+    return Duration.ofNanos(Math.max(Math.min(own, now - movedNanos), own - QUEUED_MAX.toNanos()));
   }
 
   private static boolean awaitEnd(Future<Boolean> call, Duration time)
@@ -243,7 +248,10 @@ final class DockerImages {
       switch (pull.read(progress)) {
         case NONE -> {}
         case STEP -> heardNanos.set(System.nanoTime());
-        case BYTES -> movedNanos = System.nanoTime();
+        case BYTES -> {
+          movedNanos = System.nanoTime();
+          heardNanos.set(movedNanos);
+        }
       }
       JsonNode error = progress.path("errorDetail");
       if (error.isObject()) {

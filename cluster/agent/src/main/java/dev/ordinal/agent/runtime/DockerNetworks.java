@@ -53,7 +53,7 @@ final class DockerNetworks {
       }
     } catch (Engine.Refused refused) {
       if (!refused.is(Engine.CONFLICT)) { // Else another agent was faster.
-        throw StartFailed.byInstance(
+        throw StartFailed.here(
             "the network %s cannot be created: %s".formatted(WITH_DNS, refused.getMessage()));
       }
     }

@@ -77,8 +77,7 @@ final class DockerSandbox implements TaskSandbox {
     } catch (Engine.Refused refused) {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }
-    return started(container)
-        .orElseThrow(() -> StartFailed.byInstance("it was removed as it started"));
+    return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
   }
 
   /** If this fails too, the container is removed with its task. */
@@ -98,7 +97,7 @@ final class DockerSandbox implements TaskSandbox {
         cgroups.get().limit(id, ContainerShape.size(task));
       }
     } catch (IOException e) {
-      throw StartFailed.byInstance("the cpu and memory of the task cannot be limited: " + e);
+      throw StartFailed.here("the cpu and memory of the task cannot be limited: " + e);
     }
     ContainerShape shape =
         new ContainerShape(
@@ -127,9 +126,7 @@ final class DockerSandbox implements TaskSandbox {
       JsonNode _ = engine.call(Method.POST, path(task, container) + "/start");
     } catch (Engine.Refused refused) {
       String cause = LogErrors.ofStart(refused, request);
-      throw isOfForeignPort(cause, request)
-          ? StartFailed.byInstance(cause)
-          : StartFailed.because(cause);
+      throw isOfForeignPort(cause, request) ? StartFailed.here(cause) : StartFailed.because(cause);
     }
   }
 

@@ -31,7 +31,7 @@ record PullFailure(String cause, @Nullable MachineFault fault) {
     String cause = String.valueOf(refused.getMessage());
     String words = refused.isOfName() ? "" : cause.toLowerCase(Locale.ROOT);
     if (OF_DISK.matcher(words).find()) {
-      return new PullFailure(cause, MachineFault.INSTANCE);
+      return new PullFailure(cause, MachineFault.MISMATCH);
     }
     return new PullFailure(cause, OF_SILENCE.matcher(words).find() ? MachineFault.REGISTRY : null);
   }

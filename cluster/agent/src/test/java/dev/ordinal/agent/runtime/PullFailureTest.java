@@ -24,7 +24,7 @@ class PullFailureTest {
           REGISTRY | 0   | toomanyrequests: the limit is reached
           REGISTRY | 500 | lookup r on 127.0.0.53:53: server misbehaving
           REGISTRY | 0   | unexpected EOF
-          INSTANCE | 0   | failed to register layer: write /lib/a: no space left on device
+          MISMATCH | 0   | failed to register layer: write /lib/a: no space left on device
           NONE     | 500 | lookup r on 127.0.0.53:53: no such host
           NONE     | 500 | Head "https://r:5000/v2/timeout/manifests/503": unauthorized
           NONE     | 404 | manifest for r/toomanyrequests:503 not found
@@ -33,7 +33,7 @@ class PullFailureTest {
   void onlySilenceAndTheDiskAreFaults(String fault, int status, String message) {
     assertThat(PullFailure.of(new Engine.Refused(status, message)).fault())
         .isEqualTo(
-            Map.of("REGISTRY", MachineFault.REGISTRY, "INSTANCE", MachineFault.INSTANCE)
+            Map.of("REGISTRY", MachineFault.REGISTRY, "MISMATCH", MachineFault.MISMATCH)
                 .get(fault));
   }
 

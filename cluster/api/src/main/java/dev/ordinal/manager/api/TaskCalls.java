@@ -1,12 +1,12 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
+import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
@@ -49,8 +49,9 @@ record TaskCalls(ApiContext site) {
     String reason = asked.reason();
     if (reason != null && reason.length() > TEXT_MAX) {
       throw EcsException.invalid("A reason has at most %d characters.", TEXT_MAX);
-    } else if (Preemptor.in(reason).isPresent()) {
-      throw EcsException.invalid("A reason of this form marks a preempted task. Choose another.");
+    } else if (reason != null && AttemptEnd.isReserved(reason)) {
+      throw EcsException.invalid(
+          "A reason of this form marks a preempted, lost or overdue task. Choose another.");
     }
     String cluster =
         site.change(draft -> {

@@ -35,9 +35,15 @@ public record Inspector(Catalog catalog, Moment now) {
     ClusterEvidence evidence = evidence(found.cluster());
     return switch (found.kind()) {
       case TASK -> diagnoses(found.cluster()).apply(found.tasks().getFirst());
-      case JOB ->
-          TaskDiagnosis.mostTelling(found.tasks().stream(), evidence)
-              .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
+      case JOB -> {
+        Diagnosis ofTask =
+            TaskDiagnosis.mostTelling(found.tasks().stream(), evidence)
+                .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
+        yield JobWaits.PROVIDER
+            .flatMap(jobs -> jobs.summary(catalog, found.cluster(), found.name()))
+            .map(ofTask::after)
+            .orElse(ofTask);
+      }
       case SERVICE -> {
         Service service = catalog.service(found.cluster(), found.name()).orElseThrow();
         ServiceDiagnosis examined = examine(service, found.tasks(), evidence);

@@ -18,6 +18,9 @@ public interface JobWaits {
   /** Describes a job that has tasks to start; empty for any other name. */
   Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String job, Moment now);
 
+  /** Returns a sentence about the state of a job; empty for any other name. */
+  Optional<String> summary(Catalog catalog, String cluster, String job);
+
   /** Jobs with tasks left to start, those tasks, and when the first such job was submitted. */
   record QueueLength(long jobs, long tasks, Moment oldest) {
     public QueueLength plus(QueueLength other) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.attempt;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.MachineFault;
+import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -71,7 +72,8 @@ public record AttemptEnd(
     if (progress.wasPreempted()) {
       return EndCause.PREEMPTION;
     } else if (reason.startsWith(Task.OVER_LIMIT)) {
-      return EndCause.LIMIT;
+      // A task on a dead machine only seems to run on.
+      return hasFault ? EndCause.MACHINE : EndCause.LIMIT;
     } else if (isLost(reason) || (hasFault && progress.hasEndedByItself())) {
       return EndCause.MACHINE;
     }
@@ -80,6 +82,11 @@ public record AttemptEnd(
             || progress.stopCode() == Task.StopCode.TASK_FAILED_TO_START
         ? EndCause.PROGRAM
         : EndCause.PERSON;
+  }
+
+  /** Returns whether a stop with this reason would not count as one by a person. */
+  public static boolean isReserved(String reason) {
+    return Preemptor.in(reason).isPresent() || reason.startsWith(Task.OVER_LIMIT) || isLost(reason);
   }
 
   private static boolean isLost(String reason) {

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class Quarantines {
   private static final Duration TRIAL = Duration.ofMinutes(1);
 
   private static final int REASON_MAX = 300;
+  private static final Pattern REGISTRY = Pattern.compile("[^/.:]{1,255}[.:][^/]{1,255}/");
 
   private Quarantines() {}
 
@@ -50,7 +53,8 @@ public final class Quarantines {
     List<Quarantine> all = new ArrayList<>(known);
     for (Container container : task.progress().containers()) {
       MachineFault.in(container.reason())
-          .ifPresent(fault -> count(all, fault, task, String.valueOf(container.reason()), now));
+          .ifPresent(
+              fault -> failures(fault, task, container).forEach(each -> count(all, each, now)));
     }
     return List.copyOf(all);
   }
@@ -62,23 +66,36 @@ public final class Quarantines {
   }
 
   /**
-   * An agent blames its instance or a GPU only after a trivial container has failed too, so each
-   * task counts. A silent registry may be the fault of one image, so each definition counts once.
+   * @param work tells it from the failures of other work
+   * @param isConfirmed whether a trivial container has failed there too
    */
-  private static void count(
-      List<Quarantine> all, MachineFault fault, Task task, String reason, Moment now) {
-    String why = Ascii.truncate(reason, REASON_MAX, "...");
-    switch (fault.kind()) {
-      case INSTANCE -> count(all, new Failure(null, task.id(), why), now);
-      case REGISTRY -> count(all, new Failure(null, task.taskDefinitionArn(), why), now);
+  private record Failure(@Nullable String gpu, String work, boolean isConfirmed, String reason) {}
+
+  /**
+   * Each confirmed failure counts, because the trivial container is other work. The others may lie
+   * in the work itself, so a family or a registry counts only once.
+   */
+  private static List<Failure> failures(MachineFault fault, Task task, Container container) {
+    String why = Ascii.truncate(String.valueOf(container.reason()), REASON_MAX, "...");
+    return switch (fault.kind()) {
+      case INSTANCE -> List.of(new Failure(null, task.id(), true, why));
       case GPUS ->
           fault.gpus().stream()
               .filter(task.gpuIds()::contains)
-              .forEach(gpu -> count(all, new Failure(gpu, task.id(), why), now));
-    }
+              .map(gpu -> new Failure(gpu, task.id(), true, why))
+              .toList();
+      case MISMATCH ->
+          List.of(
+              new Failure(null, task.taskDefinitionArn().replaceFirst(":\\d+$", ""), false, why));
+      case REGISTRY -> List.of(new Failure(null, registry(container), false, why));
+    };
   }
 
-  private record Failure(@Nullable String gpu, String work, String reason) {}
+  /** The first part of an image's name is a host if it has a dot or a port. */
+  private static String registry(Container container) {
+    Matcher host = REGISTRY.matcher(String.valueOf(container.spec().image()));
+    return "registry " + (host.lookingAt() ? host.group() : "");
+  }
 
   private static void count(List<Quarantine> all, Failure failure, Moment now) {
     Quarantine before =
@@ -92,15 +109,20 @@ public final class Quarantines {
     List<String> work =
         Stream.concat(before.failedWork().stream(), Stream.of(failure.work)).toList();
     all.remove(before);
-    if (before.rounds() == 0 && work.size() < WORK_MIN) {
-      all.add(
-          new Quarantine(
-              failure.gpu, Phase.SUSPECTED, later(now, SUSPICION), 0, work, failure.reason));
-    } else {
+    if (work.size() >= WORK_MIN || (failure.isConfirmed && before.rounds() > 0)) {
       int rounds = before.rounds() + 1;
       Moment until = later(now, Backoff.ceiling(OUT_MIN, OUT_MAX, rounds));
       all.add(
           new Quarantine(failure.gpu, Phase.OUT_OF_USE, until, rounds, List.of(), failure.reason));
+    } else {
+      all.add(
+          new Quarantine(
+              failure.gpu,
+              Phase.SUSPECTED,
+              later(now, SUSPICION),
+              before.rounds(),
+              work,
+              failure.reason));
     }
   }
 

@@ -4,7 +4,6 @@ import static dev.ordinal.manager.diagnosis.Phrases.between;
 import static dev.ordinal.manager.diagnosis.Phrases.sentence;
 import static dev.ordinal.manager.diagnosis.Phrases.shortId;
 
-import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container;
@@ -12,11 +11,11 @@ import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,15 +104,15 @@ public final class TaskDiagnosis {
             .filter(each -> each.has(Capabilities.FENCING))
             .isPresent();
     if (seconds != null && isFenced) {
-      return "The task is given up when that agent has been away for %d s."
-          .formatted(TimeUnit.MILLISECONDS.toSeconds(Overruns.patienceMillis(task)));
+      return "That agent stops it after %d s away, and the managers give it up %d s later."
+          .formatted(seconds, TaskLimits.LOSS_DELAY.toSeconds());
     }
     String command =
         "If it is gone for good, end its tasks with 'aws ecs deregister-container-instance"
             + " --cluster %s --container-instance %s --force'."
                 .formatted(task.clusterName(), task.instanceId());
     return seconds == null && task.entitlement().runsToEnd()
-        ? command + " With 'ordinal cluster limits --lost-after 5m', later tasks end without that."
+        ? command + " It was launched without a time from 'ordinal cluster limits --lost-after'."
         : command;
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record MachineFault(Kind kind, List<String> gpus) {
   public static final MachineFault INSTANCE = new MachineFault(Kind.INSTANCE, List.of());
+  public static final MachineFault MISMATCH = new MachineFault(Kind.MISMATCH, List.of());
   public static final MachineFault REGISTRY = new MachineFault(Kind.REGISTRY, List.of());
 
   private static final Pattern GPU_MARK = Pattern.compile(" \\[fault of GPU ([^\\[\\]]+)]$");
@@ -28,6 +30,8 @@ public record MachineFault(Kind kind, List<String> gpus) {
   public enum Kind {
     /** The instance has interrupted the container, or cannot start any. */
     INSTANCE,
+    /** The instance cannot start this container, as with a port in use. It may start others. */
+    MISMATCH,
     /** The registry of the image did not answer this instance. */
     REGISTRY,
     /** The instance starts containers, but none with one of these GPUs. */
@@ -43,6 +47,7 @@ public record MachineFault(Kind kind, List<String> gpus) {
     return reason
         + switch (kind) {
           case INSTANCE -> " [fault of the instance]";
+          case MISMATCH -> " [not possible on this instance]";
           case REGISTRY -> " [no answer from the registry]";
           case GPUS -> " [fault of GPU " + String.join(",", gpus) + "]";
         };
@@ -64,12 +69,12 @@ public record MachineFault(Kind kind, List<String> gpus) {
   public static Optional<MachineFault> in(@Nullable String reason) {
     if (reason == null || !reason.endsWith("]")) {
       return Optional.empty();
-    } else if (reason.endsWith(INSTANCE.mark(""))) {
-      return Optional.of(INSTANCE);
-    } else if (reason.endsWith(REGISTRY.mark(""))) {
-      return Optional.of(REGISTRY);
     }
     Matcher gpus = GPU_MARK.matcher(reason);
-    return gpus.find() ? Optional.of(ofGpus(List.of(gpus.group(1).split(",")))) : Optional.empty();
+    return gpus.find()
+        ? Optional.of(ofGpus(List.of(gpus.group(1).split(","))))
+        : Stream.of(INSTANCE, MISMATCH, REGISTRY)
+            .filter(each -> reason.endsWith(each.mark("")))
+            .findFirst();
   }
 }

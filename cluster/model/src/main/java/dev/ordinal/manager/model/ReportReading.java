@@ -22,9 +22,29 @@ public record ReportReading(TaskDefinition definition) {
     if (before.isStopped()) {
       return before;
     }
-    Task.Progress after = before.after(report, now);
+    Task.Progress after = before.after(withMarks(report), now);
     after = after.with(health(after));
     return after.isStopped() && !before.isToStop() ? explained(before, after, report) : after;
+  }
+
+  /** A task that was told to stop keeps that reason, so its containers tell that it was cut off. */
+  private static TaskReport withMarks(TaskReport report) {
+    String reason = report.reason();
+    if (reason == null || !reason.startsWith(Task.CUT_OFF)) {
+      return report;
+    }
+    List<TaskReport.OfContainer> marked =
+        report.containers().stream()
+            .map(each ->
+                new TaskReport.OfContainer(
+                    each.name(),
+                    each.status(),
+                    each.exitCode(),
+                    MachineFault.INSTANCE.mark(reason),
+                    each.networkBindings(),
+                    each.runtime()))
+            .toList();
+    return new TaskReport(report.status(), reason, marked, report.times());
   }
 
   private HealthStatus health(Task.Progress progress) {

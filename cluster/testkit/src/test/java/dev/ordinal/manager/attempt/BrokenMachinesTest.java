@@ -188,9 +188,12 @@ class BrokenMachinesTest {
   }
 
   @Test
-  void oneImageWhoseRegistryIsSilentTakesNoMachineOut() {
+  void oneSilentRegistryTakesNoMachineOut() {
     cluster.instances().forEach(each -> each.failPulls(LONG));
-    submit("work", 6);
+    for (String family : List.of("a", "b", "c")) {
+      cluster.define(family, 128, 10);
+      submit(family, 2);
+    }
 
     cluster.advance(Duration.ofSeconds(30));
 

@@ -80,6 +80,16 @@ class LostMachinesTest {
   }
 
   @Test
+  void whyBeginsWithTheStateOfTheWholeJob() {
+    jobs.submit("two", JobSpec.of("work", 2));
+    firstHost().powerOff();
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(why("two").getFirst()).isEqualTo("Job two is RUNNING: 0 of 2 tasks done.");
+    assertThat(why("two").get(1)).contains("is not connected");
+  }
+
+  @Test
   void aTaskOfRunTaskStopsAndDoesNotLookLikeASuccess() {
     cluster.limits().setLostAfter(LOST_AFTER);
     cluster.call("RunTask", Map.of("taskDefinition", "work"));
@@ -127,6 +137,29 @@ class LostMachinesTest {
 
     assertThat(jobs.tasks("one")).hasSize(2);
     assertThat(jobs.progress("one")).isEqualTo(new JobProgress(Status.RUNNING, 0, 1, 0, 0));
+  }
+
+  @Test
+  void aTimeLimitThatEndsOnADeadMachineUsesUpNoRetry() {
+    jobs.submit(
+        "one",
+        JobSpec.of("work", 1).withLostAfter(LOST_AFTER).withTimeLimit(Duration.ofMinutes(2)));
+    firstHost().powerOff();
+
+    cluster.advanceUntil(() -> jobs.tasks("one").size() == 2);
+
+    assertThat(jobs.progress("one").failures()).isZero();
+  }
+
+  @Test
+  void aGangWhoseMemberWasStoppedByItsCutOffAgentUsesUpNoRetry() {
+    jobs.submit("gang", JobSpec.gang("work", 2).withLostAfter(LOST_AFTER));
+    firstHost().disconnect(LOST_AFTER.plusSeconds(5));
+    cluster.exit(cluster.running().getLast().id(), 1);
+
+    cluster.advance(Duration.ofMinutes(6));
+
+    assertThat(jobs.progress("gang")).isEqualTo(new JobProgress(Status.RUNNING, 0, 2, 0, 0));
   }
 
   @Test

@@ -59,6 +59,13 @@ class StoppedWorkTest {
     assertThat(jobs.progress("train")).isEqualTo(new JobProgress(Status.FAILED, 1, 0, 0, 2));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {Task.CUT_OFF, Task.OVER_LIMIT, Task.DEREGISTERED})
+  void aPersonCannotGiveTheReasonOfAnotherCause(String reason) {
+    assertThatThrownBy(() -> cluster.call("StopTask", Map.of("task", "any", "reason", reason)))
+        .hasMessageContaining("Choose another");
+  }
+
   @Test
   void aTimeLimitHoldsForEachAttemptOfAJob() {
     jobs.submit("train", JobSpec.of("work", 1).withRetries(1).withTimeLimit(LIMIT));
