@@ -77,7 +77,20 @@ public final class AssumedFleet {
       owner = next;
       changed.forEach(this::rebuild);
     }
-    return fleet;
+    return withoutVictimsOfGang();
+  }
+
+  /** The launch of a gang ends its reservation, so it must avoid the instances of its victims. */
+  private Fleet withoutVictimsOfGang() {
+    Fleet open = fleet;
+    for (Reservation own : reservations.of(owner)) {
+      if (own.slots().size() > 1) {
+        for (String id : own.instances()) {
+          open = usable(id).isEmpty() ? open.without(id) : open;
+        }
+      }
+    }
+    return open;
   }
 
   /** Returns the reservations that the last owner can use on an instance, in their order. */
