@@ -45,6 +45,9 @@ final class TaskRun {
   /** For the engine to create and start one container, whose image it has. */
   private static final Duration START_MAX = Duration.ofMinutes(3);
 
+  /** A trial that begins then has its result before {@link #START_MAX}. */
+  private static final Duration SLOW_START = Duration.ofSeconds(100);
+
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
@@ -250,6 +253,13 @@ final class TaskRun {
   }
 
   private void start(String name) throws InterruptedException {
+    CompletableFuture<Boolean> answered = new CompletableFuture<>();
+    CompletableFuture<MachineFault> ofSlowStart = new CompletableFuture<>();
+    spawn(() -> {
+      if (!host.await(answered, SLOW_START)) {
+        Optional.ofNullable(trials.blame(task.gpuIds(name))).ifPresent(ofSlowStart::complete);
+      }
+    });
     RunningContainer running;
     try {
       running =
@@ -265,13 +275,15 @@ final class TaskRun {
               ? "the agent was cut off"
               : "the engine did not start it within %d minutes".formatted(START_MAX.toMinutes());
       // The task's own volume may hang, so only a trial convicts the machine.
-      MachineFault found = canceled.isDone() ? null : trials.blame(task.gpuIds(name));
+
       events.offer(
           new LifeEvent.Failed(
               name,
               "CannotStartContainerError: " + why,
-              Objects.requireNonNullElse(found, MachineFault.MISMATCH)));
+              ofSlowStart.getNow(MachineFault.MISMATCH)));
       return;
+    } finally {
+      answered.complete(true);
     }
     begin(name, running, events::offer);
     follow(name, running, events::offer);

@@ -52,7 +52,7 @@ class MachineFaultTest {
     run(1);
     cluster.eventually(
         "marked",
-        Duration.ofSeconds(260),
+        Duration.ofSeconds(200),
         _ -> assertThat(faults()).containsExactly(MachineFault.INSTANCE));
     mend.run();
   }
