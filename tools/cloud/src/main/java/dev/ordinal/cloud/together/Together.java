@@ -1,7 +1,7 @@
 package dev.ordinal.cloud.together;
 
 import dev.ordinal.agent.SimulatedFleet;
-import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.cloud.testbed.Testbed;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.manager.catalog.Catalog;
@@ -184,6 +184,6 @@ public final class Together {
     String reason = task.progress().stoppedReason();
     // The second is the reason of releases up to 0.3.0, which --launcher can name.
     return task.progress().wasPreempted()
-        || (reason != null && reason.startsWith(JobRows.STOPPED_BY_SCHEDULER));
+        || (reason != null && reason.startsWith(Job.STOPPED_BY_SCHEDULER));
   }
 }
