@@ -6,8 +6,8 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Decides when a task has overrun its {@link TaskLimits}, and how it ends then. */
 public final class Overruns {
@@ -21,7 +21,7 @@ public final class Overruns {
     Moment started = task.progress().startedAt();
     return seconds == null || started == null || task.progress().isToStop()
         ? NEVER
-        : started.millis() + TimeUnit.SECONDS.toMillis(seconds);
+        : started.millis() + Duration.ofSeconds(seconds).toMillis();
   }
 
   /** Returns the progress of a task that has run for too long. */

@@ -1,6 +1,6 @@
 package dev.ordinal.replay.trace;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public record TraceTask(
   /** Returns the task with this time limit, or with none. It runs no longer than that. */
   public TraceTask limitedTo(@Nullable Long seconds) {
     long millis =
-        seconds == null ? duration : Math.min(duration, TimeUnit.SECONDS.toMillis(seconds));
+        seconds == null ? duration : Math.min(duration, Duration.ofSeconds(seconds).toMillis());
     return new TraceTask(
         name, taskClass, priority, demand, arrival, millis, pinnedTo, terms.limitedTo(seconds));
   }
