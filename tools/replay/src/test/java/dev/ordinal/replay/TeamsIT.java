@@ -26,7 +26,8 @@ class TeamsIT {
         Files.writeString(
             folder.resolve("pods.csv"),
             """
-            name,cpu_milli,memory_mib,num_gpu,gpu_milli,count,share,creation_time,deletion_time,owner
+            name,cpu_milli,memory_mib,num_gpu,gpu_milli,count,share,\
+            creation_time,deletion_time,owner
             borrow,1000,64,8,1000,2,nlp,0,1000,ann
             train,1000,64,4,1000,2,vision,100,150,bob
             """);

@@ -1,6 +1,7 @@
 package dev.ordinal.replay.source;
 
 import com.google.common.base.Splitter;
+import com.google.common.primitives.ImmutableLongArray;
 import dev.ordinal.common.Printable;
 import dev.ordinal.replay.trace.Resources;
 import dev.ordinal.replay.trace.Terms;
@@ -76,9 +77,9 @@ public final class SwfTrace {
   /** The numbers of processors and nodes that the header states, by the word in lower case. */
   private final Map<String, Long> sizes = new HashMap<>();
 
-  private record Job(long[] values) {
+  private record Job(ImmutableLongArray values) {
     long get(String field) {
-      return values[FIELDS.indexOf(field)];
+      return values.get(FIELDS.indexOf(field));
     }
 
     long processors() {
@@ -172,7 +173,7 @@ public final class SwfTrace {
       }
       values[index] = Math.round(Double.parseDouble(word));
     }
-    return new Job(values);
+    return new Job(ImmutableLongArray.copyOf(values));
   }
 
   /** Without a header, the largest job shows how many there are at least. */

@@ -147,7 +147,8 @@ final class TraceBuilder {
       note(
           String.format(
               Locale.ROOT,
-              "Tasks that do not fit the empty cluster%s are left out: %,d, the first being %s. They are %s.",
+              "Tasks that do not fit the empty cluster%s are left out: %,d,"
+                  + " the first being %s. They are %s.",
               tooLarge.stream().anyMatch(task -> task.terms().count() > JobRequest.GANG_MAX)
                   ? ", and gangs of over " + JobRequest.GANG_MAX + ","
                   : "",

@@ -19,9 +19,12 @@ class SacctTraceTest {
   private static final String JOBS =
       """
       JobID|JobName|Account|QOS|Submit|Start|Elapsed|Timelimit|AllocTRES
-      7|train|deep vision|high|2026-03-01T09:00:00|2026-03-01T09:05:00|1-01:00:00|2-00:00:00|cpu=16,gres/gpu:a100=16,gres/gpu=16,mem=1.50G,node=2
-      7.batch|batch|deep vision||2026-03-01T09:05:00|2026-03-01T09:05:00|1-01:00:00||cpu=8,mem=1G,node=1
-      8_1|sweep|nlp|normal|2026-03-01T09:01:00|2026-03-01T09:01:00|00:30|UNLIMITED|cpu=1,mem=100M,node=1
+      7|train|deep vision|high|2026-03-01T09:00:00|2026-03-01T09:05:00|1-01:00:00|2-00:00:00|\
+      cpu=16,gres/gpu:a100=16,gres/gpu=16,mem=1.50G,node=2
+      7.batch|batch|deep vision||2026-03-01T09:05:00|2026-03-01T09:05:00|1-01:00:00||\
+      cpu=8,mem=1G,node=1
+      8_1|sweep|nlp|normal|2026-03-01T09:01:00|2026-03-01T09:01:00|00:30|UNLIMITED|\
+      cpu=1,mem=100M,node=1
       9|never|nlp|normal|2026-03-01T09:02:00|None|00:00:00|01:00:00|
       """;
 
