@@ -2,8 +2,10 @@ package dev.ordinal.kit;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /**
  * The decisions of a scheduler. It is called again after changes, so it must depend on its input
@@ -20,12 +22,45 @@ public interface Policy {
   List<Wish> wishes(Catalog seen);
 
   /**
-   * The kit calls this form. By default it leaves the waiting tasks where they are.
+   * This form also gets the queue. By default it leaves the waiting tasks where they are.
    *
    * @param waiting the {@linkplain TaskQueue#waiting queue} of this scheduler in {@code seen}
    */
   default List<Wish> wishes(Catalog seen, List<WaitingTask> waiting) {
     return wishes(seen);
+  }
+
+  /** The kit calls this form, so a policy that wraps another should pass it on. */
+  default List<Wish> wishes(Input input) {
+    return wishes(input.seen(), input.waiting());
+  }
+
+  /**
+   * Holds all that a policy decides from.
+   *
+   * @param cluster the name of the scheduler's cluster
+   * @param now by the scheduler's clock, which is virtual in a test or a replay
+   */
+  record Input(Catalog seen, String cluster, List<WaitingTask> waiting, Instant now) {
+    public Input {
+      waiting = List.copyOf(waiting);
+    }
+  }
+
+  /** A policy that needs its whole {@link Input}. Its other forms of {@code wishes} throw. */
+  static Policy of(Function<Input, List<? extends Wish>> decide) {
+    return new Policy() {
+      @Override
+      public List<Wish> wishes(Catalog seen) {
+        throw new UnsupportedOperationException(
+            "this policy needs its cluster and the time; call wishes(Policy.Input)");
+      }
+
+      @Override
+      public List<Wish> wishes(Input input) {
+        return List.copyOf(decide.apply(input));
+      }
+    };
   }
 
   /** A policy that gets the tasks of its scheduler's {@link TaskQueue}. */

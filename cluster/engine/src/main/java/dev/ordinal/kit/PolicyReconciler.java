@@ -7,6 +7,7 @@ import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.catalog.WaitRecords;
@@ -106,7 +107,9 @@ final class PolicyReconciler implements Reconciler {
     Map<String, WaitReason> reasons = new LinkedHashMap<>();
     List<WaitingTask> queued =
         queue.read(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
-    for (Wish wish : policy.wishes(seen, queued)) {
+    Catalog own = ReservationRows.seenBy(seen, self.cluster(), preemption.owner(""));
+    Policy.Input input = new Policy.Input(own, self.cluster(), queued, engine.clock().instant());
+    for (Wish wish : policy.wishes(input)) {
       switch (wish) {
         case Wish.Stop(Task task) -> unwanted.add(task);
         case Wish.Run run when isFulfilled(seen, run) -> {

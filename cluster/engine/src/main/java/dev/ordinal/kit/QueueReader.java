@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Need;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -70,11 +71,17 @@ final class QueueReader {
     if (last != null && last.definition().equals(definition)) {
       return last;
     }
+    Instant submittedAt =
+        last != null
+            ? last.task().submittedAt()
+            : row.value()
+                .submittedAt()
+                .orElseGet(() -> Instant.ofEpochMilli(seen.documents().now().millis()));
     Optional<AttemptRow> earlier = seen.on(queue.attempts(), name);
     return switch (templates.resolve(asked.definition(), asked.spec())) {
       case Templates.Valid(_, Need need) ->
           new Entry(
-              new WaitingTask(queue, name, asked, need),
+              new WaitingTask(queue, name, asked, need, submittedAt),
               earlier.map(AttemptRow::position).orElse(row.version()),
               earlier.map(AttemptRow::queuedFrom).map(Moment::millis).orElse(Long.MIN_VALUE),
               definition);

@@ -5,9 +5,14 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import dev.ordinal.scheduler.chain.Topology;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +30,17 @@ record SubmissionRow(
     @Nullable List<String> gpuModels,
     @Nullable List<String> command,
     @JsonAlias("env") @Nullable Map<String, String> environment,
-    @Nullable Map<String, String> tags) {
+    @Nullable Map<String, String> tags,
+    @Nullable Boolean distinctInstance,
+    @Nullable String sameAttribute) {
+  /** The time is a tag, because schedulers of earlier releases refuse a row with a new field. */
+  private static final String TIME_TAG = "ordinal:submitted-at";
 
-  static SubmissionRow of(Submission submission) {
+  static SubmissionRow of(Submission submission, Instant submittedAt) {
     TaskSpec spec = submission.spec();
     GpuNeed gpus = spec.gpus();
+    Map<String, String> tags = new TreeMap<>(spec.tags());
+    tags.putIfAbsent(TIME_TAG, submittedAt.toString());
     return new SubmissionRow(
         submission.definition(),
         submission.count(),
@@ -40,7 +51,21 @@ record SubmissionRow(
         gpus == null ? null : gpus.models(),
         spec.command(),
         spec.environment(),
-        spec.tags());
+        tags,
+        spec.topology().distinctInstance() ? true : null,
+        spec.topology().sameAttribute());
+  }
+
+  /** Throws {@link IllegalArgumentException} if the row has a time that is not valid. */
+  Optional<Instant> submittedAt() {
+    try {
+      return Optional.ofNullable(tags).map(all -> all.get(TIME_TAG)).map(Instant::parse);
+    } catch (DateTimeParseException malformed) {
+      throw new IllegalArgumentException(
+          "the tag '%s' is a time such as 2026-01-31T08:00:00Z, not '%s'"
+              .formatted(TIME_TAG, malformed.getParsedString()),
+          malformed);
+    }
   }
 
   /** A misspelled field must not start a task with other settings. */
@@ -59,6 +84,8 @@ record SubmissionRow(
     } else if (gpus == null && !models.isEmpty()) {
       throw new IllegalArgumentException("the field 'gpuModels' needs the field 'gpus'");
     }
+    Map<String, String> taskTags = new TreeMap<>(Objects.requireNonNullElse(tags, Map.of()));
+    taskTags.remove(TIME_TAG);
     TaskSpec spec =
         new TaskSpec(
             whole("cpu", cpu),
@@ -66,7 +93,8 @@ record SubmissionRow(
             new TaskSize(null, null, gpus, models).gpuNeed(),
             Objects.requireNonNullElse(command, List.of()),
             Objects.requireNonNullElse(environment, Map.of()),
-            Objects.requireNonNullElse(tags, Map.of()));
+            taskTags,
+            new Topology(Boolean.TRUE.equals(distinctInstance), sameAttribute));
     return new Submission(
         definition,
         Objects.requireNonNullElse(whole("count", count), 1),

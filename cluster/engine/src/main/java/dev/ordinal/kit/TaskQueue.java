@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.model.EcsException;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -42,7 +43,13 @@ public record TaskQueue(String cluster, String scheduler) {
   /** Writes the row for a caller that has its own limit. */
   @Internal
   public void put(Draft draft, String name, Submission submission) {
-    draft.put(shelf(), name, SubmissionRow.of(submission));
+    put(draft, name, submission, Instant.ofEpochMilli(draft.documents().now().millis()));
+  }
+
+  /** The same for work that was first submitted at another time. */
+  @Internal
+  public void put(Draft draft, String name, Submission submission, Instant submittedAt) {
+    draft.put(shelf(), name, SubmissionRow.of(submission, submittedAt));
   }
 
   /** Removes a task that waits. One that has started runs on, but gets no further attempt. */

@@ -10,18 +10,21 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.placement.MainContainer;
+import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import dev.ordinal.scheduler.chain.Topology;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a task has in place of its definition. All but the tags apply to its first essential
- * container. Null or empty means as defined.
+ * What a task has in place of its definition. All but tags and topology apply to its first
+ * essential container. Null or empty means as defined.
  *
  * @param cpu units, 1,024 a core
  * @param memory MiB
@@ -33,7 +36,8 @@ public record TaskSpec(
     @Nullable GpuNeed gpus,
     List<String> command,
     Map<String, String> environment,
-    Map<String, String> tags) {
+    Map<String, String> tags,
+    Topology topology) {
   /** The task is as defined. */
   public static final TaskSpec NONE = new TaskSpec(null, null, null, List.of(), Map.of(), Map.of());
 
@@ -41,28 +45,56 @@ public record TaskSpec(
     command = List.copyOf(command);
     environment = ImmutableSortedMap.copyOf(environment);
     tags = ImmutableSortedMap.copyOf(tags);
+    // A spec in a user's row may be older than this field.
+    topology = Objects.requireNonNullElse(topology, Topology.ANY);
+  }
+
+  /** With any topology. */
+  public TaskSpec(
+      @Nullable Integer cpu,
+      @Nullable Integer memory,
+      @Nullable GpuNeed gpus,
+      List<String> command,
+      Map<String, String> environment,
+      Map<String, String> tags) {
+    this(cpu, memory, gpus, command, environment, tags, Topology.ANY);
+  }
+
+  /** Gives each task of a gang another instance. Tasks of other wishes may run there too. */
+  public TaskSpec withDistinctInstance() {
+    return with(topology.withDistinctInstance());
+  }
+
+  /** Keeps a gang on instances with one value of this attribute, such as a rack. */
+  public TaskSpec withSameAttribute(String name) {
+    return with(topology.withSameAttribute(name));
+  }
+
+  private TaskSpec with(Topology other) {
+    return new TaskSpec(cpu, memory, gpus, command, environment, tags, other);
   }
 
   public TaskSpec withSize(int cpuUnits, int memoryMib) {
-    return new TaskSpec(cpuUnits, memoryMib, gpus, command, environment, tags);
+    return new TaskSpec(cpuUnits, memoryMib, gpus, command, environment, tags, topology);
   }
 
   public TaskSpec withGpus(GpuNeed need) {
-    return new TaskSpec(cpu, memory, need, command, environment, tags);
+    return new TaskSpec(cpu, memory, need, command, environment, tags, topology);
   }
 
   public TaskSpec withCommand(String... words) {
-    return new TaskSpec(cpu, memory, gpus, List.of(words), environment, tags);
+    return new TaskSpec(cpu, memory, gpus, List.of(words), environment, tags, topology);
   }
 
   /** Adds or replaces one variable. */
   public TaskSpec withEnvironment(String variable, String value) {
-    return new TaskSpec(cpu, memory, gpus, command, plus(environment, variable, value), tags);
+    return new TaskSpec(
+        cpu, memory, gpus, command, plus(environment, variable, value), tags, topology);
   }
 
   /** Adds or replaces one tag. */
   public TaskSpec withTag(String key, String value) {
-    return new TaskSpec(cpu, memory, gpus, command, environment, plus(tags, key, value));
+    return new TaskSpec(cpu, memory, gpus, command, environment, plus(tags, key, value), topology);
   }
 
   /** Sets a precedence from 0 to 1,000. The default is 200: above jobs, and below services. */
@@ -104,6 +136,7 @@ public record TaskSpec(
 
   /** Validates here and not in the constructor, so that one bad wish does not fail its policy. */
   TaskTemplate applyTo(TaskTemplate plain) {
+    PlacementRules.check(topology);
 
     List<KeyValuePair> variables = new ArrayList<>();
     environment.forEach((name, value) -> variables.add(new KeyValuePair(name, value)));

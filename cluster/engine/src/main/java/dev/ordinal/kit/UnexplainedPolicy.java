@@ -22,6 +22,11 @@ public record UnexplainedPolicy(Policy policy) implements Policy {
   }
 
   @Override
+  public List<Wish> wishes(Input input) {
+    return policy.wishes(input);
+  }
+
+  @Override
   public boolean isAffectedBy(Touched change) {
     return policy.isAffectedBy(change);
   }

@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Need;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +11,16 @@ import java.util.Optional;
  *
  * @param name unique in its queue
  * @param need what each of its tasks takes from an instance
+ * @param submittedAt the time in its row, which later attempts keep. If the row has none, it is
+ *     when this copy of the scheduler found it in the queue
  */
-public record WaitingTask(TaskQueue queue, String name, Submission submission, Need need) {
+public record WaitingTask(
+    TaskQueue queue, String name, Submission submission, Need need, Instant submittedAt) {
+  /** One that was submitted at {@link Instant#EPOCH}. */
+  public WaitingTask(TaskQueue queue, String name, Submission submission, Need need) {
+    this(queue, name, submission, need, Instant.EPOCH);
+  }
+
   public int priority() {
     return submission.priority();
   }

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import dev.ordinal.scheduler.chain.WholeGang;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ public sealed interface Wish {
       name = String.valueOf(name);
       definition = String.valueOf(definition);
       changes = List.copyOf(changes);
-      together |= !changes.isEmpty();
+      together |= !changes.isEmpty() || choice instanceof WholeGang;
     }
 
     /** As defined, and without changes of rows. */
@@ -118,6 +119,16 @@ public sealed interface Wish {
     /** See {@link TaskSpec#withLostAfter}. */
     public Run withLostAfter(Duration time) {
       return with(spec.withLostAfter(time));
+    }
+
+    /** See {@link TaskSpec#withDistinctInstance}. It needs {@link #allOrNone}. */
+    public Run withDistinctInstance() {
+      return with(spec.withDistinctInstance());
+    }
+
+    /** See {@link TaskSpec#withSameAttribute}. It needs {@link #allOrNone}. */
+    public Run withSameAttribute(String name) {
+      return with(spec.withSameAttribute(name));
     }
 
     public Run withTag(String key, String value) {

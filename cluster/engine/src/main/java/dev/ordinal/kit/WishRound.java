@@ -121,7 +121,7 @@ final class WishRound {
       return Optional.empty();
     }
     List<NewTask> tasks = missing(wish, template);
-    if (tasks.isEmpty() || (tasks.size() < wish.count() && !wish.changes().isEmpty())) {
+    if (tasks.isEmpty() || isNameUsed(wish, tasks)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -182,12 +182,21 @@ final class WishRound {
     return IntStream.range(0, wish.count())
         .mapToObj(index -> self.taskId(wish.name(), index, attempt))
         .filter(id -> !seen.hasTask(self.cluster(), id))
-        .map(id -> new NewTask(template, id, new Where.Chosen(wish.choice())))
+        .map(id -> new NewTask(template, id, where(wish)))
         .toList();
   }
 
+  private static Where.Chosen where(Wish.Run wish) {
+    return new Where.Chosen(wish.choice(), wish.spec().topology());
+  }
+
+  /** Returns whether a wish that can only start whole has some of its tasks already. */
+  private static boolean isNameUsed(Wish.Run wish, List<NewTask> missing) {
+    return missing.size() < wish.count() && (!wish.changes().isEmpty() || where(wish).isForGang());
+  }
+
   private void offer(Wish.Run wish, List<NewTask> tasks) {
-    if (tasks.size() < wish.count() && !wish.changes().isEmpty()) {
+    if (isNameUsed(wish, tasks)) {
       waiting.put(wish.name(), NAME_IS_USED);
       return;
     }
@@ -243,6 +252,10 @@ final class WishRound {
   }
 
   private Templates.Resolved resolve(Wish.Run wish) {
+    if (!wish.together() && where(wish).isForGang()) {
+      return new Templates.Invalid(
+          "only a gang can have distinct instances or the same attribute; add allOrNone()");
+    }
     try {
       wish.changes().forEach(RowChange::check);
     } catch (RuntimeException invalid) {

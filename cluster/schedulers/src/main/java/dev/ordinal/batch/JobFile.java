@@ -10,6 +10,7 @@ import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.scheduler.chain.Topology;
 import dev.ordinal.terminal.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,8 @@ import tools.jackson.databind.json.JsonMapper;
 final class JobFile {
   static final String FIELDS =
       "name, definition, command, count, gang, priority, precedence, share, retries, deadline,"
-          + " timeLimit, lostAfter, cpu, memory, gpus, gpuModels, strategy and env";
+          + " timeLimit, lostAfter, cpu, memory, gpus, gpuModels, strategy, distinctInstance,"
+          + " sameAttribute and env";
 
   /** All jobs are in memory, so that none is submitted before the last is checked. */
   private static final int CHARACTERS_MAX = 100_000_000;
@@ -53,6 +55,8 @@ final class JobFile {
       @Nullable List<String> command,
       @Nullable Integer count,
       boolean gang,
+      boolean distinctInstance,
+      @Nullable String sameAttribute,
       int priority,
       @Nullable String precedence,
       @Nullable String share,
@@ -82,7 +86,14 @@ final class JobFile {
           requireNonNullElse(share, Entitlement.DEFAULT_SHARE),
           retries,
           deadline,
-          new TaskSettings(cpu, memory, gpus, gpuModels, strategy, env),
+          new TaskSettings(
+              cpu,
+              memory,
+              gpus,
+              gpuModels,
+              strategy,
+              env,
+              new Topology(distinctInstance, sameAttribute)),
           precedence == null ? null : Precedence.parse(precedence),
           LimitTags.parse(timeLimit, lostAfter));
     }
@@ -152,10 +163,10 @@ final class JobFile {
         switch (field) {
           case "command", "gpuModels" -> "a list of strings";
           case "env", "environment" -> "an object with one string for each name";
-          case "gang" -> "true or false";
+          case "gang", "distinctInstance" -> "true or false";
           case "gpus" -> "a number";
           case "precedence", "timeLimit", "lostAfter" -> "a number or a string";
-          case "name", "definition", "share", "strategy" -> "a string";
+          case "name", "definition", "share", "strategy", "sameAttribute" -> "a string";
           default -> "a whole number of at most 9 digits";
         };
     return "the field '%s' must be %s".formatted(field, kind);

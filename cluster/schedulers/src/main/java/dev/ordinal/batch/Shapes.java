@@ -10,6 +10,7 @@ import dev.ordinal.batch.plan.Shape;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.placement.TaskSize;
+import dev.ordinal.scheduler.chain.Topology;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,19 @@ final class Shapes {
   private final Cache<Kind, Shape> known =
       Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
-  private record Kind(String definition, TaskSize size, @Nullable String strategy) {}
+  private record Kind(
+      String definition, TaskSize size, @Nullable String strategy, Topology topology) {}
 
   /** Empty if the job is not valid. A revision is never deleted while a job names it. */
   Optional<Candidate> candidate(Catalog seen, JobState state) {
     Job job = state.job();
     TaskSettings settings = job.wish().settingsOrNone();
-    Kind kind = new Kind(job.wish().taskDefinition(), settings.size(), settings.strategy());
+    Kind kind =
+        new Kind(
+            job.wish().taskDefinition(),
+            settings.size(),
+            settings.strategy(),
+            settings.topologyOrAny());
     return Job.SHELF.tolerating(
         seen,
         job.name(),

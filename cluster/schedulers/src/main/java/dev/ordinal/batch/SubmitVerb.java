@@ -12,6 +12,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.waiting.WaitWords;
+import dev.ordinal.scheduler.chain.Topology;
 import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,6 +61,17 @@ final class SubmitVerb implements Callable<Integer> {
       description =
           "Start all tasks together, or none. A gang has at most " + JobRequest.GANG_MAX + ".")
   private boolean gang;
+
+  @Option(
+      names = "--distinct-instance",
+      description = "Run at most one of its tasks on an instance at a time.")
+  private boolean distinctInstance;
+
+  @Option(
+      names = "--same-attribute",
+      paramLabel = "NAME",
+      description = "Keep a gang on instances with one value of this attribute, such as a rack.")
+  private @Nullable String sameAttribute;
 
   @Within(min = Long.MIN_VALUE)
   @Option(
@@ -151,7 +163,7 @@ final class SubmitVerb implements Callable<Integer> {
           "How instances are chosen: binpack:cpu, spread:FIELD, random"
               + " or least-fragmented. Default: "
               + TaskSettings.STRATEGY_USUAL
-              + ".")
+              + ", on an instance without free GPUs if possible.")
   private @Nullable String strategy;
 
   @Option(
@@ -178,7 +190,14 @@ final class SubmitVerb implements Callable<Integer> {
             share,
             retries,
             deadlineSeconds,
-            new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment),
+            new TaskSettings(
+                cpu,
+                memory,
+                gpus,
+                gpuModels,
+                strategy,
+                environment,
+                new Topology(distinctInstance, sameAttribute)),
             Precedence.parse(precedence),
             LimitTags.parse(timeLimit, lostAfter));
     return jobs.with(each -> {

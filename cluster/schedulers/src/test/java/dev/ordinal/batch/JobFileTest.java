@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.scheduler.chain.Topology;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -29,9 +30,17 @@ class JobFileTest {
         "\uFEFF{'name':'b','definition':'d','gpus':2.0}\r\n\r\n"
             + "{'name':'a','definition':'d','command':['x'],'count':2,'gang':true,'priority':3,"
             + "'share':'s','retries':4,'deadline':5,'cpu':6,'memory':7,'gpus':0.25,"
+            + "'distinctInstance':true,'sameAttribute':'rack',"
             + "'gpuModels':['T4'],'strategy':'random','env':{'É':1.10}}";
     TaskSettings all =
-        new TaskSettings(6, 7, "0.25", List.of("T4"), "random", new TreeMap<>(Map.of("É", "1.10")));
+        new TaskSettings(
+            6,
+            7,
+            "0.25",
+            List.of("T4"),
+            "random",
+            new TreeMap<>(Map.of("É", "1.10")),
+            new Topology(true, "rack"));
     TaskSettings gpus = new TaskSettings(null, null, "2", null, null, null);
     assertThat(read(text, charset))
         .containsExactly(
@@ -51,6 +60,8 @@ class JobFileTest {
           b,d | each line must be one JSON object
           {'name':'a','definition':'d'} | an earlier job is named a too
           {'name':'b'} | the field 'definition' is missing
+          {'name':'b','definition':'d','sameAttribute':'rack'} | only a gang can ask for the same
+          {'name':'b','definition':'d','gang':true,'sameAttribute':'a=b'} | An attribute's name
           {'name':'b','cpus':1} | there is no field 'cpus'
           {'name':'b','cpu':1.5} | the field 'cpu' must be a whole number
           {'name':'b','command':[null]} | the field 'command' must be a list of strings

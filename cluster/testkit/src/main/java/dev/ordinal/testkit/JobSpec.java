@@ -1,9 +1,11 @@
 package dev.ordinal.testkit;
 
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.scheduler.chain.Topology;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,7 +21,7 @@ public final class JobSpec {
   private final int retries;
   private final Times times;
 
-  private record Tasks(String definition, int count, boolean isGang) {}
+  private record Tasks(String definition, int count, boolean isGang, Topology topology) {}
 
   private record Times(long deadlineSeconds, TaskLimits limits) {}
 
@@ -40,12 +42,12 @@ public final class JobSpec {
    * @param count the number of tasks, 1 to 10,000
    */
   public static JobSpec of(String definition, int count) {
-    return withDefaults(new Tasks(definition, count, false));
+    return withDefaults(new Tasks(definition, count, false, Topology.ANY));
   }
 
   /** Returns a job whose tasks start together or not at all. */
   public static JobSpec gang(String definition, int count) {
-    return withDefaults(new Tasks(definition, count, true));
+    return withDefaults(new Tasks(definition, count, true, Topology.ANY));
   }
 
   private static JobSpec withDefaults(Tasks tasks) {
@@ -102,6 +104,21 @@ public final class JobSpec {
     return with(new TaskLimits(null, SimulatedJobs.wholeSeconds("the time", time, 1)));
   }
 
+  /** Runs at most one of its tasks on an instance at a time. */
+  public JobSpec withDistinctInstance() {
+    return with(tasks.topology.withDistinctInstance());
+  }
+
+  /** Keeps a gang on instances with one value of this attribute, such as a rack. */
+  public JobSpec withSameAttribute(String name) {
+    return with(tasks.topology.withSameAttribute(name));
+  }
+
+  private JobSpec with(Topology topology) {
+    Tasks placed = new Tasks(tasks.definition, tasks.count, tasks.isGang, topology);
+    return new JobSpec(placed, priority, precedence, share, retries, times);
+  }
+
   private JobSpec with(TaskLimits more) {
     return with(new Times(times.deadlineSeconds, more.or(times.limits)));
   }
@@ -121,7 +138,7 @@ public final class JobSpec {
         share,
         retries,
         times.deadlineSeconds,
-        null,
+        new TaskSettings(null, null, null, null, null, null, tasks.topology),
         precedence,
         times.limits);
   }

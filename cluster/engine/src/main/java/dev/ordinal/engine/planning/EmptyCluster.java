@@ -8,11 +8,10 @@ import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.Gang;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
-import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Rules;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -89,21 +88,11 @@ public final class EmptyCluster {
             all.group(),
             all.queries().stream().filter(query -> !query.looksAtTasks()).toList(),
             all.distinctInstance(),
-            List.of());
-    List<Instance> filled = new ArrayList<>();
-    int placed = 0;
-    for (Instance empty : instances()) {
-      Instance instance = empty;
-      while (Planner.obstacle(instance, need, rules) == null) {
-        if (++placed >= request.together()) {
-          return Optional.empty();
-        }
-        instance = instance.with(need, rules.group());
-      }
-      filled.add(instance);
-    }
-    return Optional.of(
-        new WaitReason.NeverFits(
-            WaitReason.NoPlace.of(filled, need, rules).forGang(placed, request.together())));
+            List.of(),
+            all.sameAttribute());
+    Gang gang = new Gang(need, rules, request.together());
+    return gang.fitsAmong(instances())
+        ? Optional.empty()
+        : Optional.of(new WaitReason.NeverFits(WaitReason.NoPlace.of(instances(), gang)));
   }
 }

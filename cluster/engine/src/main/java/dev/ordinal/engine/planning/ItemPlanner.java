@@ -27,6 +27,7 @@ import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.scheduler.chain.GangPlanner;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
@@ -134,16 +135,27 @@ public final class ItemPlanner {
     Moment now = new Moment(clock.millis());
     var occasion = new TaskTemplate.Occasion(seen, arns, now);
     RecentFailures failures = RecentFailures.in(seen, cluster);
+    GangItem gang = GangItem.of(item, this::need);
+    List<String> fixed =
+        gang == null
+            ? List.of()
+            : gang.places(new GangPlanner(fleet, failures.count(gang.definition(), now), chance));
+    if (gang != null && fixed.isEmpty()) {
+      return new Plan(
+          ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, gang.whyNot(fleet)));
+    }
     List<Launch> launches = new ArrayList<>();
     for (NewTask task : item.tasks()) {
       Need need = need(task.template());
       List<Instance> places =
-          places(
-              new Planner(fleet, chance),
-              task,
-              failures.count(task.template().definition().taskDefinitionArn(), now),
-              hasReserved ? 1 : placesMax(item, task, attempts),
-              attempts > 0);
+          gang != null
+              ? List.of(fleet.instance(fixed.get(launches.size())).orElseThrow())
+              : places(
+                  new Planner(fleet, chance),
+                  task,
+                  failures.count(task.template().definition().taskDefinitionArn(), now),
+                  hasReserved ? 1 : placesMax(item, task, attempts),
+                  attempts > 0);
       if (places.isEmpty()) {
         NoPlace why = new NoPlace(task, need, candidates(fleet, task));
         return new Plan(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, why));
@@ -166,7 +178,8 @@ public final class ItemPlanner {
   private static boolean packs(NewTask task) {
     Strategy packing = new Strategy.LeastFragmented();
     return task.template().rules().strategies().contains(packing)
-        || task.where().equals(new Where.Chosen(Choice.by(packing)));
+        || (task.where() instanceof Where.Chosen(Choice choice, _)
+            && choice.equals(Choice.by(packing)));
   }
 
   private boolean hasStarted(WorkItem item, Catalog seen) {
@@ -309,7 +322,7 @@ public final class ItemPlanner {
     Rules rules = task.template().rules();
     return switch (task.where()) {
       case Where.Best() -> planner.choose(need, rules, planner.choice(rules), taken, failures);
-      case Where.Chosen(Choice choice) -> planner.choose(need, rules, choice, taken, failures);
+      case Where.Chosen(Choice choice, _) -> planner.choose(need, rules, choice, taken, failures);
       case Where.Planned(String id) ->
           planner
               .fleet()

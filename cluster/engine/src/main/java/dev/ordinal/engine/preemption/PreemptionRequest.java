@@ -9,8 +9,12 @@ import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.scheduler.chain.Choice;
+import dev.ordinal.scheduler.chain.Gang;
 import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.WholeGang;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -36,7 +40,7 @@ public record PreemptionRequest(
         owner,
         template.entitlement(),
         Needs.of(template.definition()),
-        template.rules(),
+        where.applyTo(template.rules()),
         count,
         together,
         ImmutableMultiset.copyOf(instances),
@@ -45,7 +49,21 @@ public record PreemptionRequest(
 
   /** Returns whether the scheduler would take an instance where a task fits. */
   boolean accepts(Instance instance) {
-    return !(where instanceof Where.Chosen(Choice choice))
+    return !(where instanceof Where.Chosen(Choice choice, _))
+        || choice instanceof WholeGang
         || choice.among(List.of(instance)).isPresent();
+  }
+
+  /**
+   * Returns the scheduler's choice for the whole gang, if it has one. The function gets instances
+   * as they would be without the tasks that leave. It returns the instance ID of each task, or none
+   * if the scheduler would not start the gang there.
+   */
+  Optional<Function<List<Instance>, List<String>>> gangChoice() {
+    if (!(where instanceof Where.Chosen(WholeGang choice, _))) {
+      return Optional.empty();
+    }
+    Gang gang = new Gang(Needs.of(template.definition()), where.applyTo(template.rules()), count);
+    return Optional.of(cleared -> choice.places(gang.fitting(cleared), count));
   }
 }

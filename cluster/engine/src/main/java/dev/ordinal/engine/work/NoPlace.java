@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * tasks that do not fit is cheap.
  *
  * @param instances the candidates as the planner saw them; the list is immutable, and is not copied
- * @param refusal the pause or ceiling that keeps it from every instance; null: there is none
+ * @param refusal the pause, ceiling or topology that refuses its whole item; null: there is none
  */
 public record NoPlace(
     NewTask task, Need need, List<Instance> instances, @Nullable WaitReason refusal) {

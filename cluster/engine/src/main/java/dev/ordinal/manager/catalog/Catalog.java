@@ -167,7 +167,7 @@ public class Catalog {
     return List.copyOf(fleet(cluster).instances());
   }
 
-  /** The same, indexed for a planner. In both, reserved room counts as taken. */
+  /** The same, indexed. In both, reserved room counts as taken, except a policy's own. */
   public Fleet fleet(String cluster) {
     return Fleet.of(
         instanceStatesFrom(cluster, "")

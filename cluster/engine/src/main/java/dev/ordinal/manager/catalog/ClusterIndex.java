@@ -59,6 +59,10 @@ record ClusterIndex(
         reservations);
   }
 
+  ClusterIndex with(Fleet other) {
+    return new ClusterIndex(instances, unavailable, other, groups, failures, reservations);
+  }
+
   ClusterIndex with(RecentFailures others) {
     return new ClusterIndex(instances, unavailable, fleet, groups, others, reservations);
   }

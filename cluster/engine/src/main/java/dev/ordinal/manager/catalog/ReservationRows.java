@@ -68,6 +68,34 @@ public final class ReservationRows {
     return fleet;
   }
 
+  /**
+   * Returns a mirror's catalog as a scheduler should see it: its own reservations take nothing from
+   * {@link Catalog#fleet}.
+   *
+   * @param prefix the names of the scheduler's owners begin with it
+   */
+  public static Catalog seenBy(Catalog seen, String cluster, String prefix) {
+    Reservations all = in(seen, cluster);
+    List<Instance> hosts =
+        all.owners(prefix).stream()
+            .flatMap(owner -> all.of(owner).stream())
+            .flatMap(each -> each.instances().stream())
+            .distinct()
+            .flatMap(id -> unreserved(seen, cluster, id).stream())
+            .toList();
+    if (hosts.isEmpty() || !(seen instanceof IndexedCatalog indexed)) {
+      return seen;
+    }
+    Fleet fleet = seen.fleet(cluster);
+    for (Instance host : hosts) {
+      fleet = fleet.with(all.leftFor(host, each -> each.owner().startsWith(prefix)));
+    }
+    return new IndexedCatalog(
+        seen.view(),
+        seen.documents(),
+        indexed.indexes().plus(cluster, indexed.index(cluster).with(fleet)));
+  }
+
   /** Returns only the instances on which {@code owner} has a reservation. */
   public static List<Instance> instancesFor(Catalog seen, String cluster, String owner) {
     Reservations all = in(seen, cluster);

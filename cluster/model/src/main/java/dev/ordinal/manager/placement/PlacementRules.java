@@ -1,11 +1,13 @@
 package dev.ordinal.manager.placement;
 
+import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.PlacementConstraint;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
+import dev.ordinal.scheduler.chain.Topology;
 import dev.ordinal.scheduler.query.InstanceQuery;
 import dev.ordinal.scheduler.query.MalformedQueryException;
 import java.util.ArrayList;
@@ -60,7 +62,19 @@ public final class PlacementRules {
       throw EcsException.invalid(
           "The strategy least-fragmented chooses one instance. Put it last, and leave out random.");
     }
-    return new Rules(group, queries, distinct, chain);
+    return new Rules(
+        group, queries, distinct, chain.isEmpty() ? List.of(new Strategy.SpareGpus()) : chain);
+  }
+
+  /** Throws {@link IllegalArgumentException} if no instance can have the topology's attribute. */
+  public static void check(Topology topology) {
+    try {
+      if (topology.sameAttribute() != null) {
+        var _ = Attribute.of(topology.sameAttribute(), null).checked();
+      }
+    } catch (EcsException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    }
   }
 
   /** Reads {@code TYPE} or {@code TYPE:FIELD}; throws {@link EcsException} if it is not valid. */

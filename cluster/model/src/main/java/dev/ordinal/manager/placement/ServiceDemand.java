@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.chain.Strategy;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +24,12 @@ import java.util.stream.Stream;
  * @param earlier the needs of older deployments that are still in use
  */
 public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
-  /** The default strategies of services: spread over zones, then over instances. */
-  private static final List<PlacementStrategy> EVENLY =
+  /** The default strategies of services: spread over zones, spare GPUs, spread over instances. */
+  private static final List<Strategy> EVENLY =
       List.of(
-          new PlacementStrategy("spread", "attribute:ecs.availability-zone"),
-          new PlacementStrategy("spread", "instanceId"));
+          new Strategy.SpreadOverAttribute("ecs.availability-zone"),
+          new Strategy.SpareGpus(),
+          new Strategy.SpreadOverInstances());
 
   public ServiceDemand {
     earlier = List.copyOf(earlier);
@@ -61,14 +63,17 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
    * @param definition that of the deployment
    */
   public static ServiceDemand of(Service service, TaskDefinition definition) {
-    List<PlacementStrategy> strategies =
-        service.placementStrategy().isEmpty() ? EVENLY : service.placementStrategy();
+    List<PlacementStrategy> strategies = service.placementStrategy();
     Rules asked =
         PlacementRules.of(service.group(), definition, service.placementConstraints(), strategies);
     boolean distinct = asked.distinctInstance() || service.isDaemon();
     return new ServiceDemand(
         Needs.of(definition),
-        new Rules(asked.group(), asked.queries(), distinct, asked.strategies()));
+        new Rules(
+            asked.group(),
+            asked.queries(),
+            distinct,
+            strategies.isEmpty() ? EVENLY : asked.strategies()));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordinal.manager.waiting;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.Gang;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
@@ -71,6 +72,13 @@ public sealed interface WaitReason {
       rejecting.forEach(
           (obstacle, those) -> rejections.add(Rejection.of(obstacle, those, need, rules)));
       return new NoPlace(rejections, closest, 0, declined, 0, 1);
+    }
+
+    /** Says why a gang has no place on these instances. */
+    public static NoPlace of(List<Instance> instances, Gang gang) {
+      Gang.Shortfall best = gang.shortfall(instances);
+      return of(best.instances(), gang.need(), best.rules())
+          .forGang(best.placeable(), gang.count());
     }
 
     public NoPlace withReserved(int instances) {

@@ -17,8 +17,17 @@ public interface Choice {
    */
   Optional<Instance> among(List<Instance> fitting);
 
-  /** The choice that these strategies make, in this order. */
+  /**
+   * The choice that these strategies make, in this order. The default is {@link
+   * Strategy.SpareGpus}.
+   */
   static Choice by(Strategy... strategies) {
-    return new StrategyChoice(List.of(strategies));
+    return new StrategyChoice(
+        strategies.length == 0 ? List.of(new Strategy.SpareGpus()) : List.of(strategies));
+  }
+
+  /** Chooses for all tasks of a wish at once. They then start together. */
+  static Choice forGang(GangChoice choice) {
+    return new WholeGang(choice);
   }
 }

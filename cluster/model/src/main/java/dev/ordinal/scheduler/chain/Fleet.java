@@ -76,6 +76,11 @@ public final class Fleet {
     return new Fleet(instances, hosts, rankings, tasks);
   }
 
+  /** A fleet of these instances, with the same queue. It does not share the cache. */
+  Fleet narrowedTo(Collection<Instance> some) {
+    return of(some).expecting(waiting);
+  }
+
   Map<Need, Integer> waiting() {
     return waiting;
   }

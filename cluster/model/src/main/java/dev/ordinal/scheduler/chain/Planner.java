@@ -34,9 +34,11 @@ public final class Planner {
   private static final int ALTERNATIVE_SAMPLES = 8;
 
   /** One failure on an instance can be chance, and three can trip a circuit breaker. */
-  private static final int FAILURES_MIN = 2;
+  static final int FAILURES_MIN = 2;
 
   private static final Need NOTHING = new Need(0, 0, List.of(), List.of());
+
+  private static final List<Strategy> SPARING = List.of(new Strategy.SpareGpus());
 
   private final RandomGenerator chance;
   private Fleet fleet;
@@ -88,6 +90,14 @@ public final class Planner {
   private void know(Instance instance) {
     fleet = fleet.with(instance);
     failure = null;
+  }
+
+  /**
+   * Counts a task of the group on an instance where its room is taken already, by a reservation.
+   */
+  @Internal
+  public void countTask(String id, String group) {
+    fleet.instance(id).ifPresent(instance -> know(instance.with(NOTHING, group)));
   }
 
   /** Finds the best instance for a task and reserves its place there. */
@@ -242,12 +252,19 @@ public final class Planner {
   private Optional<Instance> best(Need need, Rules rules, Predicate<Instance> wanted, int rank) {
     Predicate<Instance> allowed = each -> obstacle(each, need, rules) == null && wanted.test(each);
     Strategy last = Scoring.last(rules);
-    if (Scoring.deciding(rules).isEmpty()) {
+    List<Strategy> deciding = Scoring.deciding(rules);
+    if (deciding.isEmpty()) {
       Candidates all = new Candidates(fleet, need, allowed, chance);
       if (last instanceof Strategy.Packing packing) {
         return pack(packing, all, rank);
       }
       Optional<Instance> drawn = all.draw();
+      if (drawn.isPresent()) {
+        return drawn;
+      }
+    } else if (deciding.equals(SPARING) && last instanceof Strategy.AnyOfThem) {
+      Predicate<Instance> isBest = each -> need.gpus() > 0 || each.free().gpuMilli() == 0;
+      Optional<Instance> drawn = new Candidates(fleet, need, isBest.and(allowed), chance).draw();
       if (drawn.isPresent()) {
         return drawn;
       }

@@ -107,6 +107,8 @@ public final class Pruner {
           need.gpus() == 0
               ? left(host, Strategy.Amount.CPU)
               : host.instance.free().gpuMilli() + host.givenUp * need.gpu().totalMilli();
+      case Strategy.SpareGpus() ->
+          need.gpus() == 0 ? Long.signum(host.instance.free().gpuMilli()) : 0;
       case Strategy.AnyOfThem _ -> 0;
     };
   }

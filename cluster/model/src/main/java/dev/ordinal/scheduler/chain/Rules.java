@@ -1,7 +1,10 @@
 package dev.ordinal.scheduler.chain;
 
+import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a task may go, and where it should.
@@ -10,19 +13,56 @@ import java.util.List;
  * @param queries each has to hold for the instance
  * @param distinctInstance whether no other task of the group may be there
  * @param strategies in this order; what they leave is chosen from by chance
+ * @param sameAttribute the tasks that start together need one value of it; null: none. The engine
+ *     honours it. A {@link Planner} sees one task at a time, and does not
  */
 public record Rules(
     String group,
     List<InstanceQuery> queries,
     boolean distinctInstance,
-    List<Strategy> strategies) {
+    List<Strategy> strategies,
+    @Nullable String sameAttribute) {
   public Rules {
     queries = List.copyOf(queries);
     strategies = List.copyOf(strategies);
   }
 
-  Rules with(List<Strategy> others) {
-    return new Rules(group, queries, distinctInstance, others);
+  /** Without an attribute that the tasks must share. */
+  public Rules(
+      String group,
+      List<InstanceQuery> queries,
+      boolean distinctInstance,
+      List<Strategy> strategies) {
+    this(group, queries, distinctInstance, strategies, null);
+  }
+
+  @Internal
+  public Rules with(List<Strategy> others) {
+    return new Rules(group, queries, distinctInstance, others, sameAttribute);
+  }
+
+  @Internal
+  public Rules with(Topology topology) {
+    return new Rules(
+        group,
+        queries,
+        distinctInstance || topology.distinctInstance(),
+        strategies,
+        topology.sameAttribute());
+  }
+
+  @Internal
+  public Rules inGroup(String other) {
+    return new Rules(other, queries, distinctInstance, strategies, sameAttribute);
+  }
+
+  Rules and(InstanceQuery query) {
+    return new Rules(
+        group,
+        Stream.concat(queries.stream(), Stream.of(query)).toList(),
+        distinctInstance,
+        strategies,
+        sameAttribute);
   }
 
   /** Whether the rules depend on the tasks that an instance already has. */

@@ -102,6 +102,7 @@ final class Scoring {
           switch (strategies.get(index)) {
             case Strategy.SpreadOverInstances() -> instance.tasksOf(group);
             case Strategy.Binpack(Strategy.Amount amount) -> instance.free().of(amount);
+            case Strategy.SpareGpus() -> Long.signum(instance.free().gpuMilli());
             // Instances without the attribute come last.
             case Strategy.SpreadOverAttribute _, Strategy.AnyOfThem _, Strategy.Packing _ ->
                 Long.MAX_VALUE;

@@ -14,6 +14,12 @@ public sealed interface Strategy {
   /** Those with the least left of {@code amount}. */
   record Binpack(Amount amount) implements Strategy {}
 
+  /**
+   * Those without free GPU capacity, if there are any. A task without GPUs then leaves the CPU and
+   * memory beside free GPUs to others. It makes no difference to a task with GPUs.
+   */
+  record SpareGpus() implements Strategy {}
+
   /** One of them, each with equal chance. */
   record AnyOfThem() implements Strategy {}
 

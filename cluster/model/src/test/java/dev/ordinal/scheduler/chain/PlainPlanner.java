@@ -22,6 +22,7 @@ record PlainPlanner(Collection<Instance> instances, Need need, Rules rules) {
         case Strategy.Packing _ -> {
           return left; // PackingTest checks which of them it takes.
         }
+        case Strategy.SpareGpus() -> left = least(left, each -> each.free().gpuMilli() > 0 ? 1 : 0);
         case Strategy.SpreadOverInstances() -> left = least(left, this::tasks);
         case Strategy.SpreadOverAttribute(String name) -> left = emptiestPart(left, name);
         case Strategy.Binpack(Strategy.Amount amount) ->

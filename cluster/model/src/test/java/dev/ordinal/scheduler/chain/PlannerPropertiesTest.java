@@ -33,6 +33,7 @@ class PlannerPropertiesTest {
           new Strategy.SpreadOverInstances(),
           new Strategy.Binpack(Amount.CPU),
           new Strategy.Binpack(Amount.MEMORY),
+          new Strategy.SpareGpus(),
           new Strategy.LeastFragmented(),
           new Strategy.FirstFit(),
           new Strategy.BestFit(new Strategy.Scale(8, 8, 2_000)),

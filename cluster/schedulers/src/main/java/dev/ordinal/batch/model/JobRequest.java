@@ -60,6 +60,10 @@ public record JobRequest(
     } else if (gang && count > GANG_MAX) {
       throw new IllegalArgumentException(
           "a gang has at most %d tasks, not %d".formatted(GANG_MAX, count));
+    } else if (!gang && settings != null && settings.topologyOrAny().sameAttribute() != null) {
+      throw new IllegalArgumentException(
+          "only a gang can ask for the same %s for all its tasks; make the job a gang"
+              .formatted(settings.topologyOrAny().sameAttribute()));
     } else if (retries < 0) {
       throw new IllegalArgumentException("retries must be 0 or more, not " + retries);
     } else if (deadlineSeconds < 0) {

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.MainContainer;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.placement.TaskSize;
+import dev.ordinal.scheduler.chain.Topology;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * TaskSize}. Size and environment are those of the first essential container. Null means as
  * defined.
  *
- * @param strategy {@code TYPE} or {@code TYPE:FIELD}; null: {@value #STRATEGY_USUAL}
+ * @param strategy {@code TYPE} or {@code TYPE:FIELD}; null: spare GPUs, then {@value
+ *     #STRATEGY_USUAL}
+ * @param topology null: any
  */
 public record TaskSettings(
     @Nullable Integer cpu,
@@ -31,7 +34,8 @@ public record TaskSettings(
     @Nullable String gpus,
     @Nullable List<String> gpuModels,
     @Nullable String strategy,
-    @Nullable SortedMap<String, String> environment) {
+    @Nullable SortedMap<String, String> environment,
+    @Nullable Topology topology) {
   public static final TaskSettings NONE = new TaskSettings(null, null, null, null, null, null);
 
   /** It packs tasks tightly, to leave room for large ones. */
@@ -41,6 +45,10 @@ public record TaskSettings(
   private static final String TASK_VARIABLE = "ORDINAL_TASK";
 
   public TaskSettings {
+    topology = Topology.ANY.equals(topology) ? null : topology;
+    if (topology != null) {
+      PlacementRules.check(topology);
+    }
     TaskSize size = new TaskSize(cpu, memory, gpus, gpuModels);
     gpus = size.gpus();
     gpuModels = size.gpuModels();
@@ -54,6 +62,21 @@ public record TaskSettings(
           "the scheduler sets %s and %s; choose another name"
               .formatted(JOB_VARIABLE, TASK_VARIABLE));
     }
+  }
+
+  /** With any topology. */
+  public TaskSettings(
+      @Nullable Integer cpu,
+      @Nullable Integer memory,
+      @Nullable String gpus,
+      @Nullable List<String> gpuModels,
+      @Nullable String strategy,
+      @Nullable SortedMap<String, String> environment) {
+    this(cpu, memory, gpus, gpuModels, strategy, environment, null);
+  }
+
+  public Topology topologyOrAny() {
+    return Objects.requireNonNullElse(topology, Topology.ANY);
   }
 
   public TaskSize size() {

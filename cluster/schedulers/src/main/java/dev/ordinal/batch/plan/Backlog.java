@@ -76,7 +76,7 @@ public final class Backlog {
   private Lane.Key key(Candidate job) {
     boolean isSpecial = job.isRestarting() || holders.contains(job.name());
     return new Lane.Key(
-        job.entitlement(), job.shape().demands(), job.together(), isSpecial ? job.name() : null);
+        job.entitlement(), job.demands(), job.together(), isSpecial ? job.name() : null);
   }
 
   private void count(Candidate job, int sign) {

@@ -35,9 +35,16 @@ public record Candidate(JobState state, Shape shape) {
   }
 
   public Rules rules() {
-    Rules common = shape.rules();
-    return new Rules(
-        job().group(), common.queries(), common.distinctInstance(), common.strategies());
+    return shape.rules().inGroup(job().group());
+  }
+
+  /** A gang that waits has no running tasks to avoid. */
+  Shape.Demands demands() {
+    return new Shape.Demands(
+        need(),
+        shape.definition().placementConstraints(),
+        job().wish().settingsOrNone().topologyOrAny(),
+        shape.rules().distinctInstance() && !job().wish().gang() ? job().group() : null);
   }
 
   public Entitlement entitlement() {

@@ -3,6 +3,8 @@ package dev.ordinal.batch.plan;
 import com.google.common.base.Suppliers;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Gang;
+import dev.ordinal.scheduler.chain.GangPlanner;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
@@ -90,7 +92,7 @@ final class QueuePlacement {
                 .toList()
             : List.of();
     int wanted = job.together() - reserved.size();
-    Shortage known = shortages.get(job.shape().demands());
+    Shortage known = shortages.get(job.demands());
     if (known != null && known.placeable < wanted) {
       return refuse(next, known, reserved.size());
     }
@@ -100,17 +102,53 @@ final class QueuePlacement {
       return refuse(next, shortage(job, 0, fleet()), 0); // It has its turn only to claim room.
     }
     tellQueue(job);
+    if (job.shape().rules().sameAttribute() != null) {
+      return placeInOneDomain(next, reserved);
+    }
     Planner trial = planner.copy();
+    if (job.shape().rules().distinctInstance()) {
+      reserved.forEach(id -> trial.countTask(id, job.job().group()));
+    }
     List<String> places = placeTogether(job, wanted, trial);
     if (places.size() < wanted) {
       Shortage shortage = shortage(job, places.size(), trial.fleet());
-      shortages.put(job.shape().demands(), shortage);
+      if (reserved.isEmpty() || !job.shape().rules().distinctInstance()) {
+        shortages.put(job.demands(), shortage);
+      }
       return refuse(next, shortage, reserved.size());
     }
     planner = trial;
+    return accept(next, reserved, places);
+  }
+
+  /** A gang leaves its reserved slots if only another domain has room for all of it. */
+  private boolean placeInOneDomain(Applicant next, List<String> reserved) {
+    Candidate job = next.job;
+    Gang gang = new Gang(job.need(), job.rules(), job.together());
+    GangPlanner gangs = new GangPlanner(fleet(), failures(job), chance);
+    List<String> completed = reserved.isEmpty() ? List.of() : gangs.complete(gang, reserved);
+    List<String> all = completed.isEmpty() ? gangs.place(gang) : completed;
+    if (all.isEmpty()) {
+      List<Instance> instances = fleet().instances();
+      Shortage shortage =
+          new Shortage(
+              gang.placeable(instances),
+              Suppliers.memoize(() -> WaitReason.NoPlace.of(instances, gang)));
+      shortages.put(job.demands(), shortage);
+      return refuse(next, shortage, reserved.size());
+    }
+    List<String> used = completed.isEmpty() ? List.of() : reserved;
+    List<String> places = all.subList(used.size(), all.size());
+    for (String id : places) {
+      var _ = planner.placeOn(id, gang.need(), gang.rules());
+    }
+    return accept(next, used, places);
+  }
+
+  private boolean accept(Applicant next, List<String> reserved, List<String> places) {
     next.places.addAll(reserved);
     next.places.addAll(places);
-    tasks += job.together();
+    tasks += next.job.together();
     places.forEach(this::noteChange);
     shortages = new HashMap<>();
     return true;
@@ -134,7 +172,7 @@ final class QueuePlacement {
 
   /** Places the tasks that start together, as far as they fit. */
   private List<String> placeTogether(Candidate job, int wanted, Planner on) {
-    Map<String, Integer> failures = view.failures(job.shape().definition().taskDefinitionArn());
+    Map<String, Integer> failures = failures(job);
     Rules rules = job.rules();
     List<String> places = new ArrayList<>();
     while (places.size() < wanted) {
@@ -149,6 +187,10 @@ final class QueuePlacement {
     return places;
   }
 
+  private Map<String, Integer> failures(Candidate job) {
+    return view.failures(job.shape().definition().taskDefinitionArn());
+  }
+
   private static Shortage shortage(Candidate job, int placeable, Fleet full) {
     return new Shortage(
         placeable,
@@ -156,13 +198,18 @@ final class QueuePlacement {
   }
 
   private boolean refuse(Applicant next, Shortage shortage, int reserved) {
+    // The free room may be in another domain than the reserved slots.
+    int placeable =
+        next.job.shape().rules().sameAttribute() == null
+            ? reserved + shortage.placeable
+            : Math.max(reserved, shortage.placeable);
     next.why =
         () ->
             shortage
                 .reason
                 .get()
                 .withReserved(view.reservedAgainst(next.job))
-                .forGang(reserved + shortage.placeable, next.job.together());
+                .forGang(placeable, next.job.together());
     return false;
   }
 }

@@ -17,6 +17,7 @@ import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ final class Submitter {
   private final Definitions definitions;
   private final Map<String, PlayedTask> byJob = new HashMap<>();
   private final Map<String, PlayedTask> byTaskId = new HashMap<>();
+
+  /** A task that returns to its queue keeps its age. */
+  private final Map<PlayedTask, Instant> submittedAt = new HashMap<>();
 
   Submitter(SimulatedCluster cluster, Trace trace) {
     this.cluster = cluster;
@@ -104,7 +108,8 @@ final class Submitter {
     Scheduler.Identity owner = new Scheduler.Identity(scheduler, cluster.realm(), cluster.name());
     IntStream.range(0, submission.count())
         .forEach(index -> byTaskId.put(owner.taskId(name, index), played));
-    return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, name, submission);
+    Instant first = submittedAt.computeIfAbsent(played, _ -> cluster.now());
+    return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, name, submission, first);
   }
 
   private static TaskSpec on(Terms terms, TaskSpec plain) {

@@ -18,6 +18,7 @@ import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Strategy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -63,6 +64,18 @@ class PlayerTest {
 
     assertThat(play(URGENT_COMES_LATER, mine(preempting)))
         .containsExactly("a 0-30 preempted, a 50-150", "a 30-50");
+  }
+
+  @Test
+  void aPolicySeesTheAgeOfItsTasksInTheTimeOfTheTrace() {
+    Policy aged =
+        Policy.of(input ->
+            input.waiting().stream()
+                .filter(task -> Duration.between(task.submittedAt(), input.now()).toSeconds() >= 2)
+                .map(task -> task.run(FIRST))
+                .toList());
+    List<String> played = play(trace(List.of(ONLY), task(0, 500, 10)), mine(aged));
+    assertThat(played).singleElement().asString().matches("a 50[23].*");
   }
 
   @Test
