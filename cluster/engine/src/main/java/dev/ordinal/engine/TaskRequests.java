@@ -25,6 +25,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.UnplacedTask;
+import dev.ordinal.manager.waiting.WaitReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -136,7 +137,7 @@ public final class TaskRequests {
 
   private Started run(TaskTemplate template, List<NewTask> wanted, boolean together) {
     Started started = place(template, wanted, together);
-    if (started.unplaced().stream().allMatch(each -> each.refusal() != null)
+    if (started.unplaced().stream().allMatch(each -> each.refusal() instanceof WaitReason.Paused)
         || Preemption.scope(engine.store().latest(), template.cluster())
             == PreemptionOptions.Scope.NONE) {
       return started;

@@ -57,6 +57,11 @@ public record SharingControl(ClusterStore store, String cluster) {
     change(policy -> policy.withPreemption(isOn));
   }
 
+  /** Sets for how long after its launch a task is safe from preemption. */
+  public void setMinRunSeconds(long seconds) {
+    change(policy -> policy.withMinRunSeconds(seconds));
+  }
+
   /**
    * Keeps all copies of a scheduler from starting and stopping tasks in this cluster, and releases
    * its reservations.

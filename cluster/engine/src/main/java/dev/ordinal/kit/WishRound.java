@@ -13,6 +13,9 @@ import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
@@ -61,6 +64,7 @@ final class WishRound {
   private final Map<Shape, Boolean> mayFit = new HashMap<>();
 
   private int offered;
+  private int backfillTries;
   private boolean hasLeftToOthers;
 
   /** What decides where the tasks of a wish fit. */
@@ -145,13 +149,16 @@ final class WishRound {
   }
 
   private void start(Wish.Run wish) {
-    boolean holds = preemption.holds(wish);
-    if (!explains && !holds && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
+    // Such a wish may fit where others of its shape do not.
+    boolean hasMoreRoom = preemption.holds(wish) || mayBackfill(wish);
+    if (!explains && !hasMoreRoom && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
       preemption.lacksRoom(wish);
       return;
     }
     WaitReason known =
-        holds || (wish.together() && wish.count() > 1) ? null : withoutRoom.get(Shape.of(wish));
+        hasMoreRoom || (wish.together() && wish.count() > 1)
+            ? null
+            : withoutRoom.get(Shape.of(wish));
     if (known != null) {
       waiting.put(wish.name(), known);
       preemption.lacksRoom(wish);
@@ -163,6 +170,12 @@ final class WishRound {
       case Templates.Invalid(String problem) ->
           waiting.put(wish.name(), new WaitReason.Invalid(problem));
     }
+  }
+
+  private boolean mayBackfill(Wish.Run wish) {
+    return wish.spec().tags().containsKey(TaskLimits.RUN_TAG)
+        && !ReservationRows.in(seen, self.cluster()).estimated().isEmpty()
+        && ++backfillTries <= Backfill.TRIES_MAX;
   }
 
   private Map<Need, Integer> sizes(List<Wish.Run> wishes) {

@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.scheduler.chain.Topology;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,13 @@ public final class JobWorkloads {
 
   record Head(@Nullable Request wish) {}
 
-  record Request(boolean gang, int priority) {}
+  record Request(boolean gang, int priority, @Nullable Settings settings) {
+    Topology topology() {
+      return settings == null || settings.topology == null ? Topology.ANY : settings.topology;
+    }
+  }
+
+  record Settings(@Nullable Topology topology) {}
 
   JobWorkloads(Catalog seen) {
     this.seen = seen;

@@ -4,6 +4,10 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.scheduler.chain.Rules;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +76,24 @@ public final class Workloads {
   /** Returns whether the owner will start another task when this one has ended. */
   public boolean replaces(Task task) {
     return EnvironmentWorkloads.owns(task) ? environments.replaces(task) : services.replaces(task);
+  }
+
+  /**
+   * Returns where a preempted task would start again. That is known for the tasks of services, and
+   * of jobs that are no gangs.
+   */
+  public Optional<Rules> rulesOfRestart(Task task, TaskDefinition definition) {
+    return switch (kind(task)) {
+      case TASK ->
+          jobs.request(task)
+              .map(job -> PlacementRules.of(task.group(), definition).with(job.topology()));
+      case SERVICE ->
+          services
+              .owner(task.group())
+              .filter(service -> service.isOfNewest(task))
+              .map(service -> ServiceDemand.of(service, definition).rules());
+      case GANG, DAEMON -> Optional.empty();
+    };
   }
 
   /** Returns the daemons of the cluster, the highest rank first. */

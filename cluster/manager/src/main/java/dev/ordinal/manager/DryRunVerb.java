@@ -1,5 +1,6 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.common.Printable;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.plan.Allocation;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
@@ -17,14 +18,11 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.share.Resources;
-import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -71,18 +69,8 @@ final class DryRunVerb extends StoreVerb {
             .with(who);
     QuotaCheck limits = new QuotaCheck(seen, cluster, ReservationRows.in(seen, cluster));
     Resources each = Resources.of(Needs.of(known));
-    IntFunction<Optional<WaitReason>> refusal =
-        number -> limits.refusal(who, null, each.times(number), Resources.NONE);
-    int allowed =
-        IntStream.rangeClosed(gang ? count : 1, count)
-            .filter(number -> refusal.apply(number).isEmpty())
-            .max()
-            .orElse(0);
     PreemptionPlan plan =
-        allowed == 0
-            ? PreemptionPlan.NONE
-            : Preemption.dryRun(
-                seen, tasks, allowed, gang, new Moment(store.host().clock().millis()));
+        Preemption.dryRun(seen, tasks, count, gang, new Moment(store.host().clock().millis()));
     out()
         .printf(
             "At order ID %d, %d of %s would start, and %s would be preempted.%n",
@@ -90,10 +78,13 @@ final class DryRunVerb extends StoreVerb {
             plan.slots().size(),
             Phrases.count(count, "task"),
             Phrases.count(plan.victims().size(), "task"));
-    refusal.apply(count).map(WaitWords::line).ifPresent(out()::println);
-    if (plan.slots().size() < allowed) {
+    if (plan.slots().size() < count) {
+      limits
+          .refusal(who, null, each.times(count), Resources.NONE)
+          .map(WaitWords::line)
+          .ifPresent(out()::println);
       out().println("Preemption cannot make more room; see 'ordinal cluster explain'.");
-      WaitWords.PREEMPTION_LIMITS.forEach(out()::println);
+      Objection.sentences(plan.objections()).stream().map(Printable::line).forEach(out()::println);
     }
     if (!plan.victims().isEmpty()) {
       out().println(table(plan.victims()).text());

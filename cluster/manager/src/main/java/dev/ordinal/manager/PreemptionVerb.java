@@ -1,10 +1,14 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.share.SharingPolicy;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ordinal cluster preemption}. */
@@ -15,18 +19,29 @@ final class PreemptionVerb extends StoreVerb {
   @Parameters(arity = "0..1", paramLabel = "on|off", description = "It is off in a new cluster.")
   private @Nullable String setting;
 
+  @Option(
+      names = "--min-run-time",
+      paramLabel = "TIME",
+      description = "No task is preempted until so long after its launch. A new cluster has 0.")
+  private @Nullable String minRunTime;
+
   @Override
   int run(ClusterStore store, String cluster) {
-    switch (setting) {
-      case null -> {}
-      case "on", "off" -> new SharingControl(store, cluster).setPreemption("on".equals(setting));
-      case String other ->
-          throw new IllegalArgumentException("preemption is on or off, not '%s'".formatted(other));
+    if (setting != null && !List.of("on", "off").contains(setting)) {
+      throw new IllegalArgumentException("preemption is on or off, not '%s'".formatted(setting));
     }
-    out()
-        .printf(
-            "preemption is %s%n",
-            Sharing.policy(store.latest(), cluster).preemption() ? "on" : "off");
+    SharingControl control = new SharingControl(store, cluster);
+    if (minRunTime != null) {
+      control.setMinRunSeconds(LimitTags.seconds(minRunTime));
+    }
+    if (setting != null) {
+      control.setPreemption("on".equals(setting));
+    }
+    SharingPolicy policy = Sharing.policy(store.latest(), cluster);
+    out().printf("preemption is %s%n", policy.preemption() ? "on" : "off");
+    if (minRunTime != null || policy.minRunSeconds() > 0) {
+      out().printf("the minimum run time is %ds%n", policy.minRunSeconds());
+    }
     return 0;
   }
 }

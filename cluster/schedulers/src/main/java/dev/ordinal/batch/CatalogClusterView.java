@@ -11,7 +11,10 @@ import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.TaskEnds;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -36,6 +39,7 @@ final class CatalogClusterView implements ClusterView {
   private final Queue queue;
   private final PreemptionOptions.Scope scope;
   private final Reservations reservations;
+  private final Backfill backfill;
   private final Set<String> holders = new TreeSet<>();
 
   CatalogClusterView(Catalog seen, String cluster, EmptyCluster empty, Moment now) {
@@ -50,6 +54,7 @@ final class CatalogClusterView implements ClusterView {
             ? PreemptionOptions.Scope.OWN_SCHEDULER
             : common;
     this.reservations = ReservationRows.in(seen, cluster);
+    this.backfill = TaskEnds.backfill(seen, cluster, reservations);
     reservations.owners(Job.GROUP).forEach(owner -> Job.nameIn(owner).ifPresent(holders::add));
   }
 
@@ -57,8 +62,25 @@ final class CatalogClusterView implements ClusterView {
     return queue;
   }
 
-  Moment now() {
+  @Override
+  public Moment now() {
     return now;
+  }
+
+  @Override
+  public Backfill backfill() {
+    return backfill;
+  }
+
+  @Override
+  public boolean isGuaranteed(Candidate job, Resources planned) {
+    String share = job.entitlement().share();
+    return scope == PreemptionOptions.Scope.ALL
+        && Sharing.policy(seen, cluster)
+            .quota(share)
+            .covers(
+                Sharing.usage(seen, cluster, share).plus(planned),
+                Resources.of(job.need()).times(job.together()));
   }
 
   PreemptionOptions.Scope scope() {
@@ -122,7 +144,11 @@ final class CatalogClusterView implements ClusterView {
 
   @Override
   public Optional<WaitReason> refusal(Candidate job, Resources planned) {
-    return new QuotaCheck(seen, cluster, reservations)
+    boolean mayBorrow =
+        !backfill.isEmpty() && Sharing.policy(seen, cluster).counts(job.entitlement().share());
+    Reservations respected =
+        mayBorrow ? backfill.against(job.endMillis(now), job.job().group()) : reservations;
+    return new QuotaCheck(seen, cluster, respected)
         .refusal(
             job.entitlement(),
             job.job().group(),

@@ -7,7 +7,6 @@ import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.engine.planning.EmptyCluster;
-import dev.ordinal.engine.preemption.CatalogSnapshot;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.manager.catalog.Catalog;
@@ -46,13 +45,12 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
       Candidate job = turn.candidate();
       Turn explained =
           turn.preferring(() -> empty.whyNot(job.need(), job.shape().rules(), job.together()));
-      if (turn.claim() == Turn.Claim.ROOM) {
+      if (turn.claim() != Turn.Claim.NOTHING) {
         PreemptionOptions options = new PreemptionOptions(view.scope(), isFirst && view.isOld(job));
         explained =
-            explained.withRoom(() ->
-                Preemption.dryRun(
-                    new CatalogSnapshot(seen, cluster, now), JobPreemption.request(job), options));
-        isFirst = false;
+            explained.withRoom(
+                () -> Preemption.dryRun(seen, JobPreemption.request(job), options, now));
+        isFirst &= turn.claim() == Turn.Claim.QUOTA;
       }
       turns.put(job.name(), explained);
     }

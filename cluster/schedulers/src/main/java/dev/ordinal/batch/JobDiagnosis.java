@@ -104,8 +104,15 @@ public final class JobDiagnosis implements JobWaits {
               "No job scheduler is running. Start one with 'ordinal batch run'."));
     }
     Forecast.of(catalog, cluster, now)
-        .reason(job.name())
-        .map(reason -> new ReservationFindings(catalog, cluster).diagnose(job.group(), reason))
+        .turn(job.name())
+        .flatMap(turn ->
+            turn.reason()
+                .map(reason ->
+                    new ReservationFindings(catalog, cluster)
+                        .diagnose(
+                            job.group(),
+                            reason,
+                            rules -> rules.to(JobPreemption.request(turn.candidate())))))
         .ifPresent(found::add);
     ClusterEvidence evidence = new Inspector(catalog, now).evidence(cluster);
     TaskDiagnosis.mostTelling(catalog.groupFrom(cluster, job.group(), ""), evidence)

@@ -7,17 +7,12 @@ import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.ClusterView;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
-import dev.ordinal.common.Backoff;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.work.Where;
-import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,21 +24,13 @@ final class JobPreemption {
   /** A job keeps its reservation when another becomes the first, so there can be several. */
   private static final int WAITING_MAX = 16;
 
-  private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
-  private static final Duration PAUSE_MAX = Duration.ofMinutes(1);
-
   private final Preemption preemption;
-
-  /** Holds the pause of each job. A job whose tasks keep failing must not preempt in a loop. */
-  private final Map<String, Pause> pauses = new HashMap<>();
 
   /**
    * The first job of these lines has a waiting reservation in this pass. One line waits for
    * capacity, and one for each ceiling.
    */
   private final Set<String> served = new HashSet<>();
-
-  private record Pause(int failures, int round, long untilMillis) {}
 
   JobPreemption(Preemption preemption) {
     this.preemption = preemption;
@@ -76,9 +63,7 @@ final class JobPreemption {
         view.isOld(job)
             && !served.contains(line(turn))
             && view.holders().stream().filter(this::waitsForRoom).count() < WAITING_MAX;
-    PreemptionOptions options =
-        new PreemptionOptions(
-            pauses(job, view.now()) ? PreemptionOptions.Scope.NONE : view.scope(), waits);
+    PreemptionOptions options = new PreemptionOptions(view.scope(), waits);
     return Optional.of(options)
         .filter(_ -> preemption.mayHelp(job.job().group(), job.entitlement(), options));
   }
@@ -88,18 +73,13 @@ final class JobPreemption {
         .anyMatch(each -> each.waits() && !each.slots().isEmpty());
   }
 
-  private static String line(Turn turn) {
-    return turn.claim() == Turn.Claim.QUOTA ? turn.candidate().entitlement().share() : "";
+  boolean hasEstimate(Candidate job) {
+    return preemption.reservations().of(job.job().group()).stream()
+        .anyMatch(each -> each.estimate() != null);
   }
 
-  private boolean pauses(Candidate job, Moment now) {
-    Pause last = pauses.getOrDefault(job.name(), new Pause(0, 0, 0));
-    if (job.state().failures() > last.failures) {
-      long millis = Backoff.ceiling(PAUSE_MIN, PAUSE_MAX, last.round + 1).toMillis();
-      last = new Pause(job.state().failures(), last.round + 1, now.millis() + millis);
-      pauses.put(job.name(), last);
-    }
-    return now.millis() < last.untilMillis;
+  private static String line(Turn turn) {
+    return turn.claim() == Turn.Claim.QUOTA ? turn.candidate().entitlement().share() : "";
   }
 
   /**
@@ -120,9 +100,7 @@ final class JobPreemption {
    */
   void begin(QueuePlanner.Pass pass, Backlog backlog, ClusterView view) {
     served.clear();
-    pauses
-        .keySet()
-        .removeIf(name -> backlog.job(name).filter(job -> !job.job().isOver()).isEmpty());
+
     Set<String> idle = new TreeSet<>(view.holders());
     pass.turns().stream()
         .filter(turn -> turn.claim() != Turn.Claim.NOTHING || !turn.places().isEmpty())

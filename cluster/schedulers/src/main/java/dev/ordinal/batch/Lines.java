@@ -9,6 +9,7 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Describes jobs in lines of text. */
 final class Lines {
@@ -81,6 +83,10 @@ final class Lines {
             task -> stops.merge(Job.nameIn(task.group()).orElse(task.group()), 1, Integer::sum));
     stops.forEach((owner, tasks) ->
         words.add("It stops %s of %s.".formatted(Phrases.count(tasks, "task"), owner)));
+    words.addAll(Objection.sentences(room.objections()));
+    room.held().stream()
+        .flatMap(each -> Stream.ofNullable(each.estimate()))
+        .forEach(each -> words.add(WaitWords.estimate(each.start())));
     return words.stream().map(Printable::line).toList();
   }
 

@@ -147,28 +147,38 @@ final class QueueRunner {
     return carryOut(pass.turns(), view);
   }
 
-  /** A claim comes after the starts of its own rank or a higher one, and before all others. */
+  /**
+   * A claim comes after the starts of its own rank or a higher one, and before all others. But a
+   * job with a time limit reserves before the jobs behind it start, because they can still
+   * backfill.
+   */
   private boolean carryOut(List<Turn> turns, CatalogClusterView view) {
     boolean hasActed = turns.stream().anyMatch(turn -> !turn.places().isEmpty());
     int started = 0;
-    for (Turn turn : turns) {
+    for (int position = 0; position < turns.size(); position++) {
+      Turn turn = turns.get(position);
       Optional<PreemptionOptions> options = preemption.options(turn, view);
-      if (options.isPresent()) {
-        int from = started;
-        while (started < turns.size()
-            && !turn.candidate()
-                .entitlement()
-                .outranks(turns.get(started).candidate().entitlement())) {
-          started++;
-        }
-        start(turns.subList(from, started));
-        hasActed |=
-            index
-                .backlog()
-                .job(turn.candidate().name())
-                .map(job -> preemption.reserve(turn, job, options.get()))
-                .orElse(false);
+      if (options.isEmpty()) {
+        continue;
       }
+      Candidate claimant = turn.candidate();
+      boolean goesFirst = claimant.hasTimeLimit() && options.get().waits();
+      int from = started;
+      while (started < (goesFirst ? position + 1 : turns.size())
+          && !claimant.entitlement().outranks(turns.get(started).candidate().entitlement())) {
+        started++;
+      }
+      start(turns.subList(from, started));
+      boolean hasChanged =
+          index
+              .backlog()
+              .job(claimant.name())
+              .map(job -> preemption.reserve(turn, job, options.get()))
+              .orElse(false);
+      if (hasChanged && goesFirst && preemption.hasEstimate(claimant)) {
+        return true; // The next pass plans the other jobs around the reservation.
+      }
+      hasActed |= hasChanged;
     }
     start(turns.subList(started, turns.size()));
     return hasActed;

@@ -81,7 +81,9 @@ public final class ServicePreemption {
             .filter(each -> !each.taskGroups().contains(group))
             .toList();
     boolean isBlocked =
-        lacking.stream().anyMatch(each -> Planner.obstacle(each, need, tasks.rules()) != null);
+        (!lacking.isEmpty() && isRefused(tasks, need))
+            || lacking.stream()
+                .anyMatch(each -> Planner.obstacle(each, need, tasks.rules()) != null);
     if (isBlocked) {
       reserve(
           new PreemptionRequest(

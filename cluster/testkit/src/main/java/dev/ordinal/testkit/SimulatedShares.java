@@ -1,5 +1,6 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
@@ -9,6 +10,7 @@ import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +45,11 @@ public final class SimulatedShares {
   /** Sets whether tasks are preempted for higher ranks and for guarantees. The default is false. */
   public void setPreemption(boolean isOn) {
     control.setPreemption(isOn);
+  }
+
+  /** Sets for how long after its launch a task is safe from preemption. The default is zero. */
+  public void setMinRunTime(Duration time) {
+    control.setMinRunSeconds(LimitTags.seconds(time));
   }
 
   /**

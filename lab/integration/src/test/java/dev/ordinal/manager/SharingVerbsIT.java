@@ -151,7 +151,7 @@ class SharingVerbsIT {
   void aDryRunNamesVictimsAndCeilingsAndStopsNothing() {
     assertThat(run(0, "dry-run part --count 2")).contains("2 of 2 tasks would start, and 0 tasks");
     assertThat(run(0, "dry-run part --count 100"))
-        .contains("and 0 tasks", "cannot make more room", "healthy minimum", "cluster shares");
+        .contains("and 0 tasks", "cannot make more room", "equal or higher precedence");
     assertThat(run(0, "dry-run part --count 100 --precedence service"))
         .contains("and 1 task would be preempted", "family:part a 200", "Preemption is off");
     run(0, "quota a --ceiling cpu=500");

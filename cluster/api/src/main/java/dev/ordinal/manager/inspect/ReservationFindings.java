@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.engine.preemption.Objections;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
@@ -8,10 +9,12 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.QuarantineWords;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +25,22 @@ public record ReservationFindings(Catalog catalog, String cluster) {
 
   /** The diagnosis of a reason, with these findings. */
   public Diagnosis diagnose(String owner, WaitReason reason) {
-    return addTo(Diagnosis.of(reason), owner, reason);
+    return diagnose(owner, reason, all -> all.toReservationOf(owner));
+  }
+
+  /** The same for an owner whose request is known. */
+  public Diagnosis diagnose(
+      String owner, WaitReason reason, Function<Objections, List<Objection>> rules) {
+    return addTo(Diagnosis.of(reason), owner, reason, rules);
   }
 
   /** Adds nothing unless tasks lack room, or keep failing. */
-  Diagnosis addTo(Diagnosis found, String owner, @Nullable WaitReason reason) {
-    Diagnosis all = withReservations(found, owner, reason);
+  Diagnosis addTo(
+      Diagnosis found,
+      String owner,
+      @Nullable WaitReason reason,
+      Function<Objections, List<Objection>> rules) {
+    Diagnosis all = withReservations(found, owner, reason, rules);
     return reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Failing
         ? withQuarantines(all)
         : all;
@@ -46,7 +59,11 @@ public record ReservationFindings(Catalog catalog, String cluster) {
         found.output());
   }
 
-  private Diagnosis withReservations(Diagnosis found, String owner, @Nullable WaitReason reason) {
+  private Diagnosis withReservations(
+      Diagnosis found,
+      String owner,
+      @Nullable WaitReason reason,
+      Function<Objections, List<Objection>> rules) {
     if (!(reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Stopping)
         || Diagnosis.of(reason).cause() != Diagnosis.Cause.NO_ROOM) {
       return found;
@@ -64,7 +81,7 @@ public record ReservationFindings(Catalog catalog, String cluster) {
       }
       sentences.add("It waits for %s to stop.".formatted(Phrases.count(victims, "preempted task")));
     } else if (reason instanceof WaitReason.NoPlace) {
-      sentences.addAll(withoutVictims(own));
+      sentences.addAll(withoutVictims(own, rules));
     }
     List<String> others =
         all.stream()
@@ -87,17 +104,22 @@ public record ReservationFindings(Catalog catalog, String cluster) {
         .count();
   }
 
-  private List<String> withoutVictims(List<Reservation> own) {
+  private List<String> withoutVictims(
+      List<Reservation> own, Function<Objections, List<Objection>> rules) {
     if (own.stream().anyMatch(each -> each.purpose() == Reservation.Purpose.PREEMPTION)) {
       return List.of("It has reserved the room of tasks that are stopping.");
     }
     List<String> sentences = new ArrayList<>();
     if (own.stream().anyMatch(Reservation::waits)) {
       sentences.add("It has reserved room, and waits for running tasks to end.");
+      own.stream()
+          .flatMap(each -> Stream.ofNullable(each.estimate()))
+          .forEach(each -> sentences.add(WaitWords.estimate(each.start())));
     }
     if (Sharing.policy(catalog, cluster).preemption()) {
       sentences.add("Preemption is on, but has made no room.");
-      sentences.addAll(WaitWords.PREEMPTION_LIMITS);
+      sentences.addAll(Objection.sentences(rules.apply(new Objections(catalog, cluster))));
+      sentences.add("See 'ordinal cluster shares'.");
     }
     return sentences;
   }

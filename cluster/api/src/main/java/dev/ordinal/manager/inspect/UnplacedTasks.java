@@ -73,7 +73,10 @@ final class UnplacedTasks {
       return Diagnosis.of(Diagnosis.Cause.STARTING, name + " has room, and is about to start.");
     }
     return new ReservationFindings(catalog, cluster)
-        .diagnose(wait.unit().owner(), wait.reason().get())
+        .diagnose(
+            wait.unit().owner(),
+            wait.reason().get(),
+            rules -> rules.to(wait.unit().request(catalog)))
         .after("%s has waited for %s.".formatted(name, Phrases.between(wait.unit().since(), now)));
   }
 

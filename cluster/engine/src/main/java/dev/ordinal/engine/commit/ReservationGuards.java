@@ -11,7 +11,9 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.TaskEnds;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
@@ -48,12 +50,12 @@ record ReservationGuards(Catalog seen, List<Reservation> used) {
       Slot slot = Slot.of(task.instanceId(), need, need.gpus() == 0 ? List.of() : task.gpuIds());
       slots.computeIfAbsent(slot.instance(), _ -> new ArrayList<>()).add(slot);
     }
-    slots.forEach(
-        (instance, wanted) -> guard(tasks.getFirst().clusterName(), instance, wanted, guards));
+    slots.forEach((instance, wanted) -> guard(tasks, instance, wanted, guards));
     return new Alternative(guards, alternative.operations());
   }
 
-  private void guard(String cluster, String id, List<Slot> wanted, List<Guard> guards) {
+  private void guard(List<Task> tasks, String id, List<Slot> wanted, List<Guard> guards) {
+    String cluster = tasks.getFirst().clusterName();
     Key stamp = Keys.RESERVED.key(cluster, id);
     Optional<Row> row = seen.view().get(stamp);
     if (row.isEmpty()) {
@@ -73,12 +75,22 @@ record ReservationGuards(Catalog seen, List<Reservation> used) {
     if (Multisets.containsOccurrences(HashMultiset.create(own), HashMultiset.create(wanted))) {
       return; // All other launches leave these slots.
     }
-    Free free = instance.free();
+    String owner = used.isEmpty() ? null : used.getFirst().owner();
+    long end = tasks.stream().mapToLong(task -> TaskEnds.millis(seen, task)).max().orElseThrow();
+    Backfill backfill = TaskEnds.backfill(seen, cluster, all);
     Free left =
-        all.leftFor(
-                instance, each -> !used.isEmpty() && each.owner().equals(used.getFirst().owner()))
-            .free();
-    Floors floors = new Floors(guards, Guard.absent(stamp));
+        backfill.against(end, owner).leftFor(instance, each -> each.owner().equals(owner)).free();
+    // The room of a task that has ended is in the counters, and must not count twice.
+    backfill
+        .countedOn(id)
+        .forEach(each -> guards.add(Guard.exists(Keys.PLACED.key(cluster, id, each.task()))));
+    keepWithin(left, cluster, instance, wanted, new Floors(guards, Guard.absent(stamp)));
+  }
+
+  private void keepWithin(
+      Free left, String cluster, Instance instance, List<Slot> wanted, Floors floors) {
+    String id = instance.id();
+    Free free = instance.free();
     floors.keep(
         Keys.freeCpu(cluster, id),
         wanted.stream().mapToLong(Slot::cpu).sum(),
@@ -106,7 +118,7 @@ record ReservationGuards(Catalog seen, List<Reservation> used) {
           left.devices().get(index).freeMilli());
     }
     if (wanted.stream().anyMatch(slot -> !Collections.disjoint(slot.ports(), left.takenPorts()))) {
-      guards.add(floors.never());
+      floors.guards().add(floors.never());
     }
   }
 

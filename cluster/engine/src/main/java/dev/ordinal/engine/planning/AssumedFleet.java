@@ -1,9 +1,14 @@
 package dev.ordinal.engine.planning;
 
+import dev.ordinal.engine.work.WorkItem;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.TaskEnds;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
@@ -79,6 +84,37 @@ public final class AssumedFleet {
     }
     return withoutVictimsOfGang();
   }
+
+  /**
+   * Returns what an item can use, also by {@link Backfill}.
+   *
+   * @param now the time of its launch
+   */
+  Room roomFor(WorkItem item, Moment now) {
+    Fleet open =
+        fleetFor(reservations.of(item.reservation()).isEmpty() ? null : item.reservation());
+    long end =
+        reservations.all().isEmpty()
+            ? Overruns.NEVER
+            : item.tasks().stream()
+                .mapToLong(task -> task.template().endMillis(now))
+                .max()
+                .orElse(Overruns.NEVER);
+    if (end == Overruns.NEVER) {
+      return new Room(open, reservations);
+    }
+    Backfill backfill = TaskEnds.backfill(seen, cluster, reservations);
+    Reservations respected = backfill.against(end, owner);
+    for (Instance each : backfill.instances()) {
+      if (open.instance(each.id()).isPresent()) {
+        open = open.with(respected.leftFor(withLaunches(each), usable(each.id())::contains));
+      }
+    }
+    return new Room(open, respected);
+  }
+
+  /** Holds the instances as an item can use them, and the reservations that it must respect. */
+  record Room(Fleet fleet, Reservations respected) {}
 
   /** The launch of a gang ends its reservation, so it must avoid the instances of its victims. */
   private Fleet withoutVictimsOfGang() {

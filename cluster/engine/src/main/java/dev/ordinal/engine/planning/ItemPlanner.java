@@ -22,6 +22,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Choice;
@@ -126,13 +127,14 @@ public final class ItemPlanner {
     if (!item.premise().test(premises) || hasStarted(item, seen)) {
       return new Plan(ItemWrites.of(premises), new ItemResult.Obsolete(item, attempts));
     }
-    NoPlace refused = refusal(item, assumed).orElse(null);
+    Moment now = new Moment(clock.millis());
+    AssumedFleet.Room room = assumed.roomFor(item, now);
+    NoPlace refused = refusal(item, assumed, room.respected()).orElse(null);
     if (refused != null) {
       return new Plan(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, refused));
     }
     boolean hasReserved = !assumed.reservations().of(item.reservation()).isEmpty();
-    Fleet fleet = assumed.fleetFor(hasReserved ? item.reservation() : null).expecting(expected);
-    Moment now = new Moment(clock.millis());
+    Fleet fleet = room.fleet().expecting(expected);
     var occasion = new TaskTemplate.Occasion(seen, arns, now);
     RecentFailures failures = RecentFailures.in(seen, cluster);
     GangItem gang = GangItem.of(item, this::need);
@@ -203,8 +205,8 @@ public final class ItemPlanner {
   }
 
   /** Returns why a pause or a ceiling refuses the item. */
-  private Optional<NoPlace> refusal(WorkItem item, AssumedFleet assumed) {
-    QuotaCheck limits = new QuotaCheck(assumed.seen(), cluster, assumed.reservations());
+  private Optional<NoPlace> refusal(WorkItem item, AssumedFleet assumed, Reservations respected) {
+    QuotaCheck limits = new QuotaCheck(assumed.seen(), cluster, respected);
     Map<String, Resources> wanted = new HashMap<>();
     for (NewTask task : item.tasks()) {
       Entitlement who = task.template().entitlement();

@@ -3,38 +3,37 @@ package dev.ordinal.engine.preemption;
 import dev.ordinal.engine.preemption.plan.Allocation;
 import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.engine.preemption.plan.InstanceAllocations;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.catalog.TaskEnds;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.workload.Workloads;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a cluster's snapshot from one catalog. It reads the tasks of an instance again only after
  * that has changed. For one thread.
  */
-public final class CatalogSnapshot implements ClusterSnapshot {
-  /** Agents use this timeout if a container has none. */
-  private static final int STOP_TIMEOUT_SECONDS = 30;
+final class CatalogSnapshot implements ClusterSnapshot {
 
   private final String cluster;
   private final Catalog seen;
@@ -47,7 +46,7 @@ public final class CatalogSnapshot implements ClusterSnapshot {
   private @Nullable List<InstanceAllocations> all;
 
   /** {@code seen} must not record its reads. */
-  public CatalogSnapshot(Catalog seen, String cluster, Moment now) {
+  CatalogSnapshot(Catalog seen, String cluster, Moment now) {
     this.cluster = cluster;
     this.seen = seen;
     this.now = now;
@@ -122,10 +121,11 @@ public final class CatalogSnapshot implements ClusterSnapshot {
         workloads.entitlement(task),
         Slot.of(task.instanceId(), Charges.taken(seen, task), task.gpuIds()),
         task.createdAt(),
-        stopMillis(task),
+        Overruns.stopMillis(containers(task)),
         task.progress().isToStop()
             ? Objects.requireNonNullElse(task.progress().times().stoppingAt(), now)
-            : null);
+            : null,
+        TaskEnds.millis(seen, task));
   }
 
   /** Nothing replaces a preempted task in place, so its resources become free. */
@@ -138,21 +138,6 @@ public final class CatalogSnapshot implements ClusterSnapshot {
     };
   }
 
-  /** Containers that depend on each other stop one after the other. */
-  private long stopMillis(Task task) {
-    List<ContainerDefinition> containers = containers(task);
-    LongStream seconds =
-        containers.stream()
-            .mapToLong(
-                each -> Objects.requireNonNullElse(each.stopTimeout(), STOP_TIMEOUT_SECONDS));
-    boolean areOrdered =
-        containers.stream()
-            .anyMatch(each -> each.dependsOn() != null && !each.dependsOn().isEmpty());
-    return Duration.ofSeconds(
-            areOrdered ? seconds.sum() : seconds.max().orElse(STOP_TIMEOUT_SECONDS))
-        .toMillis();
-  }
-
   private List<ContainerDefinition> containers(Task task) {
     return Charges.definition(seen, task)
         .map(TaskDefinition::containerDefinitions)
@@ -163,6 +148,18 @@ public final class CatalogSnapshot implements ClusterSnapshot {
   public List<Allocation> gang(String group) {
     return gangs.computeIfAbsent(
         group, _ -> workloads.gang(group).stream().map(this::allocation).toList());
+  }
+
+  @Override
+  public Optional<Restart> restart(Allocation victim) {
+    return seen.task(cluster, victim.id())
+        .map(Versioned::value)
+        .flatMap(task ->
+            Charges.definition(seen, task)
+                .flatMap(definition ->
+                    workloads
+                        .rulesOfRestart(task, definition)
+                        .map(rules -> new Restart(Needs.of(task, definition), rules))));
   }
 
   @Override

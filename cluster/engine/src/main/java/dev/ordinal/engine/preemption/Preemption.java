@@ -6,7 +6,6 @@ import dev.ordinal.engine.commit.ItemWrites;
 import dev.ordinal.engine.commit.LaunchSender;
 import dev.ordinal.engine.commit.LaunchTransaction;
 import dev.ordinal.engine.preemption.plan.Allocation;
-import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.engine.preemption.plan.FailedSearches;
 import dev.ordinal.engine.preemption.plan.PendingTasks;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
@@ -64,6 +63,7 @@ public final class Preemption {
   private final String cluster;
 
   private final FailedSearches failed = new FailedSearches();
+  private final FutilePreemptions futile = new FutilePreemptions();
   private long nextWaitMillis;
   private @Nullable Long noLeaseNanos;
 
@@ -85,18 +85,22 @@ public final class Preemption {
    * without victims.
    */
   public static PreemptionPlan dryRun(
-      ClusterSnapshot snapshot, PreemptionRequest request, PreemptionOptions options) {
+      Catalog seen, PreemptionRequest request, PreemptionOptions options, Moment now) {
     return PreemptionPlanner.plan(
-        request.pending(options), snapshot, request::accepts, new FailedSearches());
+        request.pending(options, request.history(seen, now)),
+        new CatalogSnapshot(seen, request.template().cluster(), now),
+        request,
+        new FailedSearches());
   }
 
   /** Makes a dry run for new tasks, as if preemption were on. */
   public static PreemptionPlan dryRun(
       Catalog seen, TaskTemplate tasks, int count, boolean together, Moment now) {
     return dryRun(
-        new CatalogSnapshot(seen, tasks.cluster(), now),
+        seen,
         new PreemptionRequest("dry run", tasks, count, together, Where.BEST, _ -> true),
-        new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
+        new PreemptionOptions(PreemptionOptions.Scope.ALL, false),
+        now);
   }
 
   /** Returns the default options for tasks that have waited since that time. */
@@ -144,20 +148,14 @@ public final class Preemption {
     }
     long millis = clock.millis();
 
-    PendingTasks pending =
-        request.pending(
-            new PreemptionOptions(
-                options.scope(), mayBeginWait() && options.waits(), options.stopMillisMax()));
     for (int attempt = 1; attempt <= ATTEMPTS_MAX && !lacksLease(); attempt++) {
       Catalog seen = store.latest();
+      PendingTasks pending = pending(request, options, seen, millis);
       Premises premises = new Premises(seen);
       PreemptionPlan plan =
           request.premise().test(premises)
               ? PreemptionPlanner.plan(
-                  pending,
-                  new CatalogSnapshot(seen, cluster, new Moment(millis)),
-                  request::accepts,
-                  failed)
+                  pending, new CatalogSnapshot(seen, cluster, new Moment(millis)), request, failed)
               : PreemptionPlan.NONE;
       if (plan.changesNothing()) {
         return false;
@@ -166,12 +164,29 @@ public final class Preemption {
           new PreemptionWrites(
               seen, cluster, pending, attempt < ATTEMPTS_MAX ? plan : withoutVictims(plan));
       if (commit(premises, writes::addTo)) {
+        futile.note(request, plan, millis);
         nextWaitMillis +=
             plan.written().stream().anyMatch(Reservation::waits) ? WAIT_INTERVAL_MILLIS : 0;
         return true;
       }
     }
     return false;
+  }
+
+  private PendingTasks pending(
+      PreemptionRequest request, PreemptionOptions wanted, Catalog seen, long millis) {
+    PendingTasks.History stored = request.history(seen, new Moment(millis));
+    boolean hasLostRoom = futile.hasLostRoom(request, ReservationRows.in(seen, cluster), millis);
+    return request.pending(
+        new PreemptionOptions(
+            futile.isPaused(request.owner(), millis)
+                ? PreemptionOptions.Scope.NONE
+                : wanted.scope(),
+            mayBeginWait() && wanted.waits(),
+            wanted.stopMillisMax()),
+        hasLostRoom && stored == PendingTasks.History.NONE
+            ? PendingTasks.History.PREEMPTED
+            : stored);
   }
 
   /**
@@ -184,7 +199,8 @@ public final class Preemption {
         plan.held(),
         plan.written().stream().map(each -> each.withoutVictims(running)).toList(),
         plan.dropped(),
-        List.of());
+        List.of(),
+        plan.objections());
   }
 
   /** Deletes all reservations of an owner. */

@@ -3,10 +3,14 @@ package dev.ordinal.engine.preemption;
 import com.google.common.collect.ImmutableMultiset;
 import dev.ordinal.engine.preemption.plan.PendingTasks;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.preemption.plan.SchedulerChoice;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.RecentFailures;
+import dev.ordinal.manager.catalog.TaskIndex;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Gang;
@@ -33,8 +37,9 @@ public record PreemptionRequest(
     int count,
     boolean together,
     Where where,
-    Predicate<Catalog> premise) {
-  PendingTasks pending(PreemptionOptions options) {
+    Predicate<Catalog> premise)
+    implements SchedulerChoice {
+  PendingTasks pending(PreemptionOptions options, PendingTasks.History history) {
     List<String> instances = where instanceof Where.On(List<String> ids) ? ids : List.of();
     return new PendingTasks(
         owner,
@@ -44,22 +49,32 @@ public record PreemptionRequest(
         count,
         together,
         ImmutableMultiset.copyOf(instances),
-        options);
+        options,
+        history,
+        template.endMillis(new Moment(0)));
   }
 
-  /** Returns whether the scheduler would take an instance where a task fits. */
-  boolean accepts(Instance instance) {
+  PendingTasks.History history(Catalog seen, Moment now) {
+    String cluster = template.cluster();
+    String group = template.rules().group();
+    if (RecentFailures.keepsFailing(
+        seen, cluster, group, template.definition().taskDefinitionArn(), now)) {
+      return PendingTasks.History.FAILING;
+    }
+    return TaskIndex.hasPreempted(seen, cluster, group)
+        ? PendingTasks.History.PREEMPTED
+        : PendingTasks.History.NONE;
+  }
+
+  @Override
+  public boolean accepts(Instance instance) {
     return !(where instanceof Where.Chosen(Choice choice, _))
         || choice instanceof WholeGang
         || choice.among(List.of(instance)).isPresent();
   }
 
-  /**
-   * Returns the scheduler's choice for the whole gang, if it has one. The function gets instances
-   * as they would be without the tasks that leave. It returns the instance ID of each task, or none
-   * if the scheduler would not start the gang there.
-   */
-  Optional<Function<List<Instance>, List<String>>> gangChoice() {
+  @Override
+  public Optional<Function<List<Instance>, List<String>>> gangChoice() {
     if (!(where instanceof Where.Chosen(WholeGang choice, _))) {
       return Optional.empty();
     }

@@ -66,7 +66,8 @@ public final class WaitingUnit {
             Needs.of(tasks.definition()),
             placement.constraints(),
             rules.lookAtTasks() ? rules.group() : "",
-            tasks.entitlement());
+            tasks.entitlement(),
+            tasks.endMillis(new Moment(0)));
     return TaskTemplate.id(parts.toString(), 0);
   }
 

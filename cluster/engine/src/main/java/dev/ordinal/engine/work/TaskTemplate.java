@@ -1,5 +1,6 @@
 package dev.ordinal.engine.work;
 
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.LimitRows;
@@ -246,6 +247,11 @@ public record TaskTemplate(
             host.flatMap(each -> NoEffect.on(each, definition)),
             entitlement.equals(Entitlement.ofGroup(rules.group())) ? null : entitlement,
             limits(occasion.seen())));
+  }
+
+  /** Returns when a task that is launched at this time will have ended; see {@link Overruns}. */
+  public long endMillis(Moment launch) {
+    return Overruns.endMillis(launch, limits(options, entitlement, TaskLimits.NONE), definition);
   }
 
   private TaskLimits limits(Catalog seen) {

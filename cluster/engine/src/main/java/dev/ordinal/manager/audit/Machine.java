@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.ContainerInstance.Status;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.placement.Held;
 import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.List;
 import java.util.Locale;
@@ -155,9 +156,10 @@ final class Machine {
   }
 
   /** Whether the slots' part is still free, of each resource that a new task has taken. */
-  boolean leaves(List<Slot> slots, Demand taken) {
-    return (taken.cpu() == 0 || freeCpu >= slots.stream().mapToLong(Slot::cpu).sum())
-        && (taken.memory() == 0 || freeMemory >= slots.stream().mapToLong(Slot::memory).sum())
+  boolean leaves(List<Slot> slots, Demand taken, Resources coming) {
+    return (taken.cpu() == 0 || freeCpu + coming.cpu() >= slots.stream().mapToLong(Slot::cpu).sum())
+        && (taken.memory() == 0
+            || freeMemory + coming.memory() >= slots.stream().mapToLong(Slot::memory).sum())
         && taken.gpus().stream().allMatch(gpu -> leavesGpu(slots, gpu))
         && slots.stream()
             .flatMap(slot -> slot.ports().stream())

@@ -2,6 +2,8 @@ package dev.ordinal.manager.audit;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Table;
+import com.google.common.collect.TreeBasedTable;
 import dev.ordinal.client.Change;
 import dev.ordinal.manager.audit.Ledger.TaskChange;
 import dev.ordinal.manager.model.Task;
@@ -9,11 +11,13 @@ import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +39,9 @@ final class SharingAudit {
 
   /** By {@code CLUSTER/SHARE}. */
   private final SortedMap<String, Resources> used = new TreeMap<>();
+
+  /** Holds the live tasks with time limits, by {@code CLUSTER/INSTANCE} and ID. */
+  private final Table<String, String, Task> limited = TreeBasedTable.create();
 
   SharingAudit(Ledger ledger) {
     this.ledger = ledger;
@@ -95,6 +102,10 @@ final class SharingAudit {
     if (task != null && demand != null) {
       used.merge(
           cluster + "/" + task.entitlement().share(), demand.amount().times(more), Resources::plus);
+      if (task.limits().runSeconds() != null) {
+        String place = Ledger.placeOf(cluster, task);
+        Task _ = more > 0 ? limited.put(place, task.id(), task) : limited.remove(place, task.id());
+      }
     }
   }
 
@@ -106,10 +117,11 @@ final class SharingAudit {
         reserved.get(place).stream()
             .filter(each ->
                 each.entitlement().outranks(task.entitlement()) && !(hasOwnRoom && each.waits()))
+            .filter(each -> !endsBefore(task, each))
             .toList();
     List<Slot> slots =
         higher.stream().flatMap(each -> each.slotsOn(task.instanceId()).stream()).toList();
-    if (!slots.isEmpty() && !ledger.machine(place).leaves(slots, demand)) {
+    if (!slots.isEmpty() && !ledger.machine(place).leaves(slots, demand, coming(place, higher))) {
       found.add(
           RuleViolation.Kind.RESERVED,
           "task %s of %s took room on %s that is reserved for %s",
@@ -118,6 +130,22 @@ final class SharingAudit {
           place,
           higher.stream().map(Reservation::owner).toList());
     }
+  }
+
+  private static boolean endsBefore(Task task, Reservation reservation) {
+    Long seconds = task.limits().runSeconds();
+    return seconds != null
+        && reservation.startsAfter(
+            task.createdAt().millis() + Duration.ofSeconds(seconds).toMillis());
+  }
+
+  /** Returns what time limits will free before any of these reservations starts. */
+  private Resources coming(String place, List<Reservation> waiting) {
+    return limited.row(place).values().stream()
+        .filter(task -> waiting.stream().allMatch(each -> endsBefore(task, each)))
+        .flatMap(task -> Stream.ofNullable(ledger.demand(task)))
+        .map(Demand::amount)
+        .reduce(Resources.NONE, Resources::plus);
   }
 
   private void checkVictims(String place, Task task, List<Reservation> own, Findings found) {

@@ -2,6 +2,7 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
@@ -17,12 +18,12 @@ import org.pcollections.TreePMap;
 /**
  * Where the tasks of each definition have failed lately, in one cluster. It is immutable.
  *
- * <p>It is a hint for placement. A new mirror reads tasks in the order of their IDs, so it may
- * count failures that a later success has cleared in other mirrors.
+ * <p>It is a hint for placement and preemption. A new mirror reads tasks in the order of their IDs,
+ * so it may count failures that a later success has cleared in other mirrors.
  */
 @Internal
 public final class RecentFailures {
-  static final RecentFailures NONE = new RecentFailures(TreePMap.empty());
+  static final RecentFailures NONE = new RecentFailures(TreePMap.empty(), FailureStreaks.NONE);
 
   /** Longer than the longest pause between two starts of a service. */
   private static final long REMEMBERED_MILLIS = 1_800_000;
@@ -42,9 +43,12 @@ public final class RecentFailures {
   /** By the ARN of the definition, the newest first. No list is empty. */
   private final TreePMap<String, List<Failure>> failures;
 
+  private final FailureStreaks streaks;
+
   private record Failure(String task, String instance, long millis, int weight) {}
 
-  private RecentFailures(TreePMap<String, List<Failure>> failures) {
+  private RecentFailures(TreePMap<String, List<Failure>> failures, FailureStreaks streaks) {
+    this.streaks = streaks;
     this.failures = failures;
   }
 
@@ -66,16 +70,46 @@ public final class RecentFailures {
     return counts;
   }
 
+  /** Returns whether these tasks keep failing, and none of them runs well. */
+  public static boolean keepsFailing(
+      Catalog seen, String cluster, String group, String definition, Moment now) {
+    return in(seen, cluster).streaks.keepsFailing(group, definition, now)
+        && seen.liveTasksFrom(cluster, group, "")
+            .noneMatch(task ->
+                task.taskDefinitionArn().equals(definition) && hasLasted(task, now.millis()));
+  }
+
+  private static boolean hasLasted(Task task, long untilMillis) {
+    Moment start = task.progress().startedAt();
+    return start != null && untilMillis - start.millis() >= EARLY_MILLIS;
+  }
+
   /** Adds a stopped task. It asks for the {@code whole} task only if that can change anything. */
   RecentFailures with(TaskHead head, Supplier<Task> whole, Catalog seen) {
     String definition = head.taskDefinitionArn();
-    return definition != null && (head.mayHaveFailed() || failures.containsKey(definition))
+    return definition != null
+            && (head.mayHaveFailed()
+                || failures.containsKey(definition)
+                || streaks.has(head.group(), definition))
         ? with(whole.get(), seen)
         : this;
   }
 
   private RecentFailures with(Task task, Catalog seen) {
-    boolean hasSucceeded = AttemptEnd.of(task, _ -> Charges.definition(seen, task)).isSuccess();
+    AttemptEnd end = AttemptEnd.of(task, _ -> Charges.definition(seen, task));
+    return new RecentFailures(failures, streaksWith(task, end)).with(task, end.isSuccess());
+  }
+
+  private FailureStreaks streaksWith(Task task, AttemptEnd end) {
+    if (hasFailed(task, end.isSuccess())) {
+      return end.cause() == EndCause.MACHINE ? streaks : streaks.withFailure(task);
+    }
+    return end.isSuccess() || hasLasted(task, task.stoppedMillis())
+        ? streaks.withSuccess(task)
+        : streaks;
+  }
+
+  private RecentFailures with(Task task, boolean hasSucceeded) {
     String definition = task.taskDefinitionArn();
     String instance = task.instanceId();
     long end = task.stoppedMillis();
@@ -100,7 +134,8 @@ public final class RecentFailures {
     String definition = head.taskDefinitionArn();
     return definition == null || !head.mayHaveFailed()
         ? this
-        : drop(definition, each -> each.task.equals(id));
+        : new RecentFailures(failures, streaks.without(id, head.group(), definition))
+            .drop(definition, each -> each.task.equals(id));
   }
 
   private static boolean hasFailed(Task task, boolean hasSucceeded) {
@@ -126,6 +161,6 @@ public final class RecentFailures {
 
   private RecentFailures replace(String definition, List<Failure> next) {
     return new RecentFailures(
-        next.isEmpty() ? failures.minus(definition) : failures.plus(definition, next));
+        next.isEmpty() ? failures.minus(definition) : failures.plus(definition, next), streaks);
   }
 }

@@ -41,4 +41,9 @@ public final class TaskIndex {
             .collect(Comparators.greatest(count, Map.Entry.comparingByValue()));
     return seen.tasks(cluster, last.stream().map(Map.Entry::getKey));
   }
+
+  /** Returns whether the store has a task of this group that has stopped by preemption. */
+  public static boolean hasPreempted(Catalog seen, String cluster, String group) {
+    return !seen.taskGroups(cluster).getOrDefault(group, TaskGroup.EMPTY).preempted().isEmpty();
+  }
 }

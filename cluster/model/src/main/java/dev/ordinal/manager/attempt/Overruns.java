@@ -1,19 +1,53 @@
 package dev.ordinal.manager.attempt;
 
+import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.LongStream;
 
 /** Decides when a task has overrun its {@link TaskLimits}, and how it ends then. */
 public final class Overruns {
   public static final long NEVER = Long.MAX_VALUE;
 
+  /** Agents use this timeout if a container has none. */
+  private static final int STOP_TIMEOUT_SECONDS = 30;
+
   private Overruns() {}
+
+  /** Returns how long a task may take to stop. Containers with dependencies stop one by one. */
+  public static long stopMillis(List<ContainerDefinition> containers) {
+    LongStream seconds =
+        containers.stream()
+            .mapToLong(
+                each -> Objects.requireNonNullElse(each.stopTimeout(), STOP_TIMEOUT_SECONDS));
+    boolean areOrdered =
+        containers.stream()
+            .anyMatch(each -> each.dependsOn() != null && !each.dependsOn().isEmpty());
+    return Duration.ofSeconds(
+            areOrdered ? seconds.sum() : seconds.max().orElse(STOP_TIMEOUT_SECONDS))
+        .toMillis();
+  }
+
+  /**
+   * Returns when a task has freed its room if it runs from its launch to its limit, and then takes
+   * its whole stop timeout. Without a limit, that is {@link #NEVER}.
+   */
+  public static long endMillis(Moment launch, TaskLimits limits, TaskDefinition definition) {
+    Long seconds = limits.runSeconds();
+    return seconds == null
+        ? NEVER
+        : launch.millis()
+            + Duration.ofSeconds(seconds).toMillis()
+            + stopMillis(definition.containerDefinitions());
+  }
 
   /** Returns when the task must be told to stop, in milliseconds since 1970, or {@link #NEVER}. */
   public static long runsUntilMillis(Task task) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,7 +18,7 @@ import java.util.TreeSet;
  */
 public final class FreeResources {
   private final Instance base;
-  private final Map<String, Integer> gpus = new LinkedHashMap<>();
+  private final SequencedMap<String, Integer> gpus = new LinkedHashMap<>();
   private final Map<Port, Integer> portUsers = new TreeMap<>();
   private final SortedMap<String, Integer> groups;
   private long cpu;
@@ -88,7 +89,25 @@ public final class FreeResources {
     return Math.max(0, Math.min(free, wanted));
   }
 
-  public boolean hasFree(Slot slot) {
+  /** Puts the GPUs last that were unused at first, so that new slots leave them to others. */
+  public void preferBusyGpus() {
+    base.free().devices().stream()
+        .filter(Gpu::isUnused)
+        .forEach(gpu -> gpus.putLast(gpu.id(), gpus.getOrDefault(gpu.id(), 0)));
+  }
+
+  /** Returns whether all of these slots are free together. */
+  public boolean hasFree(List<Slot> slots) {
+    boolean areFree = true;
+    for (Slot slot : slots) {
+      areFree &= hasFree(slot);
+      take(slot);
+    }
+    slots.forEach(this::release);
+    return areFree;
+  }
+
+  private boolean hasFree(Slot slot) {
     return within(cpu, slot.cpu()) == slot.cpu()
         && within(memory, slot.memory()) == slot.memory()
         && slot.ports().stream().noneMatch(portUsers::containsKey)

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reservation keeps resources for its owner: for one task, or for all tasks of a gang. It takes
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param amount what the tasks will add to the use of their share
  * @param slots empty while the tasks wait at the ceiling of their share
  * @param victims the tasks that were stopped for it
+ * @param estimate null unless it waits only for tasks with time limits
  */
 public record Reservation(
     String id,
@@ -32,7 +34,8 @@ public record Reservation(
     Moment expiresAt,
     Resources amount,
     List<Slot> slots,
-    List<Victim> victims) {
+    List<Victim> victims,
+    @Nullable Estimate estimate) {
   /** A reservation ends after this time, unless its owner renews it. */
   public static final Duration LIFETIME = Duration.ofMinutes(2);
 
@@ -61,6 +64,13 @@ public record Reservation(
   /** Names a preempted task and its instance by their IDs. */
   public record Victim(String task, String instance) {}
 
+  /**
+   * Says when the owner will have its slots, if all tasks run to their limits.
+   *
+   * @param end null: the owner's own tasks have no limit
+   */
+  public record Estimate(Moment start, @Nullable Moment end) {}
+
   public Reservation {
     Stream.of(id, owner, entitlement, purpose, since, expiresAt, amount)
         .forEach(Objects::requireNonNull);
@@ -80,7 +90,8 @@ public record Reservation(
         expiry(now),
         slot.amount(),
         List.of(slot),
-        List.of());
+        List.of(),
+        null);
   }
 
   public static Moment expiry(Moment written) {
@@ -104,7 +115,22 @@ public record Reservation(
   public Reservation withoutVictims(Set<String> tasks) {
     List<Victim> others = victims.stream().filter(each -> !tasks.contains(each.task())).toList();
     return new Reservation(
-        id, owner, entitlement, purpose, since, expiresAt, amount, slots, others);
+        id, owner, entitlement, purpose, since, expiresAt, amount, slots, others, estimate);
+  }
+
+  public Reservation with(@Nullable Estimate other) {
+    return new Reservation(
+        id, owner, entitlement, purpose, since, expiresAt, amount, slots, victims, other);
+  }
+
+  Reservation withSlots(List<Slot> others) {
+    return new Reservation(
+        id, owner, entitlement, purpose, since, expiresAt, amount, others, victims, estimate);
+  }
+
+  /** Returns whether a task that ends at this time may use its room. */
+  public boolean startsAfter(long endMillis) {
+    return estimate != null && endMillis <= estimate.start.millis();
   }
 
   /**
@@ -129,6 +155,6 @@ public record Reservation(
 
   public Reservation renewed(Moment now) {
     return new Reservation(
-        id, owner, entitlement, purpose, since, expiry(now), amount, slots, victims);
+        id, owner, entitlement, purpose, since, expiry(now), amount, slots, victims, estimate);
   }
 }

@@ -88,6 +88,16 @@ public final class Reservations {
         .takeWhile(each -> each.waits() && who.outranks(each.entitlement()));
   }
 
+  /** Returns the waiting reservations whose start is known. */
+  public List<Reservation> estimated() {
+    return all.isEmpty()
+        ? List.of()
+        : all.descendingSet().stream()
+            .takeWhile(Reservation::waits)
+            .filter(each -> each.estimate() != null)
+            .toList();
+  }
+
   /** Returns the instance with its reserved resources counted as taken. */
   public Instance masked(Instance instance) {
     return on(instance.id()).isEmpty() ? instance : leftFor(instance, _ -> false);

@@ -37,6 +37,19 @@ public record Quota(Resources guarantee, Resources ceiling) {
     return Optional.empty();
   }
 
+  /** Returns whether {@code wanted} needs this resource, and stays within its guarantee. */
+  public boolean covers(Resources.Kind kind, Resources used, Resources wanted) {
+    return wanted.get(kind) > 0 && used.get(kind) + wanted.get(kind) <= guarantee.get(kind);
+  }
+
+  /** Returns the same for the scarcest resource of {@code wanted} that has a guarantee. */
+  public boolean covers(Resources used, Resources wanted) {
+    return Resources.Kind.SCARCEST_FIRST.stream()
+        .filter(kind -> wanted.get(kind) > 0 && guarantee.get(kind) > 0)
+        .limit(1)
+        .anyMatch(kind -> covers(kind, used, wanted));
+  }
+
   /**
    * Returns the quota with the amounts that a user has written, by the name of their resource. The
    * amount {@code none} removes a limit, and the other resources keep theirs.

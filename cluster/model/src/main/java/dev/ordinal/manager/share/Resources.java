@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.Resource;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongFunction;
 
@@ -27,6 +28,9 @@ public record Resources(long cpu, long memory, long gpuMilli) {
     CPU,
     MEMORY,
     GPU;
+
+    /** Guarantees are judged in this order. */
+    public static final List<Kind> SCARCEST_FIRST = List.of(GPU, CPU, MEMORY);
 
     private static final int GPU_DIGITS = 3;
 

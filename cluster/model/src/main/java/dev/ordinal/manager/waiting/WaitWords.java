@@ -2,12 +2,14 @@ package dev.ordinal.manager.waiting;
 
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,17 +19,17 @@ import java.util.Optional;
  * escape it before you show it.
  */
 public final class WaitWords {
-  /** Follows a sentence which says that preemption makes no room. */
-  public static final List<String> PREEMPTION_LIMITS =
-      List.of(
-          "It spares other shares' guarantees, protected tasks and a service's healthy minimum.",
-          "Tasks of equal or higher precedence and priority give way only to a guarantee.",
-          "See 'ordinal cluster shares'.");
 
   private static final int GPU_DIGITS = 3;
   private static final String QUARANTINE = "tasks have failed to start, so it is in quarantine";
 
   private WaitWords() {}
+
+  /** Says when waiting work starts if the tasks in its way run to their time limits. */
+  public static String estimate(Moment start) {
+    return "By the time limits, it starts at %s or sooner."
+        .formatted(Instant.ofEpochSecond(Math.ceilDiv(start.millis(), 1_000)));
+  }
 
   /** The {@linkplain #sentences sentences} in one line. */
   public static String line(WaitReason reason) {

@@ -1,6 +1,7 @@
 package dev.ordinal.batch.plan;
 
 import com.google.common.collect.Sets;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
@@ -76,7 +77,11 @@ public final class Backlog {
   private Lane.Key key(Candidate job) {
     boolean isSpecial = job.isRestarting() || holders.contains(job.name());
     return new Lane.Key(
-        job.entitlement(), job.demands(), job.together(), isSpecial ? job.name() : null);
+        job.entitlement(),
+        job.demands(),
+        job.together(),
+        job.endMillis(new Moment(0)),
+        isSpecial ? job.name() : null);
   }
 
   private void count(Candidate job, int sign) {

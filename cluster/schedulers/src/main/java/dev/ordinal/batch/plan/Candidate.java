@@ -3,7 +3,10 @@ package dev.ordinal.batch.plan;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.Comparator;
@@ -49,6 +52,17 @@ public record Candidate(JobState state, Shape shape) {
 
   public Entitlement entitlement() {
     return job().wish().entitlement();
+  }
+
+  /** See {@link Overruns#endMillis}. */
+  public long endMillis(Moment launch) {
+    TaskLimits limits = job().wish().limits();
+    return limits == null ? Overruns.NEVER : Overruns.endMillis(launch, limits, shape.definition());
+  }
+
+  public boolean hasTimeLimit() {
+    TaskLimits limits = job().wish().limits();
+    return limits != null && limits.runSeconds() != null;
   }
 
   String share() {

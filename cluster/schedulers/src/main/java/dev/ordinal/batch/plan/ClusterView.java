@@ -1,5 +1,7 @@
 package dev.ordinal.batch.plan;
 
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
@@ -24,6 +26,18 @@ public interface ClusterView {
 
   /** Counts the instances on which others have reservations. */
   int reservedAgainst(Candidate job);
+
+  Moment now();
+
+  /** Returns the reserved room that jobs with time limits may use. */
+  Backfill backfill();
+
+  /**
+   * Returns whether the job's next start may take back a guarantee.
+   *
+   * @param planned what this pass has given to its share
+   */
+  boolean isGuaranteed(Candidate job, Resources planned);
 
   /** Returns whether jobs may preempt. */
   boolean preempts();

@@ -15,10 +15,16 @@ final class Lane {
    * What its jobs have in common.
    *
    * @param together as in {@link Candidate#together}
+   * @param holdMillis for how long a task keeps its room at most
    * @param only the name of a job that is like no other, because it holds room or restarts. Its
    *     lane is always ready
    */
-  record Key(Entitlement entitlement, Shape.Demands demands, int together, @Nullable String only) {}
+  record Key(
+      Entitlement entitlement,
+      Shape.Demands demands,
+      int together,
+      long holdMillis,
+      @Nullable String only) {}
 
   /** What earlier passes have found out. */
   enum State {

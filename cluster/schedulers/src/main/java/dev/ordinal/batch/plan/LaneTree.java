@@ -4,6 +4,7 @@ import com.google.common.collect.Iterables;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -28,6 +29,7 @@ final class LaneTree {
     long cpuMin;
     long memoryMin;
     long gpuMilliMin;
+    boolean hasTimeLimit;
 
     Node(Lane lane, int rank) {
       this.lane = lane;
@@ -41,6 +43,7 @@ final class LaneTree {
       cpuMin = head.need().cpu();
       memoryMin = head.need().memory();
       gpuMilliMin = head.need().gpu().totalMilli();
+      hasTimeLimit = head.hasTimeLimit();
       include(before);
       include(after);
       return this;
@@ -51,6 +54,7 @@ final class LaneTree {
         cpuMin = Math.min(cpuMin, child.cpuMin);
         memoryMin = Math.min(memoryMin, child.memoryMin);
         gpuMilliMin = Math.min(gpuMilliMin, child.gpuMilliMin);
+        hasTimeLimit |= child.hasTimeLimit;
       }
     }
 
@@ -111,11 +115,21 @@ final class LaneTree {
 
   /** The same among the lanes of which a task fits on one of these instances. */
   @Nullable Lane nextFitting(@Nullable Candidate after, Collection<Instance> instances) {
+    return nextFitting(after, instances, List.of());
+  }
+
+  /** The same, but a task with a time limit may also fit on one of the {@code lent} instances. */
+  @Nullable Lane nextFitting(
+      @Nullable Candidate after, Collection<Instance> instances, Collection<Instance> lent) {
     return find(
         root,
         after,
-        node -> Iterables.any(instances, node::mayFit),
-        node -> Iterables.any(instances, node.head.shape()::fits));
+        node ->
+            Iterables.any(instances, node::mayFit)
+                || (node.hasTimeLimit && Iterables.any(lent, node::mayFit)),
+        node ->
+            Iterables.any(instances, node.head.shape()::fits)
+                || (node.head.hasTimeLimit() && Iterables.any(lent, node.head.shape()::fits)));
   }
 
   private static @Nullable Lane find(

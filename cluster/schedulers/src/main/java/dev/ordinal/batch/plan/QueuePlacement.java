@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Places the tasks of one pass with the {@link Planner}. The engine keeps these places, unless a
@@ -29,6 +30,7 @@ import java.util.random.RandomGenerator;
 final class QueuePlacement {
   private final ClusterView view;
   private final RandomGenerator chance;
+  private final LentRoom lent;
   private final Map<Need, Integer> waiting;
 
   /** Holds the openings of the {@link Backlog} by ID, with the tasks of this pass. */
@@ -59,6 +61,7 @@ final class QueuePlacement {
     this.openings = openings;
     this.waiting = waiting;
     this.chance = chance;
+    this.lent = new LentRoom(view);
     this.planner = new Planner(view.instances(), chance);
   }
 
@@ -71,6 +74,10 @@ final class QueuePlacement {
     return openings.values();
   }
 
+  Collection<Instance> lent() {
+    return lent.instances();
+  }
+
   Set<String> changed() {
     return changed;
   }
@@ -79,10 +86,39 @@ final class QueuePlacement {
     return tasks;
   }
 
-  /**
-   * Places the next task, or all of a gang, or notes why not. The job's reserved slots come first.
-   */
+  /** Places the next task, or all of a gang, or notes why not. */
   boolean place(Applicant next) {
+    return placeInFreeRoom(next) || backfill(next);
+  }
+
+  private boolean backfill(Applicant next) {
+    Candidate job = next.job;
+    List<String> places =
+        lent.places(
+            job,
+            fleet(),
+            open ->
+                job.shape().rules().sameAttribute() == null
+                    ? placeTogether(job, job.together(), new Planner(open, chance))
+                    : new GangPlanner(open, failures(job), chance)
+                        .place(new Gang(job.need(), job.rules(), job.together())));
+    if (places.isEmpty()) {
+      return false;
+    }
+    Fleet after = fleet();
+    for (String id : places) {
+      lent.take(id, job);
+      Instance before = after.instance(id).orElseThrow();
+      after =
+          after.with(lent.masked(id).orElseGet(() -> before.with(job.need(), job.job().group())));
+    }
+    planner = new Planner(after, chance);
+    next.why = null;
+    return assign(next, places);
+  }
+
+  /** The job's reserved slots come first. */
+  private boolean placeInFreeRoom(Applicant next) {
     Candidate job = next.job;
     List<String> reserved =
         view.holders().contains(job.name())
@@ -146,7 +182,12 @@ final class QueuePlacement {
   }
 
   private boolean accept(Applicant next, List<String> reserved, List<String> places) {
+    Stream.concat(reserved.stream(), places.stream()).forEach(id -> lent.take(id, next.job));
     next.places.addAll(reserved);
+    return assign(next, places);
+  }
+
+  private boolean assign(Applicant next, List<String> places) {
     next.places.addAll(places);
     tasks += next.job.together();
     places.forEach(this::noteChange);

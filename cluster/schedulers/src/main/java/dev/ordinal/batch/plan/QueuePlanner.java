@@ -46,10 +46,10 @@ public final class QueuePlanner {
   private final Map<ShareQueue, Integer> roomClaims = new HashMap<>();
   private boolean hasWaitingHolder;
 
-  /** The first job of each share that its ceiling refuses. It blocks no other share. */
-  private final Map<String, String> atCeiling = new HashMap<>();
+  /** Without backfill, the first job of each share that cannot start. */
+  private final Map<String, String> firstOfShare = new HashMap<>();
 
-  /** Without backfill, the first job that does not fit. */
+  /** The first of those that lacks room. A job at its ceiling blocks no other share. */
   private @Nullable String blocker;
 
   /**
@@ -76,8 +76,12 @@ public final class QueuePlanner {
   /** Plans until no job fits, or about {@code tasksMax} tasks have a place. */
   public Pass plan(int tasksMax) {
     PriorityQueue<ShareCursor> shares = cursors(this::nextPromising);
-    while (!shares.isEmpty() && blocker == null && placement.tasks() < tasksMax) {
-      step(shares, false);
+    while (!shares.isEmpty() && placement.tasks() < tasksMax) {
+      if (isBlocked(shares.element())) {
+        shares.remove();
+      } else {
+        step(shares, false);
+      }
     }
     return end(shares.isEmpty() && blocker == null);
   }
@@ -127,7 +131,9 @@ public final class QueuePlanner {
           case HOPELESS -> !queue.backfill();
         };
     LaneTree lanes = share.lanes(state);
-    return needsTurn ? lanes.next(after) : lanes.nextFitting(after, placement.openings());
+    return needsTurn
+        ? lanes.next(after)
+        : lanes.nextFitting(after, placement.openings(), placement.lent());
   }
 
   /** Without preemption, the jobs behind one that waits for its reservation can get none. */
@@ -143,11 +149,8 @@ public final class QueuePlanner {
     Applicant next = share.current();
     applicants.putIfAbsent(next.job.name(), next);
     takeTurn(next, share);
-    if (next.why != null
-        && blocker == null
-        && !queue.backfill()
-        && !atCeiling.containsKey(next.job.share())) {
-      blocker = next.job.name();
+    if (next.why != null && !queue.backfill()) {
+      firstOfShare.putIfAbsent(next.job.share(), next.job.name());
     }
     if (next.isDone()) {
       share.advance(visitsAll || next.why == null);
@@ -157,9 +160,16 @@ public final class QueuePlanner {
     }
   }
 
+  /** A job within its share's guarantee waits behind no job of another share. */
+  private boolean isBlocked(ShareCursor share) {
+    Candidate job = share.current().job;
+    return blocker != null
+        && (firstOfShare.containsKey(job.share()) || !view.isGuaranteed(job, share.planned()));
+  }
+
   private void takeTurn(Applicant next, ShareCursor share) {
     Candidate job = next.job;
-    String first = blocker != null || queue.backfill() ? blocker : atCeiling.get(job.share());
+    String first = isBlocked(share) ? blocker : firstOfShare.get(job.share());
     if (first != null) {
       next.why = () -> new WaitReason.Behind(first);
       share.mark(Lane.State.READY);
@@ -171,7 +181,7 @@ public final class QueuePlanner {
     } else if (refusal.isPresent()) {
       next.why = refusal::orElseThrow;
       share.mark(Lane.State.READY); // It may start although no instance has changed.
-      atCeiling.putIfAbsent(job.share(), job.name());
+
       if (view.holders().contains(job.name())
           || quotaClaims.merge(job.share(), 1, Integer::sum) <= SHARE_CLAIMS) {
         next.claim = Turn.Claim.QUOTA;
@@ -181,6 +191,9 @@ public final class QueuePlanner {
     } else if (next.lane.state() != Lane.State.HOPELESS) {
       share.mark(Lane.State.BLOCKED);
       claim(next, share);
+    }
+    if (next.why != null && refusal.isEmpty() && blocker == null && !queue.backfill()) {
+      blocker = job.name();
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.ordinal.batch.plan;
 
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.reservation.Backfill;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
@@ -20,6 +23,21 @@ record PlainClusterView(
     implements ClusterView {
   PlainClusterView(Fleet instances, Resources all, Map<String, List<String>> ready, long cpuMax) {
     this(instances, all, ready, cpuMax, () -> {});
+  }
+
+  @Override
+  public Moment now() {
+    return new Moment(0);
+  }
+
+  @Override
+  public Backfill backfill() {
+    return new Backfill(Reservations.NONE, _ -> Optional.empty());
+  }
+
+  @Override
+  public boolean isGuaranteed(Candidate job, Resources planned) {
+    return false;
   }
 
   @Override

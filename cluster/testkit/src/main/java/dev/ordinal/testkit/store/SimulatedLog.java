@@ -19,11 +19,15 @@ import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Stamp;
 import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.server.clock.Pace;
 import dev.ordinal.testkit.loop.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,6 +41,7 @@ final class SimulatedLog {
   static final long HISTORY = 1;
 
   private static final RetentionPolicy RETENTION = new RetentionPolicy(0, 64L << 20, 0);
+  private static final long RENEWED_WITHIN_MILLIS = Reservation.LIFETIME.toMillis() * 3 / 4;
   private static final int SLOTS_A_COLLECTION = 4096;
 
   /** Rows that only describe programs. They are rewritten by timers, and cause no work. */
@@ -50,6 +55,10 @@ final class SimulatedLog {
   private final Subscription records = journal.feed().resume(0, Selection.EVERYTHING, () -> {});
   private final List<Consumer<JournalRecord>> listeners = new ArrayList<>();
   private final Supplier<List<Long>> keptAlive;
+
+  /** Holds when each reservation was written, by its lease. */
+  private final Map<Long, Long> reservations = new TreeMap<>();
+
   private long tickedMillis;
   private int elections;
   private long lastWorkOrder;
@@ -104,7 +113,7 @@ final class SimulatedLog {
     Command stamped = new Command.Stamped(command, new Stamp(loop.now().toEpochMilli(), ""), 0);
     Outcome outcome = journal.apply(slot, Digest.START, List.of(stamped), 0).getFirst();
     while (records.next() instanceof FeedEvent.Records(var batch)) {
-      batch.forEach(each -> publish(JournalRecord.of(RecordCodec.toMessage(each))));
+      batch.forEach(each -> publish(RecordCodec.toMessage(each)));
     }
     if (slot % SLOTS_A_COLLECTION == 0) {
       loop.world().execute(this::collect);
@@ -112,12 +121,20 @@ final class SimulatedLog {
     return outcome;
   }
 
-  private void publish(JournalRecord committed) {
+  private void publish(dev.ordinal.proto.store.v1.Record message) {
+    JournalRecord committed = JournalRecord.of(message);
+    for (Effect effect : message.getEffectsList()) {
+      if (effect.getLease() != 0
+          && Keys.RESERVATIONS.under().contains(Key.of(effect.getKey().toByteArray()))) {
+        reservations.put(effect.getLease(), loop.now().toEpochMilli());
+      }
+    }
     if (committed.changes().stream()
         .anyMatch(change -> DESCRIPTIONS.stream().noneMatch(change.key()::startsWith))) {
       lastWorkOrder = committed.order().value();
       loop.markActive();
     }
+
     listeners.forEach(listener -> listener.accept(committed));
   }
 
@@ -139,9 +156,14 @@ final class SimulatedLog {
     }
     long now = loop.now().toEpochMilli();
     boolean hasSkipped = now - tickedMillis > Pace.DEFAULT.idle().toMillis();
+    // An owner that has renewed its reservation so far would have done so in the skipped time.
+    reservations.values().removeIf(written -> tickedMillis - written > RENEWED_WITHIN_MILLIS);
     do {
       if (hasSkipped) {
-        apply(new Command.KeepAlive(keptAlive.get(), List.of()));
+        apply(
+            new Command.KeepAlive(
+                Stream.concat(keptAlive.get().stream(), reservations.keySet().stream()).toList(),
+                List.of()));
       }
       long elapsed = Math.min(now - tickedMillis, Command.Tick.ELAPSED_MILLIS_MAX);
       tickedMillis += elapsed;

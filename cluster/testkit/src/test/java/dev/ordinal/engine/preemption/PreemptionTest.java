@@ -236,7 +236,7 @@ class PreemptionTest {
     all.job("low", "c1024", 1, 0);
     all.submit("broken", JobSpec.of("c1024", 1).withPriority(9).withShare("x").withRetries(100));
     all.pass(60);
-    assertThat(all.victims()).hasSizeBetween(1, 7);
+    assertThat(all.victims()).hasSizeBetween(1, 3);
   }
 
   @Test

@@ -1,11 +1,16 @@
 package dev.ordinal.engine.preemption.plan;
 
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.FreeResources;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.share.Resources;
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param id of the task or reservation
  * @param stopMillis how long the task may take to stop
  * @param stoppingSince null: it was not told to stop
+ * @param endMillis when it will have ended by its time limit, or {@link Overruns#NEVER}
  */
 public record Allocation(
     String id,
@@ -24,10 +30,11 @@ public record Allocation(
     Slot slot,
     Moment createdAt,
     long stopMillis,
-    @Nullable Moment stoppingSince) {
+    @Nullable Moment stoppingSince,
+    long endMillis) {
   /**
-   * Victims are chosen in this order: the lowest rank, reservations before tasks, single tasks
-   * before gangs, and the youngest.
+   * Victims of equal cost are chosen in this order: the lowest rank, reservations before tasks,
+   * single tasks before gangs, and the youngest.
    */
   static final Comparator<Allocation> VICTIM_ORDER =
       Comparator.comparing(Allocation::entitlement, Entitlement.BY_RANK)
@@ -49,7 +56,9 @@ public record Allocation(
     SERVICE,
     /** The task's daemon replaces it on the same instance. */
     DAEMON,
-    /** Others may take over this reservation. */
+    /** This reservation waits for tasks to end by themselves. Others may take it over. */
+    WAITING,
+    /** This reservation waits for its victims. Others may take it over. */
     RESERVED,
     /** This reservation is for a replacement, and nobody may take it over. */
     REPLACEMENT
@@ -57,7 +66,11 @@ public record Allocation(
 
   static Allocation of(Reservation reservation, Slot slot) {
     Kind kind =
-        reservation.purpose() == Reservation.Purpose.REPLACEMENT ? Kind.REPLACEMENT : Kind.RESERVED;
+        switch (reservation.purpose()) {
+          case REPLACEMENT -> Kind.REPLACEMENT;
+          case PREEMPTION -> Kind.RESERVED;
+          case WAITING -> Kind.WAITING;
+        };
     return new Allocation(
         reservation.id(),
         kind,
@@ -66,7 +79,23 @@ public record Allocation(
         slot,
         reservation.since(),
         0,
-        null);
+        null,
+        Optional.ofNullable(reservation.estimate())
+            .map(Reservation.Estimate::end)
+            .map(Moment::millis)
+            .orElse(Overruns.NEVER));
+  }
+
+  static Resources sum(Stream<Allocation> allocations) {
+    return allocations.map(each -> each.slot.amount()).reduce(Resources.NONE, Resources::plus);
+  }
+
+  long ageSeconds(Moment now) {
+    return Duration.ofMillis(Math.max(0, now.millis() - createdAt.millis())).toSeconds();
+  }
+
+  Reservation.Victim asVictim() {
+    return new Reservation.Victim(id, slot.instance());
   }
 
   /** Names the unit of preemption. Allocations of one unit are preempted together. */
@@ -87,7 +116,7 @@ public record Allocation(
   }
 
   boolean isTask() {
-    return kind != Kind.RESERVED && kind != Kind.REPLACEMENT;
+    return kind != Kind.WAITING && kind != Kind.RESERVED && kind != Kind.REPLACEMENT;
   }
 
   /** Returns whether its owner keeps the resources, so that waiting does not free them. */

@@ -4,6 +4,10 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.scheduler.chain.Instance;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Planner;
+import dev.ordinal.scheduler.chain.Rules;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,4 +43,14 @@ public interface ClusterSnapshot {
    * has too few.
    */
   long spareTasks(String group);
+
+  /** Returns what the task's owner starts after a preemption, if that is one task that may move. */
+  Optional<Restart> restart(Allocation task);
+
+  /** Describes the task that follows a preempted one. */
+  record Restart(Need need, Rules rules) {
+    boolean fits(Instance instance) {
+      return Planner.obstacle(instance, need, rules) == null;
+    }
+  }
 }

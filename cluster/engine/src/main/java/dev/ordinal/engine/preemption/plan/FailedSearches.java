@@ -20,9 +20,9 @@ public final class FailedSearches {
   private long sinceMillis;
   private long searchedInstances;
 
-  private record Search(PendingTasks pending, VictimSearch.Mode mode) {}
+  private record Search(PendingTasks pending, SearchSpace.Mode mode) {}
 
-  boolean has(PendingTasks pending, VictimSearch.Mode mode, Moment now) {
+  boolean has(PendingTasks pending, SearchSpace.Mode mode, Moment now) {
     long remembered =
         Math.clamp(
             searchedInstances / INSTANCES_PER_MILLI, REMEMBERED_MILLIS, REMEMBERED_MILLIS_MAX);
@@ -35,7 +35,7 @@ public final class FailedSearches {
         || failed.contains(new Search(pending.anonymous(), mode));
   }
 
-  void add(PendingTasks pending, VictimSearch.Mode mode, int instances) {
+  void add(PendingTasks pending, SearchSpace.Mode mode, int instances) {
     searchedInstances += instances;
     failed.add(new Search(pending, mode));
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.engine.preemption.plan;
 
 import dev.ordinal.manager.reservation.FreeResources;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
 
@@ -52,5 +53,9 @@ public final class InstanceAllocations {
 
   Instance empty() {
     return empty;
+  }
+
+  Resources capacity() {
+    return new Resources(empty.free().cpu(), empty.free().memory(), empty.free().gpuMilli());
   }
 }

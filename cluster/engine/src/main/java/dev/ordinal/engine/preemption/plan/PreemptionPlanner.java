@@ -2,29 +2,24 @@ package dev.ordinal.engine.preemption.plan;
 
 import com.google.common.collect.Lists;
 import com.google.common.hash.Hashing;
-import dev.ordinal.engine.preemption.plan.VictimSearch.Mode;
-import dev.ordinal.engine.preemption.plan.VictimSearch.Result;
-import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.engine.preemption.plan.SearchSpace.Mode;
+import dev.ordinal.engine.preemption.plan.SlotFinder.Result;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.reservation.FreeResources;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservation.Purpose;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
-import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
-import dev.ordinal.scheduler.chain.Instance;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,7 +44,9 @@ public final class PreemptionPlanner {
 
   private final PendingTasks pending;
   private final ClusterSnapshot snapshot;
-  private final Predicate<Instance> accepts;
+  private final SchedulerChoice choice;
+  private final SlotFinder finder;
+  private final ReservationCheck check;
   private final FailedSearches failed;
   private final NavigableSet<Reservation> before;
   private final List<Reservation> held = new ArrayList<>();
@@ -58,26 +55,26 @@ public final class PreemptionPlanner {
   private PreemptionPlanner(
       PendingTasks pending,
       ClusterSnapshot snapshot,
-      Predicate<Instance> accepts,
+      SchedulerChoice choice,
       FailedSearches failed) {
     this.pending = pending;
     this.snapshot = snapshot;
-    this.accepts = accepts;
+    this.choice = choice;
     this.failed = failed;
+    this.check = new ReservationCheck(pending, snapshot, choice);
     this.before = snapshot.reservations().of(pending.owner());
+    // The failure of another owner says nothing about the room that this one has reserved.
+    this.finder =
+        new SlotFinder(snapshot, choice, failed, () -> before.stream().allMatch(check::isValid));
   }
 
-  /**
-   * Plans for these pending tasks.
-   *
-   * @param accepts whether the scheduler would take an instance where a task fits
-   */
+  /** Plans for these pending tasks. */
   public static PreemptionPlan plan(
       PendingTasks pending,
       ClusterSnapshot snapshot,
-      Predicate<Instance> accepts,
+      SchedulerChoice choice,
       FailedSearches failed) {
-    PreemptionPlanner planner = new PreemptionPlanner(pending, snapshot, accepts, failed);
+    PreemptionPlanner planner = new PreemptionPlanner(pending, snapshot, choice, failed);
     if (!snapshot.policy().isPaused(pending.entitlement().scheduler())) {
       planner.reserve();
     }
@@ -88,32 +85,29 @@ public final class PreemptionPlanner {
     if (fillGuarantee()) {
       return;
     }
-    int allowed = belowCeiling(snapshot.reservations());
+    Headroom headroom = Headroom.of(pending, snapshot, snapshot.reservations());
+    List<Reservation> valid =
+        before.stream().filter(each -> !each.waits() && check.isValid(each)).toList();
+    int allowed = (valid.isEmpty() ? headroom : headroom.afterStops(snapshot)).tasks();
+    valid.stream().limit(allowed / pending.least()).forEach(held::add);
+    int served = held.size() * pending.least();
+    if (served >= pending.count()
+        || preempt(next(pending.count() - served), staying(), headroom.afterStarting(served))) {
+      return;
+    }
     if (allowed < pending.least()) {
       waitAtCeiling();
-      return;
-    }
-    before.stream()
-        .filter(each -> !each.waits() && isValid(each))
-        .limit(allowed)
-        .forEach(held::add);
-    int missing = allowed - held.stream().mapToInt(each -> each.slots().size()).sum();
-    if (missing <= 0) {
-      return;
-    }
-    PendingTasks rest =
-        pending.withCount(pending.together() ? missing : Math.min(missing, SLOTS_MAX));
-    Optional<Result> cleared =
-        pending.options().scope() == PreemptionOptions.Scope.NONE
-            ? Optional.empty()
-            : search(rest, Mode.PREEMPT);
-    if (cleared.isPresent()) {
-      preempt(cleared.get());
-    } else {
-      pass(rest)
+    } else if (served < allowed) {
+      PendingTasks rest = next(allowed - served);
+      finder
+          .pass(rest, staying())
           .ifPresentOrElse(
               found -> hold(Purpose.WAITING, found.slots()), () -> waitForCapacity(rest));
     }
+  }
+
+  private PendingTasks next(int missing) {
+    return pending.withCount(pending.together() ? missing : Math.min(missing, SLOTS_MAX));
   }
 
   /**
@@ -139,37 +133,25 @@ public final class PreemptionPlanner {
     for (Reservation each : yielding) {
       others = others.without(each);
     }
-    int most = Math.min(belowCeiling(others), Math.max(pending.least(), SLOTS_MAX));
+    Headroom headroom = Headroom.of(pending, snapshot, others);
+    Resources used = new ShareUsage(snapshot, others).of(ShareUsage.Scope.of(pending));
     int tasks =
         (int)
-            IntStream.rangeClosed(1, most)
-                .takeWhile(new VictimRule(pending, snapshot, others)::reclaims)
+            IntStream.rangeClosed(1, next(headroom.tasks()).count())
+                .takeWhile(
+                    count -> snapshot.policy().quota(share).covers(used, pending.amount(count)))
                 .count();
-    Optional<Result> cleared =
-        tasks < pending.least()
-            ? Optional.empty()
-            : search(pending.withCount(tasks), Mode.PREEMPT, others);
-    cleared.ifPresent(this::preempt);
+    return tasks >= pending.least() && preempt(pending.withCount(tasks), others, headroom);
+  }
+
+  /** Returns whether tasks got resources. */
+  private boolean preempt(PendingTasks wanted, Reservations respected, Headroom headroom) {
+    Optional<Result> cleared = finder.preempt(wanted, respected, headroom);
+    cleared.ifPresent(found -> {
+      victims = found.leaving();
+      hold(Purpose.PREEMPTION, found.slots());
+    });
     return cleared.isPresent();
-  }
-
-  private void preempt(Result cleared) {
-    victims = cleared.leaving();
-    hold(Purpose.PREEMPTION, cleared.slots());
-  }
-
-  /** Returns how many of the tasks the ceiling of their share admits. */
-  private int belowCeiling(Reservations ahead) {
-    Entitlement who = pending.entitlement();
-    if (!snapshot.policy().counts(who.share())) {
-      return pending.count();
-    }
-    Resources used = snapshot.usage(who.share()).plus(ahead.promisedBefore(who, pending.owner()));
-    Quota quota = snapshot.policy().quota(who.share());
-    return (int)
-        IntStream.rangeClosed(1, pending.count())
-            .takeWhile(tasks -> quota.exceededBy(used, pending.amount(tasks)).isEmpty())
-            .count();
   }
 
   /**
@@ -178,13 +160,15 @@ public final class PreemptionPlanner {
    */
   private void waitAtCeiling() {
     Optional<Reservation> known =
-        before.stream().filter(each -> each.slots().isEmpty() && isForPending(each)).findFirst();
+        before.stream()
+            .filter(each -> each.slots().isEmpty() && check.isForPending(each))
+            .findFirst();
     if (known.isPresent() && !known.get().needsRenewal(snapshot.now())) {
       held.add(known.get());
     } else if (mayWait() && search(pending.withCount(pending.least()), Mode.WAIT).isPresent()) {
       String share = pending.entitlement().share();
       Resources lasting =
-          VictimRule.sum(
+          Allocation.sum(
               snapshot.instances().stream()
                   .flatMap(each -> each.tasks().stream())
                   .filter(task ->
@@ -210,22 +194,6 @@ public final class PreemptionPlanner {
     return pending.options().waits() || before.stream().anyMatch(Reservation::waits);
   }
 
-  private Optional<Result> pass(PendingTasks rest) {
-    List<String> lower =
-        snapshot
-            .reservations()
-            .waitingBelow(pending.entitlement())
-            .flatMap(each -> each.instances().stream())
-            .distinct()
-            .toList();
-    if (lower.isEmpty()) {
-      return Optional.empty();
-    }
-    return rest.least() > 1
-        ? search(rest, Mode.PASS)
-        : new VictimSearch(rest, snapshot, staying(), Mode.PASS, accepts).among(hosts(lower));
-  }
-
   /**
    * Reserves what running tasks use. Tasks that may go anywhere reserve one at a time, so that
    * little capacity stands idle.
@@ -236,13 +204,12 @@ public final class PreemptionPlanner {
     }
     PendingTasks next = rest.instances().isEmpty() ? rest.withCount(rest.least()) : rest;
     List<Reservation> valid =
-        before.stream().filter(each -> each.waits() && isValid(each)).limit(next.count()).toList();
-    Optional<Result> moved =
-        next.instances().isEmpty() && valid.stream().anyMatch(this::shouldMove)
-            ? search(next, Mode.MOVE)
-            : Optional.empty();
-    if (moved.isPresent()) {
-      hold(Purpose.WAITING, moved.get().slots());
+        before.stream()
+            .filter(each -> each.waits() && check.isValid(each))
+            .limit(next.count())
+            .toList();
+    if (next.instances().isEmpty()) {
+      waitAnywhere(next, valid.stream().findFirst());
       return;
     }
     held.addAll(valid);
@@ -250,6 +217,29 @@ public final class PreemptionPlanner {
     if (missing > 0) {
       search(next.withCount(missing), Mode.WAIT)
           .ifPresent(found -> hold(Purpose.WAITING, found.slots()));
+    }
+  }
+
+  /** Each renewal estimates the start again, because tasks end before their limits. */
+  private void waitAnywhere(PendingTasks next, Optional<Reservation> valid) {
+    if (valid.isPresent() && !valid.get().needsRenewal(snapshot.now())) {
+      held.add(valid.get());
+      return;
+    }
+    Optional<List<Slot>> awaited =
+        valid.isEmpty()
+            ? search(next, Mode.WAIT).map(Result::slots)
+            : valid
+                .filter(this::shouldMove)
+                .flatMap(_ -> search(next, Mode.MOVE))
+                .map(Result::slots)
+                .or(() -> valid.map(Reservation::slots));
+    if (awaited.isPresent()) {
+      EarliestStart earliest = new EarliestStart(next, snapshot, staying(), choice);
+      List<Slot> slots = earliest.slots().orElse(awaited.get());
+      keep(
+          reservation(Purpose.WAITING, slots, List.of())
+              .with(earliest.estimate(slots).orElse(null)));
     }
   }
 
@@ -265,31 +255,7 @@ public final class PreemptionPlanner {
   }
 
   private Optional<Result> search(PendingTasks wanted, Mode mode) {
-    return search(wanted, mode, staying());
-  }
-
-  private Optional<Result> search(PendingTasks wanted, Mode mode, Reservations respected) {
-    // The failure of another owner says nothing about the room that this one has reserved.
-    if (failed.has(wanted, mode, snapshot.now()) && before.stream().allMatch(this::isValid)) {
-      return Optional.empty();
-    }
-    VictimSearch search = new VictimSearch(wanted, snapshot, respected, mode, accepts);
-    List<InstanceAllocations> hosts =
-        wanted.instances().isEmpty()
-            ? snapshot.instances()
-            : hosts(wanted.instances().elementSet());
-    Optional<Result> found = search.among(hosts);
-    if (found.isEmpty()) {
-      failed.add(
-          search.isSpecific() || !before.isEmpty() ? wanted : wanted.anonymous(),
-          mode,
-          hosts.size());
-    }
-    return found;
-  }
-
-  private List<InstanceAllocations> hosts(Collection<String> ids) {
-    return ids.stream().flatMap(id -> snapshot.instance(id).stream()).toList();
+    return finder.await(wanted, staying(), mode);
   }
 
   private Reservations staying() {
@@ -305,58 +271,6 @@ public final class PreemptionPlanner {
     return before.stream().filter(each -> !kept.contains(each)).toList();
   }
 
-  private boolean isForPending(Reservation own) {
-    return own.purpose() == Purpose.REPLACEMENT
-        || (own.entitlement().equals(pending.entitlement())
-            && own.amount().equals(pending.amount(pending.least())));
-  }
-
-  /** Returns whether a reservation of the owner suits the tasks, and will get its resources. */
-  private boolean isValid(Reservation own) {
-    return isForPending(own)
-        && own.slots().size() == pending.least()
-        && own.slots().stream().allMatch(slot -> slot.holds(pending.need()))
-        && own.instances().stream()
-            .allMatch(id ->
-                (pending.instances().isEmpty() || pending.instances().contains(id))
-                    && snapshot.instance(id).filter(host -> willBeFree(own, host)).isPresent());
-  }
-
-  private boolean willBeFree(Reservation own, InstanceAllocations host) {
-    Moment now = snapshot.now();
-    if (host.stopping().stream()
-        .anyMatch(task -> task.isOverdue(now) && own.victims().contains(victim(task)))) {
-      return false;
-    }
-    FreeResources free = new FreeResources(host.instance());
-    host.tasks().stream()
-        .filter(
-            task -> pending.reliesOn(task, now) || (own.waits() && pending.mayWaitFor(task, now)))
-        .forEach(each -> each.releaseTo(free));
-    if (!own.waits()) {
-      snapshot
-          .reservations()
-          .on(host.id())
-          .headSet(own, false)
-          .forEach(earlier -> earlier.slotsOn(host.id()).forEach(free::take));
-    }
-    // An agent that only changes its manager is back soon. Moving at once would waste the victims.
-    boolean isUsable =
-        host.instance().isAgentConnected()
-            ? pending.fits(free.instance())
-                && (!own.needsRenewal(now) || accepts.test(free.instance()))
-            : own.purpose() != Purpose.REPLACEMENT && !own.needsRenewal(now);
-    for (Slot slot : own.slotsOn(host.id())) {
-      isUsable &= free.hasFree(slot);
-      free.take(slot);
-    }
-    return isUsable;
-  }
-
-  private static Reservation.Victim victim(Allocation task) {
-    return new Reservation.Victim(task.id(), task.slot().instance());
-  }
-
   /**
    * Creates the reservations for these slots. Each victim is listed once, if possible by a
    * reservation on its instance.
@@ -366,7 +280,7 @@ public final class PreemptionPlanner {
     List<Reservation.Victim> unlisted =
         victims.stream()
             .filter(Allocation::isTask)
-            .map(PreemptionPlanner::victim)
+            .map(Allocation::asVictim)
             .collect(Collectors.toCollection(ArrayList::new));
     for (int index = 0; index < parts.size(); index++) {
       List<Slot> part = parts.get(index);
@@ -381,14 +295,20 @@ public final class PreemptionPlanner {
                 .toList();
       }
       unlisted.removeAll(own);
-      Reservation fresh = reservation(purpose, part, own);
-      held.add(
-          unheld().stream()
-              .filter(each ->
-                  each.waits() && fresh.waits() && isForPending(each) && each.slots().equals(part))
-              .findFirst()
-              .orElse(fresh));
+      keep(reservation(purpose, part, own));
     }
+  }
+
+  /** Holds a new reservation, or an equal waiting one that the owner has already. */
+  private void keep(Reservation fresh) {
+    held.add(
+        unheld().stream()
+            .filter(each -> each.waits() && fresh.waits() && check.isForPending(each))
+            .filter(each ->
+                each.slots().equals(fresh.slots())
+                    && Objects.equals(each.estimate(), fresh.estimate()))
+            .findFirst()
+            .orElse(fresh));
   }
 
   private Reservation reservation(
@@ -408,7 +328,8 @@ public final class PreemptionPlanner {
         Reservation.expiry(snapshot.now()),
         pending.amount(pending.least()),
         slots,
-        stopped);
+        stopped,
+        null);
   }
 
   private PreemptionPlan result() {
@@ -429,7 +350,8 @@ public final class PreemptionPlanner {
           held.stream().filter(before::contains).toList(),
           List.of(),
           dropped.subList(0, DROPPED_MAX),
-          List.of());
+          List.of(),
+          finder.objections());
     }
     victims.stream()
         .filter(each -> !each.isTask())
@@ -445,6 +367,10 @@ public final class PreemptionPlanner {
             .map(each -> each.renewed(snapshot.now()))
             .toList();
     return new PreemptionPlan(
-        held, written, dropped, victims.stream().filter(Allocation::isTask).toList());
+        held,
+        written,
+        dropped,
+        victims.stream().filter(Allocation::isTask).toList(),
+        finder.objections());
   }
 }

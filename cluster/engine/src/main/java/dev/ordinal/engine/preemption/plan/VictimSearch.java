@@ -1,394 +1,298 @@
 package dev.ordinal.engine.preemption.plan;
 
 import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.reservation.FreeResources;
-import dev.ordinal.manager.reservation.Reservations;
-import dev.ordinal.manager.reservation.Slot;
-import dev.ordinal.scheduler.chain.Free;
+import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.scheduler.chain.Instance;
-import dev.ordinal.scheduler.chain.Need;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Searches once for the slots of pending tasks, and for the allocations that must leave them.
+ * Searches for the slots of pending tasks, and for the victims that must leave them.
  *
- * <p>Each task goes where the highest rank among these allocations is lowest, and then where they
- * are fewest. At the end, the search spares every allocation that the slots do not need.
+ * <p>Each step adds slots on the instance where a slot has the least {@link Cost}. At the end, the
+ * search spares every victim that the slots do not need. A gang tries several first steps.
  */
 final class VictimSearch {
+
   /** With so many options, further instances are examined only if they have a lower rank. */
   private static final int OPTIONS_MAX = 100;
 
-  private static final long NO_RANK = Long.MIN_VALUE;
+  private static final int FIRST_STEPS_MAX = 4;
 
+  /** A gang compares so many values of its attribute that have room. */
+  private static final int DOMAINS_MAX = 8;
+
+  /** At a ceiling, so many more tasks of the share are candidates than would do. */
+  private static final int ALTERNATIVES_MAX = 8;
+
+  private final SearchSpace space;
   private final PendingTasks pending;
-  private final ClusterSnapshot snapshot;
-  private final Reservations reservations;
-  private final Mode mode;
-  private final Predicate<Instance> accepts;
+  private final Headroom headroom;
   private final VictimRule rule;
 
-  /** Holds the allocations that must leave, by unit. */
-  private final Map<String, List<Allocation>> leaving = new LinkedHashMap<>();
+  /** These tasks could make room below the ceiling. */
+  private final List<Allocation> atCeiling = new ArrayList<>();
 
-  /** Counts the new slots on each instance. */
-  private final Map<String, Integer> placed = new TreeMap<>();
-
-  /** Holds the {@link #capacity} of each affected instance while allocations are spared. */
-  private final Map<String, Integer> capacities = new TreeMap<>();
-
-  private final PriorityQueue<Option> options =
-      new PriorityQueue<>(
-          Comparator.comparingLong(Option::rank)
-              .thenComparingLong(Option::cost)
-              .thenComparing(each -> each.host.id()));
-  private int tasks;
-  private boolean isSpecific;
-
-  /** Says which allocations may have to leave. */
-  enum Mode {
-    /** Nothing leaves. The tasks only overtake waiting reservations of a lower rank. */
-    PASS,
-    /** The {@link VictimRule} decides what leaves. */
-    PREEMPT,
-    /** Tasks leave when they end by themselves. */
-    WAIT,
-    /**
-     * Tasks leave when they end by themselves, but only those count that are younger than the
-     * owner's reservation.
-     */
-    MOVE
-  }
-
-  /** Lists the slots, and the allocations that still use them. */
-  record Result(List<Slot> slots, List<Allocation> leaving) {}
+  /** The ceiling admits so many tasks if all of those leave. */
+  private final int tasksMax;
 
   /**
-   * An option is one way to get one more slot.
+   * An option is one way to get more slots on an instance.
    *
-   * @param rank the highest of those that must leave
    * @param step how many tasks had slots when it was found
+   * @param cost of each new slot
    */
-  private record Option(
-      InstanceAllocations host, List<List<Allocation>> units, long rank, long cost, int step) {}
-
-  /** No option on this instance has a lower rank. */
-  private record Bound(InstanceAllocations host, long rank) {}
-
-  /**
-   * @param reservations without those of the owner that the result replaces
-   * @param accepts whether the scheduler would take an instance where the task fits
-   */
-  VictimSearch(
-      PendingTasks pending,
-      ClusterSnapshot snapshot,
-      Reservations reservations,
-      Mode mode,
-      Predicate<Instance> accepts) {
-    this.pending = pending;
-    this.snapshot = snapshot;
-    this.reservations = reservations;
-    this.mode = mode;
-    this.accepts = accepts;
-    this.rule = new VictimRule(pending, snapshot, reservations);
+  private record Option(InstanceAllocations host, int step, Selection result, Cost cost) {
+    static final Comparator<Option> BEST_FIRST =
+        Comparator.comparing(Option::cost)
+            .thenComparing(each -> each.host.id())
+            .thenComparingInt(each -> -each.result.tasks());
   }
 
-  /** Returns whether an equal request of another owner could have another result. */
-  boolean isSpecific() {
-    return isSpecific;
+  /** The first slot on this instance costs at least so much. */
+  private record Bound(InstanceAllocations host, Cost cost) {}
+
+  VictimSearch(SearchSpace space, Headroom headroom) {
+    this.space = space;
+    this.pending = space.pending();
+    this.headroom = headroom;
+    this.rule = new VictimRule(space);
+    if (headroom.tasks() < pending.count()) {
+      findVictimsAtCeiling();
+    }
+    this.tasksMax = Math.min(pending.count(), headroom.without(atCeiling.stream()).tasks());
+  }
+
+  private void findVictimsAtCeiling() {
+    Stream<Allocation> lower =
+        space.snapshot().instances().stream()
+            .flatMap(each -> each.tasks().stream())
+            .filter(task ->
+                headroom.counts(task)
+                    && !task.isStopping()
+                    && pending.entitlement().outranks(task.entitlement()));
+    Headroom left = headroom;
+    int alternatives = 0;
+    for (Victim next : space.victims(lower)) {
+      if (alternatives < ALTERNATIVES_MAX
+          && headroom.isRelievedBy(next)
+          && rule.mayLeave(next)
+          && rule.allows(next, Selection.EMPTY.with(next), GuaranteeRule.Stage.OPTIMISTIC)) {
+        alternatives += left.tasks() >= pending.count() ? 1 : 0;
+        left = left.without(next.members().stream());
+        atCeiling.addAll(next.members());
+      }
+    }
+  }
+
+  /** Returns the rules that have kept allocations from leaving. */
+  List<Objection> objections() {
+    return rule.objections();
   }
 
   /** Searches these instances. The result is empty if too few tasks get a slot. */
-  Optional<Result> among(List<InstanceAllocations> hosts) {
-    boolean takesAnyRank = waits() || rule.reclaims(1);
-    PriorityQueue<Bound> unexamined =
-        new PriorityQueue<>(
-            Comparator.comparingLong(Bound::rank).thenComparing(each -> each.host.id()));
-    hosts.stream()
-        .filter(this::mayFit)
-        .map(this::bound)
-        .filter(each -> takesAnyRank || each.rank < rank(pending.entitlement()))
-        .forEach(unexamined::add);
-    while (tasks < pending.count() && !(unexamined.isEmpty() && options.isEmpty())) {
-      if (!unexamined.isEmpty() && mayImprove(unexamined.element())) {
-        examine(unexamined.remove().host);
-      } else if (options.element().step < tasks) {
-        examine(options.remove().host);
-      } else {
-        take(options.remove());
-      }
+  Optional<Selection> among(List<InstanceAllocations> hosts) {
+    if (tasksMax < pending.least()) {
+      return Optional.empty();
     }
-    return tasks < pending.least()
-        ? Optional.empty()
-        : Optional.of(result()).filter(found -> found.slots.size() == tasks);
-  }
-
-  private boolean waits() {
-    return mode == Mode.WAIT || mode == Mode.MOVE;
-  }
-
-  private boolean mayFit(InstanceAllocations host) {
-    return pending.rules().queriesLookAtTasks()
-        || pending.fits(waits() ? host.vacated() : host.empty());
-  }
-
-  private Bound bound(InstanceAllocations host) {
-    boolean mayBeFree =
-        host.tasks().isEmpty() || !host.stopping().isEmpty() || pending.fits(host.instance());
-    return new Bound(host, mayBeFree ? NO_RANK : rank(host.tasks().getFirst().entitlement()));
-  }
-
-  private static long rank(Entitlement who) {
-    return ((long) who.precedence() << Integer.SIZE) + who.priority();
-  }
-
-  private boolean mayImprove(Bound next) {
-    Option best = options.peek();
-    return best == null
-        || next.rank < best.rank
-        || (next.rank == best.rank && best.cost > 1 && options.size() < OPTIONS_MAX);
-  }
-
-  private void take(Option option) {
-    tasks++;
-    placed.merge(option.host.id(), 1, Integer::sum);
-    Set<String> changed = new TreeSet<>();
-    changed.add(option.host.id());
-    for (List<Allocation> unit : option.units) {
-      leaving.put(unit(unit.getFirst()), unit);
-      unit.forEach(each -> changed.add(each.slot().instance()));
-    }
-    if (tasks < pending.count()) {
-      options.removeIf(each -> changed.contains(each.host.id()));
-      changed.forEach(id -> snapshot.instance(id).ifPresent(this::examine));
-    }
-  }
-
-  /** Adds the option of an instance, if it has one. */
-  private void examine(InstanceAllocations host) {
-    int wanted = placed.getOrDefault(host.id(), 0) + 1;
-    if (!isAllowed(host.id(), wanted)) {
-      return;
-    }
-    FreeResources free = free(host);
-    List<List<Allocation>> units = clear(host, free, wanted);
-    if (!holds(free, wanted)) {
-      return;
-    }
-    for (Iterator<List<Allocation>> strongest = units.reversed().iterator();
-        strongest.hasNext(); ) {
-      List<Allocation> here = on(host, strongest.next());
-      here.forEach(each -> each.takeFrom(free));
-      if (holds(free, wanted)) {
-        strongest.remove();
-      } else {
-        here.forEach(each -> each.releaseTo(free));
-      }
-    }
-    long rank = units.isEmpty() ? NO_RANK : rank(units.getLast().getFirst().entitlement());
-    long cost =
-        units.stream().flatMap(List::stream).filter(each -> waits() || each.isTask()).count();
-    options.add(new Option(host, units, rank, cost, tasks));
-  }
-
-  private boolean isAllowed(String instance, int wanted) {
-    long had =
-        reservations.on(instance).stream()
-            .filter(each -> each.owner().equals(pending.owner()))
-            .count();
-    return (pending.instances().isEmpty() || had + wanted <= pending.instances().count(instance))
-        && (had == 0 || !pending.rules().distinctInstance());
-  }
-
-  /**
-   * Releases units to {@code free}, the lowest rank first, until the tasks fit or no unit is left.
-   */
-  private List<List<Allocation>> clear(InstanceAllocations host, FreeResources free, int wanted) {
-    List<List<Allocation>> units = new ArrayList<>();
-    List<Allocation> earlier = new ArrayList<>(allLeaving());
-    Set<String> tried = new HashSet<>(leaving.keySet());
-    List<Allocation> candidates =
-        Stream.concat(host.tasks().stream(), reserved(host))
-            .filter(each -> !each.isStopping())
-            .sorted(Allocation.VICTIM_ORDER)
+    List<Bound> bounds =
+        hosts.stream()
+            .filter(space::mayFit)
+            .flatMap(host -> bound(host).stream())
+            .sorted(Comparator.comparing(Bound::cost))
             .toList();
-    Predicate<Slot> helps = lacking(free, wanted);
-    boolean isDone = holds(free, wanted);
-    for (Allocation next : candidates) {
-      if (isDone || !helps.test(next.slot()) || !tried.add(unit(next))) {
-        continue;
-      }
-      isSpecific |= next.group().equals(pending.owner());
-      List<Allocation> unit = members(next);
-      if (mayLeave(unit, earlier)) {
-        units.add(unit);
-        earlier.addAll(unit);
-        on(host, unit).forEach(each -> each.releaseTo(free));
-        helps = lacking(free, wanted);
-        isDone = holds(free, wanted);
+    return pending.domains(bounds, each -> each.host.instance()).stream()
+        .flatMap(domain -> within(domain).stream())
+        .limit(DOMAINS_MAX)
+        .min(Comparator.comparing(Selection::cost));
+  }
+
+  /** Returns an instance without all that could leave it. */
+  Instance cleared(InstanceAllocations host) {
+    Selection all = Selection.EMPTY.placing(host.id(), 1);
+    for (Victim each : space.victims(space.occupants(host))) {
+      if (rule.mayLeave(each) && rule.allows(each, all.with(each), GuaranteeRule.Stage.PARTIAL)) {
+        all = all.with(each);
       }
     }
-    return units;
+    return space.free(host, all).instance();
   }
 
-  /**
-   * Selects the slots that have a resource which the tasks lack. Any other victim would be useless,
-   * and would use up what its service or share can spare.
-   */
-  private Predicate<Slot> lacking(FreeResources free, int wanted) {
-    Free left = free.instance().free();
-    Need need = pending.need();
-    boolean cpu = left.cpu() < wanted * need.cpu();
-    boolean memory = left.memory() < wanted * need.memory();
-    return slot ->
-        (cpu && slot.cpu() > 0)
-            || (memory && slot.memory() > 0)
-            || (need.gpus() > 0 && !slot.gpus().isEmpty())
-            || !Collections.disjoint(need.ports(), slot.ports());
-  }
-
-  private boolean mayLeave(List<Allocation> unit, List<Allocation> earlier) {
-    Allocation first = unit.getFirst();
-    return switch (mode) {
-      case PASS -> false;
-      case PREEMPT -> rule.allows(unit, earlier, tasks + 1);
-      case WAIT -> pending.mayWaitFor(first, snapshot.now());
-      case MOVE ->
-          pending.mayWaitFor(first, snapshot.now())
-              && first.createdAt().millis()
-                  > snapshot.reservations().of(pending.owner()).getLast().since().millis();
-    };
-  }
-
-  /** The tasks of a gang are stopped together, but end one by one. */
-  private String unit(Allocation allocation) {
-    return waits() ? allocation.id() : allocation.unit();
-  }
-
-  private List<Allocation> members(Allocation one) {
-    if (!one.isTask()) {
-      return reservations.on(one.slot().instance()).stream()
-          .filter(each -> each.id().equals(one.id()))
-          .flatMap(each -> each.slots().stream().map(slot -> Allocation.of(each, slot)))
-          .toList();
+  private Optional<Bound> bound(InstanceAllocations host) {
+    if (host.tasks().isEmpty() || !host.stopping().isEmpty() || pending.fits(host.instance())) {
+      return Optional.of(new Bound(host, Cost.NONE));
     }
-    return one.kind() == Allocation.Kind.GANG && !waits()
-        ? snapshot.gang(one.group()).stream().filter(each -> !each.isStopping()).toList()
-        : List.of(one);
+    Entitlement lowest = host.tasks().getFirst().entitlement();
+    return rule.reaches(lowest)
+        ? host.tasks().stream()
+            .takeWhile(task -> !task.entitlement().outranks(lowest))
+            .map(space::cost)
+            .min(Comparator.naturalOrder())
+            .map(cost -> new Bound(host, cost))
+        : Optional.empty();
   }
 
-  private static List<Allocation> on(InstanceAllocations host, List<Allocation> unit) {
-    return unit.stream().filter(each -> each.slot().instance().equals(host.id())).toList();
-  }
-
-  /** Returns the reserved slots that the pending tasks must respect. */
-  private Stream<Allocation> reserved(InstanceAllocations host) {
-    return reservations.on(host.id()).stream()
-        .filter(each -> !each.waits() || !pending.entitlement().outranks(each.entitlement()))
-        .flatMap(each -> each.slotsOn(host.id()).stream().map(slot -> Allocation.of(each, slot)));
-  }
-
-  /** Returns what is free once the stopping tasks and the chosen allocations have left. */
-  private FreeResources free(InstanceAllocations host) {
-    FreeResources free = new FreeResources(host.instance());
-    host.tasks().stream()
-        .filter(task ->
-            task.isStopping()
-                ? pending.reliesOn(task, snapshot.now())
-                : leaving.containsKey(unit(task)))
-        .forEach(each -> each.releaseTo(free));
-    reserved(host)
-        .filter(each -> !leaving.containsKey(each.id()))
-        .forEach(each -> each.takeFrom(free));
-    return free;
-  }
-
-  /**
-   * Returns whether so many tasks fit. The scheduler must also accept the instance as the last of
-   * them would find it.
-   */
-  private boolean holds(FreeResources free, int wanted) {
-    Instance instance = free.instance();
-    if (pending.slotsOn(instance, wanted).size() < wanted) {
-      return false;
+  private Optional<Selection> within(List<Bound> domain) {
+    Frontier first = new Frontier(domain, List.of());
+    first.widen(Selection.EMPTY);
+    int tries =
+        pending.least() > 1 && space.mode() == SearchSpace.Mode.PREEMPT ? FIRST_STEPS_MAX : 1;
+    List<Selection> found = new ArrayList<>();
+    for (Option step : first.options.stream().sorted(Option.BEST_FIRST).limit(tries).toList()) {
+      Selection chosen = new Frontier(first.unexamined, first.options).complete(step);
+      if (chosen.tasks() >= pending.least()) {
+        found.add(sparing(chosen));
+      } else if (!rule.hasMetLimit() && headroom.isAmple()) {
+        break;
+      }
     }
-    for (int task = 1; task < wanted; task++) {
-      instance = instance.with(pending.need(), pending.rules().group());
+    return found.stream().min(Comparator.comparing(Selection::cost));
+  }
+
+  /** Holds the options of the instances that have been examined, and the bounds of the others. */
+  private final class Frontier {
+    private final Deque<Bound> unexamined;
+    private final PriorityQueue<Option> options = new PriorityQueue<>(Option.BEST_FIRST);
+
+    Frontier(Collection<Bound> unexamined, Collection<Option> known) {
+      this.unexamined = new ArrayDeque<>(unexamined);
+      options.addAll(known);
     }
-    boolean isAccepted = accepts.test(instance);
-    isSpecific |= !isAccepted;
-    return isAccepted;
-  }
 
-  private List<Allocation> allLeaving() {
-    return leaving.values().stream().flatMap(List::stream).toList();
-  }
+    Selection complete(Option first) {
+      Selection chosen = take(first, Selection.EMPTY);
+      while (chosen.tasks() < tasksMax) {
+        widen(chosen);
+        Option best = options.peek();
+        if (best == null) {
+          break;
+        } else if (best.step < chosen.tasks()) {
+          examine(best.host, chosen);
+        } else {
+          chosen = take(best, chosen);
+        }
+      }
+      return chosen;
+    }
 
-  private Result result() {
-    Stream.concat(
-            placed.keySet().stream(), allLeaving().stream().map(each -> each.slot().instance()))
-        .distinct()
-        .forEach(id -> capacities.put(id, capacity(id)));
-    leaving.values().stream()
-        .sorted(Comparator.comparing(List::getFirst, Allocation.VICTIM_ORDER.reversed()))
-        .toList()
-        .forEach(this::trySparing);
-    List<Slot> slots = new ArrayList<>();
-    capacities.values().removeIf(count -> count == 0);
-    capacities.forEach((id, count) ->
-        slots.addAll(
-            pending.slotsOn(freeOn(id).instance(), Math.min(count, tasks - slots.size()))));
-    return new Result(slots, allLeaving());
-  }
+    void widen(Selection chosen) {
+      while (!unexamined.isEmpty() && mayImprove(unexamined.element())) {
+        examine(unexamined.remove().host, chosen);
+      }
+    }
 
-  /**
-   * Spares a unit if the tasks fit without it. A later victim may have freed enough, also on
-   * another instance.
-   */
-  private void trySparing(List<Allocation> unit) {
-    leaving.remove(unit(unit.getFirst()));
-    Map<String, Integer> without = new TreeMap<>(capacities);
-    unit.stream()
-        .map(each -> each.slot().instance())
-        .distinct()
-        .forEach(id -> without.put(id, capacity(id)));
-    if (without.values().stream().mapToInt(Integer::intValue).sum() < tasks) {
-      leaving.put(unit(unit.getFirst()), unit);
-    } else {
-      capacities.putAll(without);
+    private boolean mayImprove(Bound next) {
+      Option best = options.peek();
+      return best == null
+          || (next.cost.highestRank() < best.cost.highestRank() && atCeiling.isEmpty())
+          || (options.size() < OPTIONS_MAX
+              && (pending.least() > 1 || next.cost.isBelow(best.cost)));
+    }
+
+    /** A victim with several instances makes the options of all of them cheaper. */
+    private Selection take(Option option, Selection before) {
+      Selection chosen = option.result;
+      if (chosen.tasks() < tasksMax) {
+        Set<String> changed =
+            chosen.victims().values().stream()
+                .filter(each -> !before.has(each))
+                .flatMap(Victim::instances)
+                .collect(Collectors.toSet());
+        options.stream()
+            .map(Option::host)
+            .filter(host -> host.equals(option.host) || changed.contains(host.id()))
+            .distinct()
+            .toList()
+            .forEach(host -> examine(host, chosen));
+      }
+      return chosen;
+    }
+
+    /** Finds the options for one more slot, and for as many as the instance could hold. */
+    private void examine(InstanceAllocations host, Selection chosen) {
+      options.removeIf(each -> each.host.equals(host));
+      int had = chosen.slotsOn(host.id());
+      int allowed = Math.min(space.slotsMax(host.id()), had + tasksMax - chosen.tasks());
+      Optional<Option> one = had < allowed ? option(host, chosen, 1) : Optional.empty();
+      one.ifPresent(options::add);
+      int most = pending.slotsOn(host.empty(), allowed).size() - had;
+      if (most > 1 && one.isPresent()) {
+        option(host, chosen, most).ifPresent(options::add);
+      }
     }
   }
 
-  /** Returns how many of the tasks fit on an instance once the chosen allocations have left. */
-  private int capacity(String id) {
-    Instance left = snapshot.instance(id).map(host -> free(host).instance()).orElse(null);
-    int count = 0;
-    while (left != null
-        && count < tasks
-        && isAllowed(id, count + 1)
-        && pending.fits(left)
-        && accepts.test(left)) {
-      left = left.with(pending.need(), pending.rules().group());
-      count++;
+  /** The victims that have left only for this instance are chosen anew. */
+  private Optional<Option> option(InstanceAllocations host, Selection chosen, int more) {
+    Selection start = chosen.placing(host.id(), more);
+    for (Allocation task : host.tasks()) {
+      Victim victim = start.victims().get(task.unit());
+      if (victim != null && victim.instances().allMatch(host.id()::equals)) {
+        start = start.without(victim);
+      }
     }
-    return count;
+    return new InstanceSearch(space, rule, headroom, host, start)
+        .run(atCeiling.stream())
+        .map(found ->
+            new Option(
+                host, chosen.tasks(), found, found.cost().minus(chosen.cost()).dividedBy(more)));
   }
 
-  private FreeResources freeOn(String instance) {
-    return free(snapshot.instance(instance).orElseThrow());
+  /** A later victim may have freed enough, also on another instance. */
+  private Selection sparing(Selection all) {
+    Selection chosen = all;
+    Map<String, Integer> room = new TreeMap<>();
+    Instance member = space.left(all.slots().firstKey(), all);
+    all.instances()
+        .flatMap(id -> space.snapshot().instance(id).stream())
+        .filter(host -> pending.domainOf(host.instance()).equals(pending.domainOf(member)))
+        .forEach(host -> room.put(host.id(), capacity(host.id(), all)));
+    for (Victim victim :
+        all.victims().values().stream().sorted(Victim.CHEAPEST_FIRST.reversed()).toList()) {
+      Selection fewer = chosen.without(victim);
+      Map<String, Integer> less = new TreeMap<>(room);
+      victim
+          .instances()
+          .distinct()
+          .forEach(id -> less.computeIfPresent(id, (_, _) -> capacity(id, fewer)));
+      Selection moved = fitted(fewer, less);
+      if (moved.tasks() == all.tasks()
+          && headroom.exceededBy(moved).isEmpty()
+          && rule.allows(moved)) {
+        chosen = moved;
+        room.putAll(less);
+      }
+    }
+    return chosen;
+  }
+
+  private int capacity(String instance, Selection chosen) {
+    return space.capacity(space.left(instance, chosen), chosen.tasks());
+  }
+
+  /** Moves the slots that exceed the room of their instance, as far as others have room. */
+  private static Selection fitted(Selection chosen, Map<String, Integer> room) {
+    Selection result = chosen;
+    for (Map.Entry<String, Integer> each : room.entrySet()) {
+      result =
+          result.placing(
+              each.getKey(), Math.min(0, each.getValue() - result.slotsOn(each.getKey())));
+    }
+    for (Map.Entry<String, Integer> each : room.entrySet()) {
+      int spare = each.getValue() - result.slotsOn(each.getKey());
+      result = result.placing(each.getKey(), Math.min(spare, chosen.tasks() - result.tasks()));
+    }
+    return result;
   }
 }

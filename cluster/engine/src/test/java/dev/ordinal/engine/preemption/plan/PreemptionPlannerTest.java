@@ -3,6 +3,7 @@ package dev.ordinal.engine.preemption.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableMultiset;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
@@ -48,7 +49,9 @@ class PreemptionPlannerTest {
               count,
               true,
               ImmutableMultiset.of(),
-              new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
+              new PreemptionOptions(PreemptionOptions.Scope.ALL, false),
+              PendingTasks.History.NONE,
+              Overruns.NEVER);
       check(
           "seed " + seed,
           snapshot,
@@ -76,7 +79,8 @@ class PreemptionPlannerTest {
                   new Moment(1_000),
                   claim.amount(1),
                   List.of(Slot.of(id, claim.need(), List.of())),
-                  List.of()));
+                  List.of(),
+                  null));
     }
     Facts snapshot = new Facts(hosts, due);
     assertThat(PreemptionPlanner.plan(claim, snapshot, _ -> true, new FailedSearches()).written())
@@ -90,7 +94,7 @@ class PreemptionPlannerTest {
   @Test
   void failedSearchesOfManyInstancesAreRememberedLonger() {
     FailedSearches failed = new FailedSearches();
-    VictimSearch.Mode mode = VictimSearch.Mode.WAIT;
+    SearchSpace.Mode mode = SearchSpace.Mode.WAIT;
     IntStream.rangeClosed(1, 100).forEach(count -> failed.add(smallTasks(count), mode, 15_000));
     assertThat(failed.has(smallTasks(1), mode, new Moment(5_000))).isTrue();
     assertThat(failed.has(smallTasks(1), mode, new Moment(10_000))).isFalse();
@@ -107,12 +111,14 @@ class PreemptionPlannerTest {
         count,
         false,
         ImmutableMultiset.of(),
-        new PreemptionOptions(PreemptionOptions.Scope.ALL, false));
+        new PreemptionOptions(PreemptionOptions.Scope.ALL, false),
+        PendingTasks.History.NONE,
+        Overruns.NEVER);
   }
 
   private static void check(String seed, Facts snapshot, PendingTasks claim, PreemptionPlan plan) {
     if (!fits(snapshot, claim, task -> task.entitlement().precedence() < PRECEDENCE)) {
-      assertThat(plan).as(seed).isEqualTo(PreemptionPlan.NONE);
+      assertThat(plan.changesNothing()).as(seed).isTrue();
       return;
     }
     List<Allocation> victims = plan.victims();
@@ -136,7 +142,7 @@ class PreemptionPlannerTest {
   private static boolean fits(Facts snapshot, PendingTasks claim, Predicate<Allocation> isGone) {
     long places = 0;
     for (InstanceAllocations host : snapshot.instances()) {
-      Resources used = VictimRule.sum(host.tasks().stream().filter(isGone.negate()));
+      Resources used = Allocation.sum(host.tasks().stream().filter(isGone.negate()));
       places +=
           Math.min(
               (SIZE - used.cpu()) / claim.need().cpu(),
@@ -171,7 +177,8 @@ class PreemptionPlannerTest {
                 Slot.of(id, need, List.of()),
                 new Moment(index),
                 0,
-                null));
+                null,
+                Overruns.NEVER));
       }
     }
     return new InstanceAllocations(instance, tasks);
@@ -188,6 +195,11 @@ class PreemptionPlannerTest {
   /** A cluster without services and quotas. */
   private record Facts(List<InstanceAllocations> instances, Reservations reservations)
       implements ClusterSnapshot {
+    @Override
+    public Optional<Restart> restart(Allocation task) {
+      return Optional.empty();
+    }
+
     @Override
     public Moment now() {
       return new Moment(100);

@@ -1,0 +1,131 @@
+package dev.ordinal.engine.preemption.plan;
+
+import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.waiting.Objection;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/** Runs the searches of one plan, unless an equal one has just failed. */
+final class SlotFinder {
+
+  private final ClusterSnapshot snapshot;
+  private final SchedulerChoice choice;
+  private final FailedSearches failed;
+  private final BooleanSupplier trustsFailures;
+  private List<Objection> objections = List.of();
+
+  /** Lists the slots that a search has found, and the allocations that still use them. */
+  record Result(List<Slot> slots, List<Allocation> leaving) {}
+
+  /**
+   * @param trustsFailures whether a remembered failure holds for this owner
+   */
+  SlotFinder(
+      ClusterSnapshot snapshot,
+      SchedulerChoice choice,
+      FailedSearches failed,
+      BooleanSupplier trustsFailures) {
+    this.snapshot = snapshot;
+    this.choice = choice;
+    this.failed = failed;
+    this.trustsFailures = trustsFailures;
+  }
+
+  /** Returns why the last preemption left tasks without room. */
+  List<Objection> objections() {
+    return objections;
+  }
+
+  /** Searches for victims, if the tasks may preempt. */
+  Optional<Result> preempt(PendingTasks wanted, Reservations respected, Headroom headroom) {
+    if (wanted.options().scope() == PreemptionOptions.Scope.NONE) {
+      return Optional.empty();
+    } else if (wanted.history() == PendingTasks.History.FAILING) {
+      objections = List.of(new Objection(Objection.Rule.FAILING));
+      return Optional.empty();
+    }
+    return search(
+        new SearchSpace(wanted, snapshot, respected, SearchSpace.Mode.PREEMPT, choice), headroom);
+  }
+
+  /** Searches for room that only waiting reservations of a lower rank keep. */
+  Optional<Result> pass(PendingTasks wanted, Reservations respected) {
+    List<String> lower =
+        snapshot
+            .reservations()
+            .waitingBelow(wanted.entitlement())
+            .flatMap(each -> each.instances().stream())
+            .distinct()
+            .toList();
+    if (lower.isEmpty()) {
+      return Optional.empty();
+    }
+    SearchSpace space = new SearchSpace(wanted, snapshot, respected, SearchSpace.Mode.PASS, choice);
+    Headroom any = Headroom.unlimited(wanted);
+    return wanted.least() > 1 ? search(space, any) : among(hosts(lower), space, any);
+  }
+
+  /** Searches for tasks to wait for. */
+  Optional<Result> await(PendingTasks wanted, Reservations respected, SearchSpace.Mode mode) {
+    return search(
+        new SearchSpace(wanted, snapshot, respected, mode, choice), Headroom.unlimited(wanted));
+  }
+
+  private Optional<Result> search(SearchSpace space, Headroom headroom) {
+    PendingTasks wanted = space.pending();
+    if (failed.has(wanted, space.mode(), snapshot.now()) && trustsFailures.getAsBoolean()) {
+      return Optional.empty();
+    }
+    List<InstanceAllocations> hosts =
+        wanted.instances().isEmpty()
+            ? snapshot.instances()
+            : hosts(wanted.instances().elementSet());
+    Optional<Result> found = among(hosts, space, headroom.afterStops(snapshot));
+    if (found.isEmpty()) {
+      boolean isSpecific =
+          space.isSpecific() || !snapshot.reservations().of(wanted.owner()).isEmpty();
+      failed.add(isSpecific ? wanted : wanted.anonymous(), space.mode(), hosts.size());
+    }
+    return found;
+  }
+
+  /** If a gang's choice declines the cheapest slots, it chooses among all that could be cleared. */
+  private Optional<Result> among(
+      List<InstanceAllocations> hosts, SearchSpace space, Headroom headroom) {
+    VictimSearch search = new VictimSearch(space, headroom);
+    Optional<Selection> found = search.among(hosts);
+    if (found.isPresent() && isDeclined(space, found.get())) {
+      List<String> places =
+          choice
+              .gangChoice()
+              .orElseThrow()
+              .apply(hosts.stream().filter(space::mayFit).map(search::cleared).toList());
+      found =
+          new VictimSearch(space.on(places), headroom)
+              .among(hosts(new TreeSet<>(places)))
+              .filter(chosen -> !isDeclined(space, chosen));
+    }
+    if (space.mode() == SearchSpace.Mode.PREEMPT) {
+      boolean isServed = found.filter(each -> each.tasks() == space.pending().count()).isPresent();
+      objections = isServed ? List.of() : search.objections();
+    }
+    return found.map(chosen -> new Result(space.slots(chosen), chosen.leaving()));
+  }
+
+  private boolean isDeclined(SearchSpace space, Selection chosen) {
+    return choice
+        .gangChoice()
+        .filter(gang ->
+            gang.apply(chosen.slots().keySet().stream().map(id -> space.left(id, chosen)).toList())
+                .isEmpty())
+        .isPresent();
+  }
+
+  private List<InstanceAllocations> hosts(Collection<String> ids) {
+    return ids.stream().flatMap(id -> snapshot.instance(id).stream()).toList();
+  }
+}

@@ -1,0 +1,47 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.attempt.Overruns;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Backfill;
+import dev.ordinal.manager.reservation.Reservations;
+import java.util.Comparator;
+
+/** Reads when the tasks with time limits will have ended. */
+@Internal
+public final class TaskEnds {
+
+  private TaskEnds() {}
+
+  /** See {@link Overruns#endMillis}. */
+  public static long millis(Catalog seen, Task task) {
+    return task.limits().runSeconds() == null
+        ? Overruns.NEVER
+        : Charges.definition(seen, task)
+            .map(definition -> Overruns.endMillis(task.createdAt(), task.limits(), definition))
+            .orElse(Overruns.NEVER);
+  }
+
+  /** Returns the room that these reservations of a cluster lend. */
+  public static Backfill backfill(Catalog seen, String cluster, Reservations reservations) {
+    return new Backfill(
+        reservations,
+        id ->
+            seen.instanceState(cluster, id)
+                .filter(state -> state.instance().isRegistered())
+                .map(state ->
+                    seen.documents()
+                        .derived(state, Backfill.Host.class, () -> host(seen, cluster, id))));
+  }
+
+  private static Backfill.Host host(Catalog seen, String cluster, String id) {
+    return new Backfill.Host(
+        ReservationRows.unreserved(seen, cluster, id).orElseThrow(),
+        seen.tasksOn(cluster, id).stream()
+            .map(Versioned::value)
+            .map(task -> new Backfill.End(task.id(), Charges.size(seen, task), millis(seen, task)))
+            .filter(end -> end.millis() != Overruns.NEVER)
+            .sorted(Comparator.comparingLong(end -> -end.amount().cpu()))
+            .toList());
+  }
+}
