@@ -33,15 +33,20 @@ public final class Fleet {
   private final RankingCache rankings;
   private final Map<Need, Integer> waiting;
 
+  /** The number of instances that have free GPU capacity. */
+  private final int withFreeGpus;
+
   private Fleet(
       IndexedSet<Instance> instances,
       TreePMap<String, TreePSet<String>> hosts,
       RankingCache rankings,
-      Map<Need, Integer> waiting) {
+      Map<Need, Integer> waiting,
+      int withFreeGpus) {
     this.instances = instances;
     this.hosts = hosts;
     this.rankings = rankings;
     this.waiting = waiting;
+    this.withFreeGpus = withFreeGpus;
   }
 
   /** A fleet of these instances. Of several with one ID, the last counts. */
@@ -59,12 +64,13 @@ public final class Fleet {
         NO_INSTANCES.holding(byId.values()),
         TreePMap.fromSortedMap(hosts),
         RankingCache.NONE,
-        Collections.emptyMap());
+        Collections.emptyMap(),
+        byId.values().stream().mapToInt(Fleet::countIfFreeGpus).sum());
   }
 
   /** The same instances. This fleet and those derived from it keep rankings in {@code cache}. */
   public Fleet caching(RankingCache cache) {
-    return new Fleet(instances, hosts, cache, waiting);
+    return new Fleet(instances, hosts, cache, waiting, withFreeGpus);
   }
 
   /**
@@ -73,7 +79,7 @@ public final class Fleet {
    * @param tasks how many wait, by their need; the map is not copied and must not change
    */
   public Fleet expecting(Map<Need, Integer> tasks) {
-    return new Fleet(instances, hosts, rankings, tasks);
+    return new Fleet(instances, hosts, rankings, tasks, withFreeGpus);
   }
 
   /** A fleet of these instances, with the same queue. It does not share the cache. */
@@ -83,6 +89,14 @@ public final class Fleet {
 
   Map<Need, Integer> waiting() {
     return waiting;
+  }
+
+  boolean hasFreeGpusEverywhere() {
+    return withFreeGpus == instances.size();
+  }
+
+  private static int countIfFreeGpus(@Nullable Instance instance) {
+    return instance != null && instance.free().gpuMilli() > 0 ? 1 : 0;
   }
 
   RankingCache cache() {
@@ -121,7 +135,8 @@ public final class Fleet {
         instances.with(instance),
         hostsAfter(instance.id(), before, instance.groups().keySet()),
         rankings,
-        waiting);
+        waiting,
+        withFreeGpus - countIfFreeGpus(old) + countIfFreeGpus(instance));
   }
 
   /** Removes the instance with this ID, if there is one. */
@@ -133,7 +148,8 @@ public final class Fleet {
             instances.without(old),
             hostsAfter(id, old.groups().keySet(), Collections.emptySet()),
             rankings,
-            waiting);
+            waiting,
+            withFreeGpus - countIfFreeGpus(old));
   }
 
   private TreePMap<String, TreePSet<String>> hostsAfter(

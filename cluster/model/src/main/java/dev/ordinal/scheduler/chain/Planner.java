@@ -263,7 +263,8 @@ public final class Planner {
         return drawn;
       }
     } else if (deciding.equals(SPARING) && last instanceof Strategy.AnyOfThem) {
-      Predicate<Instance> isBest = each -> need.gpus() > 0 || each.free().gpuMilli() == 0;
+      boolean areAlike = need.gpus() > 0 || fleet.hasFreeGpusEverywhere();
+      Predicate<Instance> isBest = each -> areAlike || each.free().gpuMilli() == 0;
       Optional<Instance> drawn = new Candidates(fleet, need, isBest.and(allowed), chance).draw();
       if (drawn.isPresent()) {
         return drawn;
