@@ -32,6 +32,9 @@ final class TaskTimers {
   /** A transaction with more tasks would too often conflict with their reports. */
   private static final int BATCH_MAX = 100;
 
+  /** An agent that returns gets this long to report the tasks that have ended meanwhile. */
+  private static final long REPORT_MILLIS = 10_000;
+
   private final ClusterStore store;
   private final Runnable follow;
 
@@ -40,6 +43,9 @@ final class TaskTimers {
 
   /** By cluster. They use the monotonic clock, as agents do. */
   private final Map<String, Absences> absences = new HashMap<>();
+
+  /** Holds when the agent of each task was last known to be away. */
+  private final Map<Name, Long> awayMillis = new HashMap<>();
 
   private record Limited(String instance, long runsUntilMillis, long patienceMillis) {}
 
@@ -57,6 +63,7 @@ final class TaskTimers {
     seen.clusters().stream()
         .flatMap(cluster -> TaskIndex.live(seen, cluster.clusterName()))
         .forEach(this::note);
+    limited.keySet().forEach(task -> awayMillis.put(task, elapsedMillis()));
   }
 
   void read(Catalog seen, List<Touched> changes) {
@@ -108,11 +115,23 @@ final class TaskTimers {
         .map(Name::cluster)
         .distinct()
         .forEach(cluster -> absences(cluster).observe(absent(seen, cluster), elapsedMillis()));
+    awayMillis.values().removeIf(since -> elapsedMillis() - since >= REPORT_MILLIS);
     long now = store.host().clock().millis();
     return limited.entrySet().stream()
-        .filter(each -> each.getValue().runsUntilMillis <= now || isLost(each.getKey()))
+        .filter(
+            each -> hasOverrun(each.getKey(), each.getValue(), seen, now) || isLost(each.getKey()))
         .map(Map.Entry::getKey)
         .toList();
+  }
+
+  /** A task whose agent is away may have ended in time, and no stop would reach it. */
+  private boolean hasOverrun(Name task, Limited limits, Catalog seen, long now) {
+    if (limits.runsUntilMillis > now) {
+      return false;
+    } else if (!seen.isConnected(task.cluster(), limits.instance)) {
+      awayMillis.put(task, elapsedMillis());
+    }
+    return !awayMillis.containsKey(task);
   }
 
   /** Other agents would not stop their tasks, which could then run twice. */

@@ -76,6 +76,18 @@ class StoppedWorkTest {
   }
 
   @Test
+  void aTaskThatEndsInTimeWhileItsAgentIsAwaySucceeds() {
+    cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(100)));
+    jobs.submit("train", JobSpec.of("work", 1).withTimeLimit(Duration.ofMinutes(2)));
+    cluster.advance(Duration.ofSeconds(5));
+    cluster.instances().getFirst().disconnect(Duration.ofMinutes(3));
+
+    cluster.advance(Duration.ofMinutes(4));
+
+    assertThat(jobs.progress("train").status()).isEqualTo(Status.SUCCEEDED);
+  }
+
+  @Test
   void aTimeLimitCountsNeitherTheWaitNorThePull() {
     cluster.taskBehavior(
         _ -> TaskBehavior.exitsAfter(Duration.ofSeconds(25)).startsIn(Duration.ofSeconds(40)));
