@@ -82,6 +82,15 @@ public final class SwfTrace {
       return values.get(FIELDS.indexOf(field));
     }
 
+    boolean uses(String field, boolean hasMemory) {
+      return switch (field) {
+        case "requested memory" -> hasMemory;
+        case "requested processors" -> get(field) == processors();
+        case "user" -> get("group") < 0;
+        default -> !UNUSED.contains(field);
+      };
+    }
+
     long processors() {
       return get("allocated processors") > 0
           ? get("allocated processors")
@@ -196,9 +205,8 @@ public final class SwfTrace {
     }
     trace.noteUnused(
         FIELDS.stream()
-            .filter(
-                field -> UNUSED.contains(field) || (!hasMemory && field.equals("requested memory")))
-            .filter(field -> jobs.stream().anyMatch(job -> job.get(field) >= 0))
+            .filter(field ->
+                jobs.stream().anyMatch(job -> job.get(field) >= 0 && !job.uses(field, hasMemory)))
             .toList());
   }
 

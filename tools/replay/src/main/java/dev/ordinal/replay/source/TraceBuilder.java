@@ -101,23 +101,26 @@ final class TraceBuilder {
   }
 
   private boolean fits(TraceTask task) {
+    return fits(task.demand(), task.terms().count());
+  }
+
+  private boolean fits(Demand demand, int count) {
     long room =
         kinds.entrySet().stream()
-            .mapToLong(each -> each.getValue() * each.getKey().room(task.demand()))
+            .mapToLong(each -> each.getValue() * each.getKey().room(demand))
             .sum();
-    return task.terms().count() <= Math.min(room, JobRequest.GANG_MAX);
+    return count <= Math.min(room, JobRequest.GANG_MAX);
   }
 
   /**
    * Returns the fewest equal tasks into which a job of this total size must be divided, so that
-   * each fits on some instance.
+   * they fit the empty cluster.
    */
   int tasksFor(Resources total) {
     return IntStream.rangeClosed(1, JobRequest.GANG_MAX)
-        .filter(
-            count -> kinds.keySet().stream().anyMatch(kind -> kind.room(part(total, count)) > 0))
+        .filter(count -> fits(part(total, count), count))
         .findFirst()
-        .orElse(JobRequest.GANG_MAX + 1);
+        .orElse(1);
   }
 
   /** Returns the demand of one of so many tasks. GPUs are whole, so their number is rounded up. */

@@ -65,9 +65,17 @@ class SwfTraceTest {
                 new Terms(1, "user-8", null, 50L)));
     assertThat(trace.notes())
         .containsExactly(
-            "A replay does not use these columns: wait time, status.",
+            "A replay does not use these columns: wait time, status, user.",
             "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.",
             "Tasks that would outlast their time limit end at it: 1.");
+  }
+
+  @Test
+  void aJobIsDividedForTheNodesThatThereAreEnoughOf() throws IOException {
+    Path nodes = file("nodes.csv", "sn,cpu_milli,memory_mib,gpu,model\na,8000,1,0,\nb,4000,1,0,\n");
+
+    assertThat(SwfTrace.read(file("jobs.swf", JOBS), nodes).tasks().getFirst().terms().count())
+        .isEqualTo(3);
   }
 
   @Test
