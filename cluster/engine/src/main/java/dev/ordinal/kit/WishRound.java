@@ -1,5 +1,6 @@
 package dev.ordinal.kit;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.Round;
 import dev.ordinal.engine.RoundListener;
@@ -14,6 +15,7 @@ import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -23,10 +25,12 @@ import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Strategy;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -63,9 +67,22 @@ final class WishRound {
   /** If they are not, this is all that is known of a shape. */
   private final Map<Shape, Boolean> mayFit = new HashMap<>();
 
+  /** These wishes have found no room even by backfill. */
+  private final Set<Limited> blockedLimits = new HashSet<>();
+
   private int offered;
-  private int backfillTries;
+
   private boolean hasLeftToOthers;
+
+  private record Limited(Shape shape, int count, Map<String, String> tags) {
+    static Limited of(Wish.Run wish) {
+      return new Limited(
+          Shape.of(wish),
+          wish.count(),
+          Maps.filterKeys(
+              wish.spec().tags(), Set.of(TaskLimits.RUN_TAG, Entitlement.SHARE_TAG)::contains));
+    }
+  }
 
   /** What decides where the tasks of a wish fit. */
   private record Shape(
@@ -175,7 +192,8 @@ final class WishRound {
   private boolean mayBackfill(Wish.Run wish) {
     return wish.spec().tags().containsKey(TaskLimits.RUN_TAG)
         && !ReservationRows.in(seen, self.cluster()).estimated().isEmpty()
-        && ++backfillTries <= Backfill.TRIES_MAX;
+        && blockedLimits.size() < Backfill.TRIES_MAX
+        && !blockedLimits.contains(Limited.of(wish));
   }
 
   private Map<Need, Integer> sizes(List<Wish.Run> wishes) {
@@ -220,6 +238,7 @@ final class WishRound {
       boolean isOwn = shares.has(item.name());
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
       if (result instanceof ItemResult.Blocked) {
+        blockedLimits.add(Limited.of(wish));
         preemption.lacksRoom(wish);
       }
       if (!explains && result instanceof ItemResult.Blocked) {

@@ -34,12 +34,17 @@ public record ReservationFindings(Catalog catalog, String cluster) {
     return addTo(Diagnosis.of(reason), owner, reason, rules);
   }
 
-  /** Adds nothing unless tasks lack room, or keep failing. */
+  /** Adds nothing unless tasks lack room, are at a ceiling, or keep failing. */
   Diagnosis addTo(
       Diagnosis found,
       String owner,
       @Nullable WaitReason reason,
       Function<Objections, List<Objection>> rules) {
+    if (reason instanceof WaitReason.AtCeiling) {
+      List<String> sentences = new ArrayList<>(found.sentences());
+      sentences.addAll(Objection.sentences(rules.apply(new Objections(catalog, cluster))));
+      return new Diagnosis(found.cause(), sentences, found.output());
+    }
     Diagnosis all = withReservations(found, owner, reason, rules);
     return reason instanceof WaitReason.NoPlace || reason instanceof WaitReason.Failing
         ? withQuarantines(all)

@@ -1,5 +1,6 @@
 package dev.ordinal.engine.commit;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multisets;
 import dev.ordinal.client.Alternative;
@@ -27,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,12 +52,33 @@ record ReservationGuards(Catalog seen, List<Reservation> used) {
       Slot slot = Slot.of(task.instanceId(), need, need.gpus() == 0 ? List.of() : task.gpuIds());
       slots.computeIfAbsent(slot.instance(), _ -> new ArrayList<>()).add(slot);
     }
-    slots.forEach((instance, wanted) -> guard(tasks, instance, wanted, guards));
+    if (!tasks.isEmpty()) {
+      String cluster = tasks.getFirst().clusterName();
+      Supplier<Respected> respected = Suppliers.memoize(() -> respected(cluster, tasks));
+      slots.forEach((instance, wanted) -> guard(cluster, instance, wanted, respected, guards));
+    }
     return new Alternative(guards, alternative.operations());
   }
 
-  private void guard(List<Task> tasks, String id, List<Slot> wanted, List<Guard> guards) {
-    String cluster = tasks.getFirst().clusterName();
+  /** Holds the reservations as they bind the tasks, which may backfill. */
+  private record Respected(Backfill backfill, Reservations reservations) {}
+
+  private Respected respected(String cluster, List<Task> tasks) {
+    long end = tasks.stream().mapToLong(task -> TaskEnds.millis(seen, task)).max().orElseThrow();
+    Backfill backfill = TaskEnds.backfill(seen, cluster, ReservationRows.in(seen, cluster));
+    return new Respected(backfill, backfill.against(end, owner()));
+  }
+
+  private @Nullable String owner() {
+    return used.isEmpty() ? null : used.getFirst().owner();
+  }
+
+  private void guard(
+      String cluster,
+      String id,
+      List<Slot> wanted,
+      Supplier<Respected> respected,
+      List<Guard> guards) {
     Key stamp = Keys.RESERVED.key(cluster, id);
     Optional<Row> row = seen.view().get(stamp);
     if (row.isEmpty()) {
@@ -75,15 +98,14 @@ record ReservationGuards(Catalog seen, List<Reservation> used) {
     if (Multisets.containsOccurrences(HashMultiset.create(own), HashMultiset.create(wanted))) {
       return; // All other launches leave these slots.
     }
-    String owner = used.isEmpty() ? null : used.getFirst().owner();
-    long end = tasks.stream().mapToLong(task -> TaskEnds.millis(seen, task)).max().orElseThrow();
-    Backfill backfill = TaskEnds.backfill(seen, cluster, all);
     Free left =
-        backfill.against(end, owner).leftFor(instance, each -> each.owner().equals(owner)).free();
+        respected.get().reservations.leftFor(instance, each -> each.owner().equals(owner())).free();
     // The room of a task that has ended is in the counters, and must not count twice.
-    backfill
+    respected
+        .get()
+        .backfill
         .countedOn(id)
-        .forEach(each -> guards.add(Guard.exists(Keys.PLACED.key(cluster, id, each.task()))));
+        .forEach(each -> guards.add(Guard.exists(Keys.PLACED.key(cluster, id, each.id()))));
     keepWithin(left, cluster, instance, wanted, new Floors(guards, Guard.absent(stamp)));
   }
 

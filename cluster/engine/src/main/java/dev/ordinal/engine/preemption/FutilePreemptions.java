@@ -1,9 +1,11 @@
 package dev.ordinal.engine.preemption;
 
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.reservation.Reservation;
-import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -19,6 +21,7 @@ final class FutilePreemptions {
 
   private static final int TURNS_MAX = 2;
   private static final int OWNERS_MAX = 10_000;
+  private static final long REMEMBERED_MILLIS = Duration.ofDays(1).toMillis();
   private static final long PAUSE_MILLIS = Duration.ofHours(2).toMillis();
 
   /** Holds each owner that has preempted, the longest ago first. */
@@ -26,7 +29,7 @@ final class FutilePreemptions {
 
   private static final class Owner {
     int wantedTasks;
-    long reservedUntilMillis;
+    long reservedMillis;
     boolean hasLostRoom;
     int turns;
     long pausedUntilMillis;
@@ -38,19 +41,35 @@ final class FutilePreemptions {
     return known != null && millis < known.pausedUntilMillis;
   }
 
-  /**
-   * Returns whether the owner's reservations have ever ended early, while none of its tasks began.
-   */
-  boolean hasLostRoom(PreemptionRequest request, Reservations all, long millis) {
+  /** Returns whether the owner has lost the room of its victims without starting a task. */
+  boolean hasLostRoom(PreemptionRequest request, Catalog seen) {
     Owner known = owners.get(request.owner());
     if (known == null) {
       return false;
     }
-    known.hasLostRoom |=
-        millis < known.reservedUntilMillis
-            && request.count() == known.wantedTasks
-            && all.of(request.owner()).isEmpty();
+    TaskTemplate tasks = request.template();
+    if (!known.hasLostRoom
+        && ReservationRows.in(seen, tasks.cluster()).of(request.owner()).isEmpty()) {
+      known.hasLostRoom =
+          request.count() == known.wantedTasks
+              && seen.liveTasksFrom(tasks.cluster(), tasks.rules().group(), "")
+                  .noneMatch(task ->
+                      task.entitlement().equals(tasks.entitlement())
+                          && task.createdAt().millis() >= known.reservedMillis);
+      if (!known.hasLostRoom && known.turns == 0) {
+        owners.remove(request.owner());
+      }
+    }
     return known.hasLostRoom;
+  }
+
+  /** Forgets the owners that have not preempted for a day. */
+  void forgetOld(long millis) {
+    while (!owners.isEmpty()
+        && (owners.size() > OWNERS_MAX
+            || millis - owners.firstEntry().getValue().reservedMillis > REMEMBERED_MILLIS)) {
+      owners.pollFirstEntry();
+    }
   }
 
   /** Takes a plan that has been committed. */
@@ -60,14 +79,11 @@ final class FutilePreemptions {
     }
     Owner owner = owners.getOrDefault(request.owner(), new Owner());
     owner.wantedTasks = request.count();
-    owner.reservedUntilMillis = millis + Reservation.LIFETIME.toMillis();
+    owner.reservedMillis = millis;
     if (turnsAway(request, plan) && ++owner.turns >= TURNS_MAX) {
       owner.pausedUntilMillis = millis + PAUSE_MILLIS;
     }
     owners.putLast(request.owner(), owner);
-    if (owners.size() > OWNERS_MAX) {
-      owners.pollFirstEntry();
-    }
   }
 
   private static boolean turnsAway(PreemptionRequest request, PreemptionPlan plan) {

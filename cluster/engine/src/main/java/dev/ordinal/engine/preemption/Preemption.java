@@ -162,7 +162,7 @@ public final class Preemption {
       }
       PreemptionWrites writes =
           new PreemptionWrites(
-              seen, cluster, pending, attempt < ATTEMPTS_MAX ? plan : withoutVictims(plan));
+              seen, cluster, request, attempt < ATTEMPTS_MAX ? plan : withoutVictims(plan));
       if (commit(premises, writes::addTo)) {
         futile.note(request, plan, millis);
         nextWaitMillis +=
@@ -176,7 +176,8 @@ public final class Preemption {
   private PendingTasks pending(
       PreemptionRequest request, PreemptionOptions wanted, Catalog seen, long millis) {
     PendingTasks.History stored = request.history(seen, new Moment(millis));
-    boolean hasLostRoom = futile.hasLostRoom(request, ReservationRows.in(seen, cluster), millis);
+    futile.forgetOld(millis);
+    boolean hasLostRoom = futile.hasLostRoom(request, seen);
     return request.pending(
         new PreemptionOptions(
             futile.isPaused(request.owner(), millis)

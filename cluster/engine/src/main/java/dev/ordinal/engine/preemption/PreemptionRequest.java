@@ -10,6 +10,7 @@ import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.RecentFailures;
 import dev.ordinal.manager.catalog.TaskIndex;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.scheduler.chain.Choice;
@@ -58,7 +59,11 @@ public record PreemptionRequest(
     String cluster = template.cluster();
     String group = template.rules().group();
     if (RecentFailures.keepsFailing(
-        seen, cluster, group, template.definition().taskDefinitionArn(), now)) {
+        seen,
+        new Touched.Name(cluster, group),
+        template.definition().taskDefinitionArn(),
+        template.entitlement().share(),
+        now)) {
       return PendingTasks.History.FAILING;
     }
     return TaskIndex.hasPreempted(seen, cluster, group)

@@ -3,7 +3,6 @@ package dev.ordinal.engine.preemption;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.engine.preemption.plan.Allocation;
-import dev.ordinal.engine.preemption.plan.PendingTasks;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
@@ -29,16 +28,18 @@ import java.util.stream.Stream;
  *
  * @param seen the state of the plan; it does not record its reads
  */
-record PreemptionWrites(Catalog seen, String cluster, PendingTasks pending, PreemptionPlan plan) {
+record PreemptionWrites(
+    Catalog seen, String cluster, PreemptionRequest request, PreemptionPlan plan) {
   /**
    * Stops the victims and writes the reservations. Victims that do not fit into the transaction are
    * left to the next plan.
    */
   void addTo(Draft draft) {
     var _ = Sharing.policy(draft, cluster);
-    var _ = draft.view().scan(ReservationRows.rowsOf(cluster, pending.owner()));
-    Entitlement who = pending.entitlement();
-    String reason = new Preemptor(pending.rules().group(), who.share(), who.precedence()).reason();
+    var _ = draft.view().scan(ReservationRows.rowsOf(cluster, request.owner()));
+    Entitlement who = request.template().entitlement();
+    String reason =
+        new Preemptor(request.template().rules().group(), who.share(), who.precedence()).reason();
     int count =
         draft.changeSome(
             plan.victims(),
@@ -86,7 +87,7 @@ record PreemptionWrites(Catalog seen, String cluster, PendingTasks pending, Pree
    */
   private void guardShares(Draft draft, List<Allocation> stopped) {
     SharingPolicy policy = Sharing.policy(seen, cluster);
-    String own = pending.entitlement().share();
+    String own = request.template().entitlement().share();
     List<String> shares =
         Stream.concat(Stream.of(own), stopped.stream().map(each -> each.entitlement().share()))
             .distinct()

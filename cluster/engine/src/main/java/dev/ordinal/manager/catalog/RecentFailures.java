@@ -72,9 +72,10 @@ public final class RecentFailures {
 
   /** Returns whether these tasks keep failing, and none of them runs well. */
   public static boolean keepsFailing(
-      Catalog seen, String cluster, String group, String definition, Moment now) {
-    return in(seen, cluster).streaks.keepsFailing(group, definition, now)
-        && seen.liveTasksFrom(cluster, group, "")
+      Catalog seen, Touched.Name group, String definition, String share, Moment now) {
+    return in(seen, group.cluster()).streaks.keepsFailing(definition, group.name(), share, now)
+        && seen.liveTasksFrom(group.cluster(), group.name(), "")
+            .filter(task -> task.entitlement().share().equals(share))
             .noneMatch(task ->
                 task.taskDefinitionArn().equals(definition) && hasLasted(task, now.millis()));
   }
@@ -90,7 +91,7 @@ public final class RecentFailures {
     return definition != null
             && (head.mayHaveFailed()
                 || failures.containsKey(definition)
-                || streaks.has(head.group(), definition))
+                || streaks.has(definition, head.group()))
         ? with(whole.get(), seen)
         : this;
   }
@@ -134,7 +135,7 @@ public final class RecentFailures {
     String definition = head.taskDefinitionArn();
     return definition == null || !head.mayHaveFailed()
         ? this
-        : new RecentFailures(failures, streaks.without(id, head.group(), definition))
+        : new RecentFailures(failures, streaks.without(id, definition, head.group()))
             .drop(definition, each -> each.task.equals(id));
   }
 

@@ -4,8 +4,11 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.reservation.Backfill;
+import dev.ordinal.manager.reservation.Release;
 import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.reservation.Slot;
 import java.util.Comparator;
+import java.util.Objects;
 
 /** Reads when the tasks with time limits will have ended. */
 @Internal
@@ -13,12 +16,16 @@ public final class TaskEnds {
 
   private TaskEnds() {}
 
-  /** See {@link Overruns#endMillis}. */
+  /** See {@link Overruns#endMillis}. A task that is still starting counts from its launch. */
   public static long millis(Catalog seen, Task task) {
     return task.limits().runSeconds() == null
         ? Overruns.NEVER
         : Charges.definition(seen, task)
-            .map(definition -> Overruns.endMillis(task.createdAt(), task.limits(), definition))
+            .map(definition ->
+                Overruns.endMillis(
+                    Objects.requireNonNullElse(task.progress().startedAt(), task.createdAt()),
+                    task.limits(),
+                    definition))
             .orElse(Overruns.NEVER);
   }
 
@@ -39,9 +46,13 @@ public final class TaskEnds {
         ReservationRows.unreserved(seen, cluster, id).orElseThrow(),
         seen.tasksOn(cluster, id).stream()
             .map(Versioned::value)
-            .map(task -> new Backfill.End(task.id(), Charges.size(seen, task), millis(seen, task)))
+            .map(task ->
+                new Release(
+                    task.id(),
+                    Slot.of(id, Charges.taken(seen, task), task.gpuIds()),
+                    millis(seen, task)))
             .filter(end -> end.millis() != Overruns.NEVER)
-            .sorted(Comparator.comparingLong(end -> -end.amount().cpu()))
+            .sorted(Comparator.comparingLong(end -> -end.slot().cpu()))
             .toList());
   }
 }

@@ -37,14 +37,14 @@ public final class Overruns {
   }
 
   /**
-   * Returns when a task has freed its room if it runs from its launch to its limit, and then takes
-   * its whole stop timeout. Without a limit, that is {@link #NEVER}.
+   * Returns when a task has freed its room if it runs from {@code start} to its limit, and then
+   * takes its whole stop timeout. Without a limit, that is {@link #NEVER}.
    */
-  public static long endMillis(Moment launch, TaskLimits limits, TaskDefinition definition) {
+  public static long endMillis(Moment start, TaskLimits limits, TaskDefinition definition) {
     Long seconds = limits.runSeconds();
     return seconds == null
         ? NEVER
-        : launch.millis()
+        : start.millis()
             + Duration.ofSeconds(seconds).toMillis()
             + stopMillis(definition.containerDefinitions());
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +29,12 @@ public final class Backfill {
   private final Reservations all;
   private final List<Reservation> estimated;
   private final Function<String, Optional<Host>> hosts;
-  private final Map<String, List<End>> counted = new HashMap<>();
+  private final Map<String, List<Release>> counted = new HashMap<>();
   private final Map<String, Reservation> reduced = new HashMap<>();
+  private final Map<String, Long> starts = new HashMap<>();
 
-  /** A running task frees this amount at this time. */
-  public record End(String task, Resources amount, long millis) {}
+  /** Holds the results for owners without reservations, by {@link #startingAfter}. */
+  private final Map<Long, Reservations> respected = new HashMap<>();
 
   /**
    * Describes an instance.
@@ -40,7 +42,7 @@ public final class Backfill {
    * @param instance with its reserved room as free
    * @param ends of its tasks with time limits, the largest first
    */
-  public record Host(Instance instance, List<End> ends) {}
+  public record Host(Instance instance, List<Release> ends) {}
 
   public Backfill(Reservations all, Function<String, Optional<Host>> hosts) {
     this.all = all;
@@ -69,7 +71,7 @@ public final class Backfill {
 
   /** Counts the reservations that start after an end. Tasks with equal counts get equal room. */
   public long startingAfter(long endMillis) {
-    return estimated.stream().filter(each -> each.startsAfter(endMillis)).count();
+    return estimated.stream().filter(each -> endMillis <= start(each)).count();
   }
 
   /**
@@ -79,19 +81,51 @@ public final class Backfill {
    * @param owner its reservations stay as they are
    */
   public Reservations against(long endMillis, @Nullable String owner) {
+    if (endMillis == Overruns.NEVER) {
+      return all;
+    }
+    return all.of(owner).isEmpty()
+        ? respected.computeIfAbsent(startingAfter(endMillis), _ -> withoutLent(endMillis, null))
+        : withoutLent(endMillis, owner);
+  }
+
+  private Reservations withoutLent(long endMillis, @Nullable String owner) {
     Reservations left = all;
     for (Reservation each : estimated) {
-      if (endMillis != Overruns.NEVER && !each.owner().equals(owner)) {
+      if (!each.owner().equals(owner)) {
         left = left.without(each);
-        left = each.startsAfter(endMillis) ? left : left.with(reduced(each));
+        left = endMillis <= start(each) ? left : left.with(reduced(each));
       }
     }
     return left;
   }
 
   /** Returns the ends on an instance that {@link #against} has counted on. */
-  public List<End> countedOn(String instance) {
+  public List<Release> countedOn(String instance) {
     return counted.getOrDefault(instance, List.of());
+  }
+
+  /** The stored estimate is too late once a task has ended before its limit. */
+  private long start(Reservation waiting) {
+    return starts.computeIfAbsent(
+        waiting.id(),
+        _ ->
+            Math.min(
+                Objects.requireNonNull(waiting.estimate()).start().millis(),
+                waiting.instances().stream()
+                    .mapToLong(id -> whenFree(waiting, id))
+                    .max()
+                    .orElse(0)));
+  }
+
+  /** Behind another reservation, only the stored estimate tells. */
+  private long whenFree(Reservation waiting, String id) {
+    return hosts
+        .apply(id)
+        .filter(_ -> all.on(id).lower(waiting) == null)
+        .map(host ->
+            Release.whenFree(waiting.slotsOn(id), new FreeResources(host.instance), host.ends))
+        .orElse(Overruns.NEVER);
   }
 
   private Reservation reduced(Reservation whole) {
@@ -102,7 +136,7 @@ public final class Backfill {
     List<Slot> slots = new ArrayList<>();
     int endsMax = ENDS_MAX;
     for (String id : whole.instances()) {
-      List<End> ends = endsWithSurplus(whole, id, endsMax);
+      List<Release> ends = endsWithSurplus(whole, id, endsMax);
       counted.put(id, ends);
       endsMax -= ends.size();
       Resources coming = sum(ends);
@@ -117,13 +151,13 @@ public final class Backfill {
   }
 
   /** Two reservations on one instance would count on the same ends, so they count on none. */
-  private List<End> endsWithSurplus(Reservation whole, String id, int most) {
+  private List<Release> endsWithSurplus(Reservation whole, String id, int most) {
     Host host = all.on(id).size() == 1 ? hosts.apply(id).orElse(null) : null;
     if (host == null) {
       return List.of();
     }
-    List<End> ends =
-        host.ends.stream().filter(each -> whole.startsAfter(each.millis)).limit(most).toList();
+    List<Release> ends =
+        host.ends.stream().filter(each -> each.millis() <= start(whole)).limit(most).toList();
     Resources surplus =
         whole.slotsOn(id).stream().map(Slot::amount).reduce(sum(ends), Resources::minus);
     Free free = host.instance.free();
@@ -133,7 +167,7 @@ public final class Backfill {
         : List.of();
   }
 
-  private static Resources sum(List<End> ends) {
-    return ends.stream().map(End::amount).reduce(Resources.NONE, Resources::plus);
+  private static Resources sum(List<Release> ends) {
+    return ends.stream().map(each -> each.slot().amount()).reduce(Resources.NONE, Resources::plus);
   }
 }

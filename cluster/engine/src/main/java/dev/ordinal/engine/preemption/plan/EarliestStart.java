@@ -3,6 +3,7 @@ package dev.ordinal.engine.preemption.plan;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.FreeResources;
+import dev.ordinal.manager.reservation.Release;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
@@ -54,9 +55,7 @@ final class EarliestStart {
   Optional<List<Slot>> slots() {
     List<InstanceAllocations> hosts = snapshot.instances().stream().filter(space::mayFit).toList();
     if (choice.gangChoice().isPresent()
-        || hosts.stream()
-            .flatMap(this::awaitable)
-            .anyMatch(each -> each.endMillis() == Overruns.NEVER)) {
+        || hosts.stream().flatMap(this::awaitable).anyMatch(each -> !hasKnownEnd(each))) {
       return Optional.empty();
     }
     return pending.domains(hosts, InstanceAllocations::instance).stream()
@@ -130,24 +129,24 @@ final class EarliestStart {
 
   private long freeMillis(List<Slot> onOneInstance) {
     InstanceAllocations host = snapshot.instance(onOneInstance.getFirst().instance()).orElseThrow();
-    FreeResources free = space.free(host, Selection.EMPTY);
-    if (free.hasFree(onOneInstance)) {
-      return 0;
-    }
-    for (Allocation next : limited(host)) {
-      next.releaseTo(free);
-      if (free.hasFree(onOneInstance)) {
-        return next.endMillis();
-      }
-    }
-    return Overruns.NEVER;
+    return Release.whenFree(
+        onOneInstance,
+        space.free(host, Selection.EMPTY),
+        limited(host).stream()
+            .map(each -> new Release(each.id(), each.slot(), each.endMillis()))
+            .toList());
   }
 
   private List<Allocation> limited(InstanceAllocations host) {
     return awaitable(host)
-        .filter(each -> each.endMillis() != Overruns.NEVER)
+        .filter(this::hasKnownEnd)
         .sorted(Comparator.comparingLong(Allocation::endMillis))
         .toList();
+  }
+
+  /** A task outlasts its end if it is stuck in its start. */
+  private boolean hasKnownEnd(Allocation one) {
+    return one.endMillis() != Overruns.NEVER && one.endMillis() >= snapshot.now().millis();
   }
 
   private Stream<Allocation> awaitable(InstanceAllocations host) {

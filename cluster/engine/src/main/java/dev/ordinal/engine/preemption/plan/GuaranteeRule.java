@@ -147,7 +147,7 @@ final class GuaranteeRule {
       return keepsGuarantee(one, one.resource, chosen)
           && (one.amount.gpuMilli() == 0 || keepsGuarantee(one, Resources.Kind.GPU, chosen));
     }
-    List<Victim> all = victims(one, chosen);
+    List<Victim> all = victims(one.scope, chosen);
     if (isPartlyBorrowed(one, all)) {
       return true;
     }
@@ -163,11 +163,13 @@ final class GuaranteeRule {
         one.kind == Allocation.Kind.WAITING
             ? one.amount.get(one.resource)
             : lost.stream().mapToLong(each -> each.amount().get(one.resource)).max().orElse(0);
-    return left(one, lost).get(one.resource) + last > quota(one).guarantee().get(one.resource);
+    return left(one.scope, lost).get(one.resource) + last
+        > quota(one).guarantee().get(one.resource);
   }
 
   private boolean keepsGuarantee(Case one, Resources.Kind kind, Selection chosen) {
-    return left(one, victims(one, chosen)).get(kind) >= quota(one).guarantee().get(kind);
+    return left(one.scope, victims(one.scope, chosen)).get(kind)
+        >= quota(one).guarantee().get(kind);
   }
 
   /** Returns whether the victim's share gets no claim that is stronger than this one. */
@@ -181,16 +183,19 @@ final class GuaranteeRule {
 
   /** Returns whether the pending tasks take the victim's place within their share's guarantee. */
   private boolean inherits(Case one, Resources.Kind kind, Selection chosen, Stage stage) {
-    Resources used = stage == Stage.COMPLETE ? left(one, victims(one, chosen)) : Resources.NONE;
+    ShareUsage.Scope own =
+        new ShareUsage.Scope(
+            one.scope.share(), pending.need().gpus() > 0, one.scope.withReservations());
+    Resources used = stage == Stage.COMPLETE ? left(own, victims(own, chosen)) : Resources.NONE;
     return isOwn(one.scope.share()) && quota(one).covers(kind, used, wanted(chosen.tasks()));
   }
 
-  private static List<Victim> victims(Case one, Selection chosen) {
-    return chosen.victims().values().stream().filter(one.scope::includes).toList();
+  private static List<Victim> victims(ShareUsage.Scope scope, Selection chosen) {
+    return chosen.victims().values().stream().filter(scope::includes).toList();
   }
 
-  private Resources left(Case one, List<Victim> lost) {
-    return lost.stream().map(Victim::amount).reduce(usage.of(one.scope), Resources::minus);
+  private Resources left(ShareUsage.Scope scope, List<Victim> lost) {
+    return lost.stream().map(Victim::amount).reduce(usage.of(scope), Resources::minus);
   }
 
   private Quota quota(Case one) {

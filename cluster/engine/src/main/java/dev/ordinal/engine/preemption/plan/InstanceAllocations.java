@@ -3,7 +3,9 @@ package dev.ordinal.engine.preemption.plan;
 import dev.ordinal.manager.reservation.FreeResources;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Instance;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Holds an instance and its tasks. It sums them up once, so a search can skip the instance cheaply.
@@ -14,6 +16,8 @@ public final class InstanceAllocations {
   private final List<Allocation> stopping;
   private final Instance vacated;
   private final Instance empty;
+  private final Map<String, Resources> usage = new HashMap<>();
+  private final Map<String, Resources> usageWithGpus = new HashMap<>();
 
   /**
    * @param instance with its reserved room as free
@@ -27,6 +31,19 @@ public final class InstanceAllocations {
     this.vacated = free.instance();
     tasks.stream().filter(Allocation::isLongRunning).forEach(each -> each.releaseTo(free));
     this.empty = free.instance();
+    tasks.stream().filter(task -> !task.isStopping()).forEach(this::count);
+  }
+
+  private void count(Allocation task) {
+    usage.merge(task.entitlement().share(), task.slot().amount(), Resources::plus);
+    if (!task.slot().gpus().isEmpty()) {
+      usageWithGpus.merge(task.entitlement().share(), task.slot().amount(), Resources::plus);
+    }
+  }
+
+  /** Returns what the tasks of a share use here, without those that are stopping. */
+  Resources usage(String share, boolean onlyWithGpus) {
+    return (onlyWithGpus ? usageWithGpus : usage).getOrDefault(share, Resources.NONE);
   }
 
   String id() {

@@ -68,8 +68,7 @@ final class InstanceSearch {
         space.victims(Stream.concat(space.occupants(host), atCeiling)).stream()
             .filter(each -> !start.has(each))
             .filter(helpers(free, start))
-            .filter(rule::mayLeave)
-            .filter(each -> rule.allows(each, start.with(each), GuaranteeRule.Stage.OPTIMISTIC))
+            .filter(each -> rule.mayJoin(each, start))
             .toList();
     if (couldSuffice(cheapestFirst)) {
       tryOrders(cheapestFirst, byDevice(cheapestFirst, free.instance().free()));

@@ -55,12 +55,9 @@ final class ShareUsage {
 
   private Resources sum(Scope scope) {
     Resources running =
-        Allocation.sum(
-            snapshot.instances().stream()
-                .flatMap(each -> each.tasks().stream())
-                .filter(task ->
-                    !task.isStopping()
-                        && scope.includes(task.entitlement(), task.slot().amount())));
+        snapshot.instances().stream()
+            .map(each -> each.usage(scope.share, scope.onlyWithGpus))
+            .reduce(Resources.NONE, Resources::plus);
     return reservations.all().stream()
         .filter(each ->
             scope.withReservations

@@ -85,6 +85,13 @@ final class VictimRule {
     return mode.waits() || (yields(affected, chosen, stage) && keepsMinimum(last.first(), chosen));
   }
 
+  /** Returns false if the victim cannot join those that are chosen. It judges only this one. */
+  boolean mayJoin(Victim victim, Selection chosen) {
+    return mayLeave(victim)
+        && (mode.waits()
+            || yields(Stream.of(victim), chosen.with(victim), GuaranteeRule.Stage.OPTIMISTIC));
+  }
+
   /** Judges all victims again, because their verdicts depend on the slots. */
   boolean allows(Selection complete) {
     return mode.waits()

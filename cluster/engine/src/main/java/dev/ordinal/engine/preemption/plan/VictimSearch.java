@@ -28,6 +28,9 @@ final class VictimSearch {
   /** With so many options, further instances are examined only if they have a lower rank. */
   private static final int OPTIONS_MAX = 100;
 
+  /** At a ceiling, all options want the same victims, so each step examines them all again. */
+  private static final int OPTIONS_AT_CEILING_MAX = 8;
+
   private static final int FIRST_STEPS_MAX = 4;
 
   /** A gang compares so many values of its attribute that have room. */
@@ -196,7 +199,7 @@ final class VictimSearch {
       Option best = options.peek();
       return best == null
           || (next.cost.highestRank() < best.cost.highestRank() && atCeiling.isEmpty())
-          || (options.size() < OPTIONS_MAX
+          || (options.size() < (atCeiling.isEmpty() ? OPTIONS_MAX : OPTIONS_AT_CEILING_MAX)
               && (pending.least() > 1 || next.cost.isBelow(best.cost)));
     }
 
