@@ -48,11 +48,7 @@ public record Inspector(Catalog catalog, Moment now) {
         Service service = catalog.service(found.cluster(), found.name()).orElseThrow();
         ServiceDiagnosis examined = examine(service, found.tasks(), evidence);
         yield new ReservationFindings(catalog, found.cluster())
-            .addTo(
-                examined.diagnose(),
-                service.group(),
-                examined.standing().waitReason(),
-                rules -> rules.to(service));
+            .addTo(examined.diagnose(), service, examined.standing().waitReason());
       }
     };
   }

@@ -1,19 +1,26 @@
 package dev.ordinal.manager.inspect;
 
 import dev.ordinal.engine.preemption.Objections;
+import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.diagnosis.QuarantineWords;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +41,27 @@ public record ReservationFindings(Catalog catalog, String cluster) {
     return addTo(Diagnosis.of(reason), owner, reason, rules);
   }
 
+  Diagnosis addTo(Diagnosis found, Service service, @Nullable WaitReason reason) {
+    return addTo(
+        found,
+        service.group(),
+        reason,
+        rules -> nextTask(service).map(rules::to).orElse(List.of()));
+  }
+
+  private Optional<PreemptionRequest> nextTask(Service service) {
+    return catalog
+        .definition(service.taskDefinition())
+        .map(definition ->
+            TaskTemplate.of(
+                    cluster, definition, ServiceDemand.of(service, definition).rules(), null)
+                .with(ServiceRecords.entitlement(catalog, service)))
+        .map(tasks ->
+            new PreemptionRequest(service.group(), tasks, 1, false, Where.BEST, _ -> true));
+  }
+
   /** Adds nothing unless tasks lack room, are at a ceiling, or keep failing. */
-  Diagnosis addTo(
+  private Diagnosis addTo(
       Diagnosis found,
       String owner,
       @Nullable WaitReason reason,

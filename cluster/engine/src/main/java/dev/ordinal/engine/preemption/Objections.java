@@ -5,14 +5,9 @@ import dev.ordinal.engine.preemption.plan.FailedSearches;
 import dev.ordinal.engine.preemption.plan.PendingTasks;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.preemption.plan.PreemptionPlanner;
-import dev.ordinal.engine.work.TaskTemplate;
-import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.catalog.ServiceRecords;
-import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.waiting.Objection;
@@ -26,18 +21,6 @@ public record Objections(Catalog seen, String cluster) {
 
   public List<Objection> to(PreemptionRequest request) {
     return Preemption.dryRun(seen, request, options(), seen.documents().now()).objections();
-  }
-
-  /** Returns them for the next task of a service. */
-  public List<Objection> to(Service service) {
-    return seen.definition(service.taskDefinition())
-        .map(definition ->
-            TaskTemplate.of(
-                    cluster, definition, ServiceDemand.of(service, definition).rules(), null)
-                .with(ServiceRecords.entitlement(seen, service)))
-        .map(tasks ->
-            to(new PreemptionRequest(service.group(), tasks, 1, false, Where.BEST, _ -> true)))
-        .orElse(List.of());
   }
 
   /** Returns them for the slots that an owner waits for. Only its scheduler knows its request. */
