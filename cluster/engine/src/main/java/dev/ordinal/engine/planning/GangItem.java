@@ -27,7 +27,7 @@ record GangItem(List<NewTask> tasks, Gang gang) {
       return null;
     }
     NewTask first = item.tasks().getFirst();
-    Rules rules = first.where().applyTo(first.template().rules());
+    Rules rules = Where.rules(first.where(), first.template().rules());
     return rules.sameAttribute() != null
             || (first.where() instanceof Where.Chosen chosen && chosen.isForGang())
         ? new GangItem(

@@ -46,7 +46,7 @@ public record PreemptionRequest(
         owner,
         template.entitlement(),
         Needs.of(template.definition()),
-        where.applyTo(template.rules()),
+        Where.rules(where, template.rules()),
         count,
         together,
         ImmutableMultiset.copyOf(instances),
@@ -83,7 +83,8 @@ public record PreemptionRequest(
     if (!(where instanceof Where.Chosen(WholeGang choice, _))) {
       return Optional.empty();
     }
-    Gang gang = new Gang(Needs.of(template.definition()), where.applyTo(template.rules()), count);
+    Gang gang =
+        new Gang(Needs.of(template.definition()), Where.rules(where, template.rules()), count);
     return Optional.of(cleared -> choice.places(gang.fitting(cleared), count));
   }
 }

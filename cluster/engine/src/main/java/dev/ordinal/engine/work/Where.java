@@ -14,8 +14,8 @@ public sealed interface Where {
   Where BEST = new Best();
 
   /** Returns the rules by which a task is planned, given those of its template. */
-  default Rules applyTo(Rules rules) {
-    return rules;
+  static Rules rules(Where where, Rules rules) {
+    return where instanceof Chosen chosen ? chosen.applyTo(rules) : rules;
   }
 
   /** See {@link #BEST}. */
@@ -38,8 +38,7 @@ public sealed interface Where {
     }
 
     /** Distinct tasks count as a group of their own, so they avoid only each other. */
-    @Override
-    public Rules applyTo(Rules rules) {
+    private Rules applyTo(Rules rules) {
       if (topology.equals(Topology.ANY)) {
         return rules;
       }

@@ -55,7 +55,7 @@ final class GuaranteeRule {
     this.relocation = new Relocation(space);
   }
 
-  boolean hasGuarantee(String share) {
+  private boolean hasGuarantee(String share) {
     return !policy.quota(share).guarantee().equals(Resources.NONE);
   }
 
@@ -147,6 +147,9 @@ final class GuaranteeRule {
       return keepsGuarantee(one, one.resource, chosen)
           && (one.amount.gpuMilli() == 0 || keepsGuarantee(one, Resources.Kind.GPU, chosen));
     }
+    if (hasPlenty(one, one.resource, chosen)) {
+      return true;
+    }
     List<Victim> all = victims(one.scope, chosen);
     if (isPartlyBorrowed(one, all)) {
       return true;
@@ -168,8 +171,16 @@ final class GuaranteeRule {
   }
 
   private boolean keepsGuarantee(Case one, Resources.Kind kind, Selection chosen) {
-    return left(one.scope, victims(one.scope, chosen)).get(kind)
-        >= quota(one).guarantee().get(kind);
+    return hasPlenty(one, kind, chosen)
+        || left(one.scope, victims(one.scope, chosen)).get(kind)
+            >= quota(one).guarantee().get(kind);
+  }
+
+  /** Returns whether the share keeps its guarantee even if all its victims count. That is cheap. */
+  private boolean hasPlenty(Case one, Resources.Kind kind, Selection chosen) {
+    return !one.scope.withReservations()
+        && usage.of(one.scope).get(kind) - chosen.stoppedOf(one.scope.share()).get(kind)
+            >= quota(one).guarantee().get(kind);
   }
 
   /** Returns whether the victim's share gets no claim that is stronger than this one. */

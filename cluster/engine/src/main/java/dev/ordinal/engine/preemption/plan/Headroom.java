@@ -60,6 +60,10 @@ record Headroom(PendingTasks pending, Resources amount) {
                 .filter(task -> pending.reliesOn(task, snapshot.now())));
   }
 
+  Headroom without(Selection chosen) {
+    return new Headroom(pending, amount.plus(chosen.stoppedOf(pending.entitlement().share())));
+  }
+
   Headroom without(Stream<Allocation> leaving) {
     return new Headroom(pending, amount.plus(Allocation.sum(leaving.filter(this::counts))));
   }
@@ -81,9 +85,7 @@ record Headroom(PendingTasks pending, Resources amount) {
   /** Returns the resources whose ceiling the chosen slots exceed, once the victims have left. */
   List<Resources.Kind> exceededBy(Selection chosen) {
     Resources wanted = pending.amount(chosen.tasks());
-    return wanted.fitsIn(amount)
-        ? List.of()
-        : without(chosen.leaving().stream()).exceededBy(wanted);
+    return wanted.fitsIn(amount) ? List.of() : without(chosen).exceededBy(wanted);
   }
 
   private List<Resources.Kind> exceededBy(Resources wanted) {

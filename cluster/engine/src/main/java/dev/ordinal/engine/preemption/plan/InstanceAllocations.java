@@ -1,7 +1,9 @@
 package dev.ordinal.engine.preemption.plan;
 
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.reservation.FreeResources;
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.HashMap;
 import java.util.List;
@@ -73,6 +75,24 @@ public final class InstanceAllocations {
   }
 
   Resources capacity() {
-    return new Resources(empty.free().cpu(), empty.free().memory(), empty.free().gpuMilli());
+    return amounts(empty.free());
+  }
+
+  /**
+   * Returns the rank up to which tasks must leave to free this much. The instance must have tasks.
+   */
+  Entitlement rankToFree(Resources wanted) {
+    Resources free = amounts(instance.free());
+    for (Allocation task : tasks) {
+      free = free.plus(task.slot().amount());
+      if (wanted.fitsIn(free)) {
+        return task.entitlement();
+      }
+    }
+    return tasks.getLast().entitlement();
+  }
+
+  private static Resources amounts(Free free) {
+    return new Resources(free.cpu(), free.memory(), free.gpuMilli());
   }
 }

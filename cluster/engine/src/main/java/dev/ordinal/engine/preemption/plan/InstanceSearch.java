@@ -108,7 +108,7 @@ final class InstanceSearch {
   }
 
   private boolean mayImprove(Victim victim) {
-    return best == null || start.cost().plus(victim.cost()).isBelow(best.cost());
+    return isBetter(start.with(victim));
   }
 
   /** Puts the users of GPUs first, those of the cheapest device that can be cleared foremost. */
@@ -152,13 +152,15 @@ final class InstanceSearch {
   }
 
   private void tryOrder(List<Victim> order) {
-    Optional<Selection> found = trial(order, GuaranteeRule.Stage.OPTIMISTIC);
+    Optional<Selection> found = trial(order, GuaranteeRule.Stage.OPTIMISTIC).filter(this::isBetter);
     if (found.isPresent() && !rule.allows(found.get())) {
-      found = trial(order, GuaranteeRule.Stage.PARTIAL).filter(rule::allows);
+      found = trial(order, GuaranteeRule.Stage.PARTIAL).filter(this::isBetter).filter(rule::allows);
     }
-    if (found.isPresent() && (best == null || found.get().cost().isBelow(best.cost()))) {
-      best = found.get();
-    }
+    found.ifPresent(better -> best = better);
+  }
+
+  private boolean isBetter(Selection other) {
+    return best == null || other.cost().isBelow(best.cost());
   }
 
   private Optional<Selection> trial(List<Victim> order, GuaranteeRule.Stage stage) {

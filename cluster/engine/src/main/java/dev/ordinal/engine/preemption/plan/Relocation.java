@@ -18,18 +18,23 @@ final class Relocation {
   /** A victim tries so many instances, besides those that the preemption changes. */
   private static final int INSTANCES_MAX = 100;
 
+  /** After so many placements that leave a victim without room, a search moves none. */
+  private static final int FAILURES_MAX = 100;
+
   private final SearchSpace space;
   private final Map<String, Optional<ClusterSnapshot.Restart>> restarts = new HashMap<>();
 
   /** Holds the instances that have room already, by the group of the victim. */
   private final Map<String, List<String>> vacancies = new HashMap<>();
 
+  private int failures;
+
   Relocation(SearchSpace space) {
     this.space = space;
   }
 
   boolean canMove(Victim victim) {
-    return restart(victim).isPresent();
+    return failures < FAILURES_MAX && restart(victim).isPresent();
   }
 
   private Optional<ClusterSnapshot.Restart> restart(Victim victim) {
@@ -49,6 +54,7 @@ final class Relocation {
         lost.add(victim);
       }
     }
+    failures += lost.isEmpty() ? 0 : 1;
     return lost;
   }
 

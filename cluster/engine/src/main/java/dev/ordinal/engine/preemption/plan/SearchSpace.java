@@ -24,6 +24,7 @@ final class SearchSpace {
   private final Map<String, Free> freeAtFirst = new HashMap<>();
   private @Nullable Resources capacity;
   private boolean isSpecific;
+  private int looks;
 
   /** Says which allocations may have to leave. */
   enum Mode {
@@ -81,6 +82,11 @@ final class SearchSpace {
   /** Returns the same search with one of these instances for each task. */
   SearchSpace on(List<String> places) {
     return new SearchSpace(pending.on(places), snapshot, reservations, mode, choice);
+  }
+
+  /** Counts how often the search has added up what is free on an instance. */
+  int looks() {
+    return looks;
   }
 
   /** Returns false if no task fits, whoever leaves. */
@@ -154,6 +160,7 @@ final class SearchSpace {
 
   /** Returns what is free once the stopping tasks and the chosen victims have left. */
   FreeResources free(InstanceAllocations host, Selection chosen) {
+    looks++;
     FreeResources free = new FreeResources(host.instance());
     host.tasks().stream()
         .filter(task ->

@@ -1,5 +1,6 @@
 package dev.ordinal.engine.preemption.plan;
 
+import dev.ordinal.manager.share.Resources;
 import java.util.List;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
@@ -10,11 +11,17 @@ import org.pcollections.TreePMap;
  * @param slots the number of tasks, by instance
  * @param tasks the sum of these numbers
  * @param victims by ID
+ * @param stopped the amounts of the victims that are tasks, by share
  */
 record Selection(
-    TreePMap<String, Integer> slots, int tasks, TreePMap<String, Victim> victims, Cost cost) {
+    TreePMap<String, Integer> slots,
+    int tasks,
+    TreePMap<String, Victim> victims,
+    TreePMap<String, Resources> stopped,
+    Cost cost) {
 
-  static final Selection EMPTY = new Selection(TreePMap.empty(), 0, TreePMap.empty(), Cost.NONE);
+  static final Selection EMPTY =
+      new Selection(TreePMap.empty(), 0, TreePMap.empty(), TreePMap.empty(), Cost.NONE);
 
   int slotsOn(String instance) {
     return slots.getOrDefault(instance, 0);
@@ -27,6 +34,7 @@ record Selection(
         after == 0 ? slots.minus(instance) : slots.plus(instance, after),
         tasks + more,
         victims,
+        stopped,
         cost);
   }
 
@@ -35,15 +43,27 @@ record Selection(
   }
 
   Selection with(Victim victim) {
-    return new Selection(slots, tasks, victims.plus(victim.id(), victim), cost.plus(victim.cost()));
+    return new Selection(
+        slots,
+        tasks,
+        victims.plus(victim.id(), victim),
+        counting(victim, 1),
+        cost.plus(victim.cost()));
   }
 
   Selection without(Victim victim) {
-    return new Selection(slots, tasks, victims.minus(victim.id()), cost.minus(victim.cost()));
+    return new Selection(
+        slots, tasks, victims.minus(victim.id()), counting(victim, -1), cost.minus(victim.cost()));
   }
 
-  Stream<Victim> victimsOf(String share) {
-    return victims.values().stream().filter(each -> each.share().equals(share));
+  private TreePMap<String, Resources> counting(Victim victim, int sign) {
+    return victim.first().isTask()
+        ? stopped.plus(victim.share(), stoppedOf(victim.share()).plus(victim.amount().times(sign)))
+        : stopped;
+  }
+
+  Resources stoppedOf(String share) {
+    return stopped.getOrDefault(share, Resources.NONE);
   }
 
   List<Allocation> leaving() {

@@ -12,6 +12,9 @@ import java.util.function.BooleanSupplier;
 /** Runs the searches of one plan, unless an equal one has just failed. */
 final class SlotFinder {
 
+  /** A close look at an instance takes as long as passing over so many. */
+  private static final int LOOK_WEIGHT = 20;
+
   private final ClusterSnapshot snapshot;
   private final SchedulerChoice choice;
   private final FailedSearches failed;
@@ -88,7 +91,10 @@ final class SlotFinder {
     if (found.isEmpty()) {
       boolean isSpecific =
           space.isSpecific() || !snapshot.reservations().of(wanted.owner()).isEmpty();
-      failed.add(isSpecific ? wanted : wanted.anonymous(), space.mode(), hosts.size());
+      failed.add(
+          isSpecific ? wanted : wanted.anonymous(),
+          space.mode(),
+          hosts.size() + LOOK_WEIGHT * space.looks());
     }
     return found;
   }

@@ -80,19 +80,17 @@ final class VictimRule {
 
   /** Returns whether the victim that was added last may leave together with the others. */
   boolean allows(Victim last, Selection chosen, GuaranteeRule.Stage stage) {
-    Stream<Victim> affected =
-        guarantees.hasGuarantee(last.share()) ? chosen.victimsOf(last.share()) : Stream.of(last);
-    return mode.waits() || (yields(affected, chosen, stage) && keepsMinimum(last.first(), chosen));
+
+    return mode.waits()
+        || (yields(Stream.of(last), chosen, stage) && keepsMinimum(last.first(), chosen));
   }
 
-  /** Returns false if the victim cannot join those that are chosen. It judges only this one. */
+  /** Returns false if the victim cannot join those that are chosen, whoever else does. */
   boolean mayJoin(Victim victim, Selection chosen) {
-    return mayLeave(victim)
-        && (mode.waits()
-            || yields(Stream.of(victim), chosen.with(victim), GuaranteeRule.Stage.OPTIMISTIC));
+    return mayLeave(victim) && allows(victim, chosen.with(victim), GuaranteeRule.Stage.OPTIMISTIC);
   }
 
-  /** Judges all victims again, because their verdicts depend on the slots. */
+  /** Judges all victims again, because their verdicts depend on the slots and on later victims. */
   boolean allows(Selection complete) {
     return mode.waits()
         || snapshot.policy().quotas().isEmpty()

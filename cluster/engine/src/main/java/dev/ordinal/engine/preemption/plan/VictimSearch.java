@@ -1,5 +1,6 @@
 package dev.ordinal.engine.preemption.plan;
 
+import com.google.common.collect.Iterables;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.scheduler.chain.Instance;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  * Searches for the slots of pending tasks, and for the victims that must leave them.
  *
  * <p>Each step adds slots on the instance where a slot has the least {@link Cost}. At the end, the
- * search spares every victim that the slots do not need. A gang tries several first steps.
+ * search spares every victim that the slots do not need. A small gang tries several first steps.
  */
 final class VictimSearch {
 
@@ -32,6 +33,12 @@ final class VictimSearch {
   private static final int OPTIONS_AT_CEILING_MAX = 8;
 
   private static final int FIRST_STEPS_MAX = 4;
+
+  /** The first step of a larger gang matters too little to try others. */
+  private static final int SMALL_GANG_MAX = 8;
+
+  /** A search ends when so many instances have failed only because of its earlier victims. */
+  private static final int DEAD_ENDS_MAX = 300;
 
   /** A gang compares so many values of its attribute that have room. */
   private static final int DOMAINS_MAX = 8;
@@ -45,7 +52,7 @@ final class VictimSearch {
   private final VictimRule rule;
 
   /** These tasks could make room below the ceiling. */
-  private final List<Allocation> atCeiling = new ArrayList<>();
+  private final List<Victim> atCeiling;
 
   /** The ceiling admits so many tasks if all of those leave. */
   private final int tasksMax;
@@ -71,13 +78,11 @@ final class VictimSearch {
     this.pending = space.pending();
     this.headroom = headroom;
     this.rule = new VictimRule(space);
-    if (headroom.tasks() < pending.count()) {
-      findVictimsAtCeiling();
-    }
-    this.tasksMax = Math.min(pending.count(), headroom.without(atCeiling.stream()).tasks());
+    this.atCeiling = headroom.tasks() < pending.count() ? victimsAtCeiling() : List.of();
+    this.tasksMax = Math.min(pending.count(), headroom.without(members(atCeiling)).tasks());
   }
 
-  private void findVictimsAtCeiling() {
+  private List<Victim> victimsAtCeiling() {
     Stream<Allocation> lower =
         space.snapshot().instances().stream()
             .flatMap(each -> each.tasks().stream())
@@ -85,18 +90,43 @@ final class VictimSearch {
                 headroom.counts(task)
                     && !task.isStopping()
                     && pending.entitlement().outranks(task.entitlement()));
-    Headroom left = headroom;
+    return enough(
+        Iterables.filter(
+            space.victims(lower),
+            each -> headroom.isRelievedBy(each) && rule.mayJoin(each, Selection.EMPTY)),
+        headroom,
+        pending.count());
+  }
+
+  /**
+   * Returns the first victims that make room for so many tasks below the ceiling, and some more.
+   */
+  private static List<Victim> enough(Iterable<Victim> victims, Headroom before, int tasks) {
+    List<Victim> first = new ArrayList<>();
+    Headroom left = before;
     int alternatives = 0;
-    for (Victim next : space.victims(lower)) {
-      if (alternatives < ALTERNATIVES_MAX
-          && headroom.isRelievedBy(next)
-          && rule.mayLeave(next)
-          && rule.allows(next, Selection.EMPTY.with(next), GuaranteeRule.Stage.OPTIMISTIC)) {
-        alternatives += left.tasks() >= pending.count() ? 1 : 0;
-        left = left.without(next.members().stream());
-        atCeiling.addAll(next.members());
+    for (Victim next : victims) {
+      if (left.tasks() >= tasks && ++alternatives > ALTERNATIVES_MAX) {
+        break;
       }
+      left = left.without(next.members().stream());
+      first.add(next);
     }
+    return first;
+  }
+
+  private Stream<Allocation> nextAtCeiling(Selection chosen) {
+    return atCeiling.isEmpty()
+        ? Stream.empty()
+        : members(
+            enough(
+                Iterables.filter(atCeiling, each -> !chosen.has(each)),
+                headroom.without(chosen),
+                chosen.tasks()));
+  }
+
+  private static Stream<Allocation> members(List<Victim> victims) {
+    return victims.stream().flatMap(each -> each.members().stream());
   }
 
   /** Returns the rules that have kept allocations from leaving. */
@@ -136,10 +166,10 @@ final class VictimSearch {
     if (host.tasks().isEmpty() || !host.stopping().isEmpty() || pending.fits(host.instance())) {
       return Optional.of(new Bound(host, Cost.NONE));
     }
-    Entitlement lowest = host.tasks().getFirst().entitlement();
-    return rule.reaches(lowest)
+    Entitlement needed = host.rankToFree(pending.amount(1));
+    return rule.reaches(needed)
         ? host.tasks().stream()
-            .takeWhile(task -> !task.entitlement().outranks(lowest))
+            .filter(task -> Entitlement.BY_RANK.compare(task.entitlement(), needed) == 0)
             .map(space::cost)
             .min(Comparator.naturalOrder())
             .map(cost -> new Bound(host, cost))
@@ -150,7 +180,11 @@ final class VictimSearch {
     Frontier first = new Frontier(domain, List.of());
     first.widen(Selection.EMPTY);
     int tries =
-        pending.least() > 1 && space.mode() == SearchSpace.Mode.PREEMPT ? FIRST_STEPS_MAX : 1;
+        pending.least() > 1
+                && pending.least() <= SMALL_GANG_MAX
+                && space.mode() == SearchSpace.Mode.PREEMPT
+            ? FIRST_STEPS_MAX
+            : 1;
     List<Selection> found = new ArrayList<>();
     for (Option step : first.options.stream().sorted(Option.BEST_FIRST).limit(tries).toList()) {
       Selection chosen = new Frontier(first.unexamined, first.options).complete(step);
@@ -167,6 +201,8 @@ final class VictimSearch {
   private final class Frontier {
     private final Deque<Bound> unexamined;
     private final PriorityQueue<Option> options = new PriorityQueue<>(Option.BEST_FIRST);
+
+    private int deadEnds;
 
     Frontier(Collection<Bound> unexamined, Collection<Option> known) {
       this.unexamined = new ArrayDeque<>(unexamined);
@@ -190,8 +226,10 @@ final class VictimSearch {
     }
 
     void widen(Selection chosen) {
-      while (!unexamined.isEmpty() && mayImprove(unexamined.element())) {
-        examine(unexamined.remove().host, chosen);
+      while (!unexamined.isEmpty()
+          && deadEnds < DEAD_ENDS_MAX
+          && mayImprove(unexamined.element())) {
+        add(unexamined.remove().host, chosen);
       }
     }
 
@@ -222,13 +260,25 @@ final class VictimSearch {
       return chosen;
     }
 
-    /** Finds the options for one more slot, and for as many as the instance could hold. */
     private void examine(InstanceAllocations host, Selection chosen) {
       options.removeIf(each -> each.host.equals(host));
+      add(host, chosen);
+    }
+
+    /** Finds the options for one more slot, and for as many as the instance could hold. */
+    private void add(InstanceAllocations host, Selection chosen) {
       int had = chosen.slotsOn(host.id());
       int allowed = Math.min(space.slotsMax(host.id()), had + tasksMax - chosen.tasks());
       Optional<Option> one = had < allowed ? option(host, chosen, 1) : Optional.empty();
       one.ifPresent(options::add);
+      if (one.isEmpty()
+          && had == 0
+          && allowed > 0
+          && chosen.tasks() > 0
+          && rule.hasMetLimit()
+          && option(host, Selection.EMPTY, 1).isPresent()) {
+        deadEnds++;
+      }
       int most = pending.slotsOn(host.empty(), allowed).size() - had;
       if (most > 1 && one.isPresent()) {
         option(host, chosen, most).ifPresent(options::add);
@@ -246,7 +296,7 @@ final class VictimSearch {
       }
     }
     return new InstanceSearch(space, rule, headroom, host, start)
-        .run(atCeiling.stream())
+        .run(nextAtCeiling(start))
         .map(found ->
             new Option(
                 host, chosen.tasks(), found, found.cost().minus(chosen.cost()).dividedBy(more)));
