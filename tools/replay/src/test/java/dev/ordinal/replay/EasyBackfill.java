@@ -33,7 +33,7 @@ final class EasyBackfill {
     }
 
     double slowdown() {
-      return Math.max(1, (end() - job.arrival) / Math.max(10.0, job.duration));
+      return Math.max(1, (double) (end() - job.arrival) / Math.max(10, job.duration));
     }
   }
 
