@@ -32,6 +32,9 @@ class BackfillIT {
   /** One other decision changes all later ones. So many runs of EASY show the noise. */
   private static final int RUNS = 20;
 
+  /** A replay reports two decimal places. */
+  private static final double ROUNDING = 0.005;
+
   @TempDir private Path folder;
 
   @Test
@@ -73,8 +76,8 @@ class BackfillIT {
         slowdown.getMin(),
         slowdown.getMax());
     assertThat(ours.tasks().leftWaiting()).isZero();
-    assertThat(ours.cpuPercent().mean()).isGreaterThanOrEqualTo(allocation.getMin());
-    assertThat(ours.tasks().meanSlowdown()).isLessThanOrEqualTo(slowdown.getMax());
+    assertThat(ours.cpuPercent().mean()).isGreaterThanOrEqualTo(allocation.getMin() - ROUNDING);
+    assertThat(ours.tasks().meanSlowdown()).isLessThanOrEqualTo(slowdown.getMax() + ROUNDING);
   }
 
   private Report.Run replay(List<Job> jobs, int instances) throws IOException {
