@@ -26,7 +26,7 @@ final class SharingOptions {
   @Option(
       names = "--ceiling",
       paramLabel = "SHARE:AMOUNTS",
-      description = "The most that a share may use, in the same form.")
+      description = "The most that a share may use, in the same form. A core is cpu=1000.")
   private List<String> ceilings = List.of();
 
   @Option(names = "--preemption", description = "Stop tasks for higher ranks and for guarantees.")

@@ -45,7 +45,9 @@ public record Objection(Rule rule, String subject) {
       case PREEMPTED_BEFORE ->
           "It was preempted itself, so it may not take share %s below a guarantee."
               .formatted(subject);
-      case MIN_RUN_TIME -> "Tasks of %s have not had the minimum run time.".formatted(subject);
+      case MIN_RUN_TIME ->
+          "Tasks of %s have not had the minimum run time of 'ordinal cluster preemption'."
+              .formatted(subject);
       case PROTECTED -> "Tasks of %s are protected.".formatted(subject);
       case HEALTHY_MINIMUM -> "The healthy minimum of %s protects its tasks.".formatted(subject);
       case STOP_TIMEOUT -> "Tasks of %s may take too long to stop.".formatted(subject);

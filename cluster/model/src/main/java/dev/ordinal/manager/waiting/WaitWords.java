@@ -48,7 +48,7 @@ public final class WaitWords {
           List.of(
               "Share %s would exceed its ceiling of %s."
                   .formatted(share, resource.withUnit(ceiling)),
-              "Stop some of its tasks, or raise the ceiling with 'ordinal cluster quota'.");
+              "Ask for less, stop other tasks, or raise it with 'ordinal cluster quota'.");
       case WaitReason.Paused(String scheduler) ->
           List.of(
               "Scheduler %s is paused.".formatted(scheduler),
