@@ -19,6 +19,9 @@ final class ClientLoop {
   /** The slack after a future's deadline, and the time in which the loop must answer a ping. */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
+  /** The time for a ping while the loop is busy, as in the first handshake on a slow machine. */
+  private static final Duration BUSY_MAX = Duration.ofSeconds(30);
+
   private final Transport transport;
   private final Host host;
   private final SerialExecutor loop;
@@ -107,11 +110,17 @@ final class ClientLoop {
     checkMayWait();
     Duration timeout = limit.plus(GRACE);
     CompletableFuture<?> sign = CompletableFuture.completedFuture(this);
+    long pingedNanos = 0;
+    boolean wasBusy = false;
     while (!host.await(future, timeout)) {
-      if (!sign.isDone()) {
+      boolean isBusy = loop.isBusy();
+      if (sign.isDone()) {
+        sign = ping();
+        pingedNanos = nanoTime();
+      } else if (!(isBusy || wasBusy) || nanoTime() - pingedNanos > BUSY_MAX.toNanos()) {
         throw blocked();
       }
-      sign = ping();
+      wasBusy = isBusy;
       timeout = GRACE;
     }
     try {

@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -127,6 +128,14 @@ final class NettyTransport implements Transport {
     @Override
     public @Nullable Thread thread() {
       return own.made;
+    }
+
+    @Override
+    public boolean isBusy() {
+      Thread thread = own.made;
+      // Threads that load the same class block each other.
+      return thread != null
+          && Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED).contains(thread.getState());
     }
 
     @Override

@@ -22,4 +22,9 @@ public interface SerialExecutor extends Executor {
 
   /** Runs the queued tasks, drops the scheduled ones, and rejects new ones. */
   void shutdown();
+
+  /** Whether its thread computes, or only lacks a processor. In a simulation that takes no time. */
+  default boolean isBusy() {
+    return false;
+  }
 }

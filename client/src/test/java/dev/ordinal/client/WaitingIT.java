@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +68,23 @@ class WaitingIT {
         .cause()
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("must not wait");
+  }
+
+  @Test
+  void aLoopThatIsOnlySlowIsNotCalledBlocked() throws InterruptedException {
+    ClientLoop loop = new ClientLoop();
+    CompletableFuture<String> answer =
+        new CompletableFuture<String>().completeOnTimeout("late", 3, TimeUnit.SECONDS);
+    loop.later(() -> {
+      while (!answer.isDone()) {
+        Thread.onSpinWait();
+      }
+    });
+    try {
+      assertThat(loop.await(answer, Duration.ZERO)).isEqualTo("late");
+    } finally {
+      loop.close();
+    }
   }
 
   @Test
