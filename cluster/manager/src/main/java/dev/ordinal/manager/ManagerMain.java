@@ -1,5 +1,6 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.common.GracefulStop;
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.RealmOptions;
@@ -124,6 +125,6 @@ public final class ManagerMain extends Verb {
     if (secrets.isEmpty() && accessKeys == null) {
       System.err.println("everybody who reaches this port may use it: no --access-key was given");
     }
-    return serve(ListenAddress.ready(listen, manager.port()), manager::close);
+    return serve(ListenAddress.ready(listen, manager.port()), new GracefulStop(manager::close));
   }
 }
