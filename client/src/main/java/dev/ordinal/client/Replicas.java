@@ -37,6 +37,7 @@ final class Replicas {
   private final Set<String> given;
   private final List<String> known;
   private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
+  private final LatestHistory history = new LatestHistory();
 
   /** Channels that take no new calls, and may not have ended yet. */
   private final List<ManagedChannel> retired = new ArrayList<>();
@@ -228,9 +229,11 @@ final class Replicas {
     TlsCredentials tls = settings.wire().tls();
     TokenFile token = settings.wire().token();
     boolean isPrivate = token == null || tls != null || Address.isLoopback(host);
-    List<ClientInterceptor> identity =
-        token == null ? List.of() : List.of(isPrivate ? token : TokenFile.withheldFrom(address));
-    return loop.transport().open(host, port, tls, identity);
+    List<ClientInterceptor> headers =
+        token == null
+            ? List.of(history)
+            : List.of(history, isPrivate ? token : TokenFile.withheldFrom(address));
+    return loop.transport().open(host, port, tls, headers);
   }
 
   /**

@@ -35,30 +35,13 @@ final class UnsafeRecoverCommand implements Runnable {
   public void run() {
     Objects.requireNonNull(dir);
     UnsafeRecovery recovery = new UnsafeRecovery(dir);
-    if (recovery.wasInterrupted()) {
-      System.out.println("an earlier recovery was interrupted; --accept-loss completes it");
-    } else {
-      describe(recovery.inspect());
-    }
+    System.out.println(recovery.describe());
     if (acceptLoss) {
       UUID history = recovery.run();
       instruct(recovery.inspect(), history);
     } else {
       System.out.println("nothing was changed");
     }
-  }
-
-  private static void describe(UnsafeRecovery.Survivor found) {
-    System.out.printf(
-        "node %d of cluster %s, in history %s, where %s voted:%n"
-            + "accepted in ballot %s through slot %d, decided through slot %d%n",
-        found.identity().nodeId(),
-        found.identity().clusterId(),
-        found.identity().historyId(),
-        found.recovered().range().configuration().voters(),
-        found.recovered().accepted(),
-        found.accepted(),
-        found.recovered().decided());
   }
 
   private static void instruct(UnsafeRecovery.Survivor alone, UUID history) {

@@ -68,7 +68,7 @@ public final class UnsafeRecovery {
   }
 
   /** Whether {@link #run} was interrupted in its last step, and only has to be run again. */
-  public boolean wasInterrupted() {
+  private boolean wasInterrupted() {
     try {
       long _ = RocksStateStore.label(state(), owner(identity.historyId())).history();
       return false;
@@ -84,6 +84,24 @@ public final class UnsafeRecovery {
     }
   }
 
+  /** Says what the replica has, so that a person can choose among several. */
+  public String describe() {
+    if (wasInterrupted()) {
+      return "an earlier recovery was interrupted; --accept-loss completes it";
+    }
+    Survivor found = inspect();
+    return String.format(
+        "node %d of cluster %s, in history %s, where %s voted:%n"
+            + "accepted in ballot %s through slot %d, decided through slot %d",
+        identity.nodeId(),
+        identity.clusterId(),
+        identity.historyId(),
+        found.recovered().range().configuration().voters(),
+        found.recovered().accepted(),
+        found.accepted(),
+        found.recovered().decided());
+  }
+
   /** Recovers, and returns the new history ID. */
   public UUID run() {
     UUID history = identity.historyId();
@@ -91,7 +109,7 @@ public final class UnsafeRecovery {
       decideAlone();
       applyAll();
       forgetOthers();
-      history = UUID.randomUUID();
+      history = Succession.after(history);
       DataDirectory.enterHistory(dir, history);
     }
     RocksStateStore.enterHistory(state(), owner(history));

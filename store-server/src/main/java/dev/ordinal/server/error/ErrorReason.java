@@ -45,6 +45,11 @@ public enum ErrorReason {
       "No leader confirmed the read index in time.",
       "Retry at another replica, or later.",
       "NotConfirmed"),
+  HISTORY_REPLACED(
+      Code.UNAVAILABLE,
+      "The header ordinal-history names a history that has replaced this replica's.",
+      "Retry at another replica. Stop this one: the store was recovered without it.",
+      ""),
   OVERLOADED(
       Code.RESOURCE_EXHAUSTED,
       "A queue is full (backpressure). This attempt had no effect.",

@@ -31,6 +31,7 @@ import dev.ordinal.proto.store.v1.Violation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 
 /** Creates all errors that clients get; docs/reference/errors.md lists them. */
 public final class Errors {
@@ -344,6 +345,14 @@ public final class Errors {
 
   public static RequestFailure rulesChanged() {
     return again(ErrorReason.RULES_CHANGED, RULES_CHANGED);
+  }
+
+  public static RequestFailure historyReplaced(UUID own, String successor) {
+    return new RequestFailure(
+        ErrorReason.HISTORY_REPLACED,
+        "this replica is in history %s, which a recovery has replaced by %s; stop it"
+            .formatted(own, successor),
+        List.of());
   }
 
   public static RequestFailure rulesAwaited() {

@@ -53,6 +53,7 @@ import dev.ordinal.server.read.ReadCoordinator;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
 import dev.ordinal.server.rpc.ClientServices;
+import dev.ordinal.server.rpc.HistoryFence;
 import dev.ordinal.server.rpc.auth.AccessInterceptor;
 import dev.ordinal.server.rpc.auth.ConnectionQuota;
 import dev.ordinal.server.rpc.call.ReadPool;
@@ -336,10 +337,11 @@ public final class StoreServer implements AutoCloseable {
   private Listener clientPort(ClientServices own) {
     RequestLimiter limiter = new RequestLimiter(config.clientLimits().streamCredit());
     AccessInterceptor gate = new AccessInterceptor(access);
+    HistoryFence fence = new HistoryFence(folder.identity().historyId());
     List<ServerServiceDefinition> services = new ArrayList<>(own.all());
     services.add(health.getHealthService().bindService());
     services.add(ProtoReflectionServiceV1.newInstance().bindService());
-    services.replaceAll(each -> limiter.before(ServerInterceptors.intercept(each, gate)));
+    services.replaceAll(each -> limiter.before(ServerInterceptors.intercept(each, gate, fence)));
     return Listener.open(
         new Listener.Offer(
             Listener.Callers.CLIENTS,

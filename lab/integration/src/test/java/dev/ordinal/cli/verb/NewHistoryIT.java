@@ -1,6 +1,7 @@
 package dev.ordinal.cli.verb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.cli.OrdinalMain;
@@ -9,6 +10,7 @@ import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
+import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -17,9 +19,11 @@ import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.server.data.UnsafeRecovery;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -62,6 +66,43 @@ class NewHistoryIT {
         put(writer, "next");
         assertThat(watch.join()).isZero();
         assertThat(printed.toString()).containsSubsequence("has a new history", "kept", "next");
+      }
+    }
+  }
+
+  @Test
+  void aClientOfARecoveredStoreNeverReturnsToTheFormerMembers() {
+    try (EmbeddedStore store = EmbeddedStore.start(folder, 3)) {
+      OrderId shared = put(store.client(), "shared");
+      await()
+          .ignoreExceptions()
+          .until(() ->
+              store.client().status(store.addresses().getFirst()).current().value()
+                  >= shared.value());
+      List.of(1, 2, 3).forEach(store::stopReplica);
+      var _ = new UnsafeRecovery(folder.resolve("node-1")).run();
+      store.startReplica(1);
+      try (OrdinalClient client =
+              OrdinalClient.builder(store.addresses())
+                  .commitTimeout(Duration.ofSeconds(2))
+                  .build();
+          OrdinalClient unaware = OrdinalClient.connect(store.addresses().subList(1, 3))) {
+        await().ignoreExceptions().untilAsserted(() -> put(client, "recovered"));
+        store.stopReplica(1);
+        List.of(2, 3).forEach(store::startReplica);
+        await().ignoreExceptions().untilAsserted(() -> put(unaware, "abandoned"));
+
+        await()
+            .untilAsserted(() ->
+                assertThatThrownBy(() -> client.status(store.addresses().getLast()))
+                    .hasMessageContaining("which a recovery has replaced"));
+        assertThatThrownBy(() -> put(client, "astray")).isInstanceOf(NotCommittedException.class);
+        assertThat(unaware.snapshot().get(Key.of("astray"))).isEmpty();
+
+        store.startReplica(1);
+        await()
+            .ignoreExceptions()
+            .until(() -> client.snapshot().get(Key.of("recovered")).isPresent());
       }
     }
   }
