@@ -1,6 +1,9 @@
 # shellcheck shell=bash
-# Sourced by ./ordinal for the verb `node`. It has the supervisor of `node run`, which is a script because a third JVM would
-# take memory on every machine. RunFiles.java reads what it records in DIR/run and DIR/logs.
+# Sourced by ./ordinal for the verb `node`. RunFiles.java reads what `node run` records in DIR/run and DIR/logs.
+. "${BASH_SOURCE[0]%/*}/supervisor.sh"
+
+# The exit code of the programs and of `node run` if no restart can help. The unit then fails.
+needs_person=78
 
 # run_node COMMAND ARGUMENT...
 run_node() {
@@ -44,10 +47,11 @@ add_programs_flags() {
   fi
 }
 
-# Runs the node of `node_dir`, and exits when it is stopped or its machine was removed from the cluster.
+# Runs the node of `node_dir`, and exits when it is stopped, needs a person, or its machine was removed from the cluster.
 supervise_node() {
   local replica='' programs='' stopping='' code
   cd -- "$node_dir"
+  if [ -f removed ]; then cat removed; exit 0; fi
   # Any user who can open the lock can keep the node from starting.
   (umask 077 && mkdir -p run logs)
   exec 9>>run/lock
@@ -56,48 +60,29 @@ supervise_node() {
   set +e
   # The node has its own credentials. It must not use those of the person who starts it, or pass them on to tasks.
   unset ORDINAL_ADDRESSES ORDINAL_TOKEN_FILE "${!ORDINAL_TLS_@}" "${!AWS_@}"
-  trap 'stopping=1; kill "$programs" 2>/dev/null' TERM INT HUP
-  rm -f run/*.pid run/*.ready run/*.failed
+  trap 'stopping=0; kill "$programs" 2>/dev/null' TERM INT HUP
+  # The keeper of the replica sends this when it gives up.
+  trap 'stopping=$needs_person; kill "$programs" 2>/dev/null' USR1
+  rm -f run/*.{pid,ready,problem,retrying,failed}
   echo $$ >run/supervisor.pid
   if [ -f replica.conf ]; then
-    keep replica server --config "$PWD/replica.conf" &
+    keep_logged replica server --config "$PWD/replica.conf" &
     replica=$!
   fi
-  keep programs node programs --dir "$PWD" &
+  keep_logged programs node programs --dir "$PWD" &
   programs=$!
   if [ -n "$stopping" ]; then kill "$programs"; fi
   while wait "$programs"; code=$?; is_job "$programs"; do :; done
   if is_job "$replica"; then kill "$replica"; fi
   until wait; do :; done
-  if [ -n "$stopping" ]; then exit 0; fi
-  exit "$code"
+  exit "${stopping:-$code}"
 }
 
-# is_job PID: whether a child of this shell still runs. The ID of one that has ended may be another process's by now.
-is_job() {
-  [ -n "$1" ] && [[ $'\n'$(jobs -pr)$'\n' == *$'\n'$1$'\n'* ]]
-}
-
-# keep NAME ARGUMENT...: runs ./ordinal with these arguments until SIGTERM, and restarts it with a growing delay.
-keep() {
-  local name=$1 delay=1 began code
+# keep_logged NAME ARGUMENT...: keeps ./ordinal running with these arguments.
+keep_logged() {
   trap '' HUP
-  trap 'end_job "$!"; exit 0' TERM
-  exec > >(write_log "$name") 2>&1
-  echo "$BASHPID" >"run/$name-keeper.pid"
-  while true; do
-    began=$SECONDS
-    become "$@" &
-    wait $! 2>/dev/null
-    code=$?
-    rm -f "run/$name.ready"
-    if ((SECONDS - began > 60)); then delay=1; fi
-    "restarts_$name" "$code" "$delay" || exit 0
-    printf '%(%F %T)T ended with exit code %d, starts again in %d s\n' -1 "$code" "$delay"
-    sleep "$delay" 9>&- &
-    wait $!
-    delay=$((delay < 16 ? delay * 2 : 30))
-  done
+  exec > >(write_log "$1") 2>&1
+  keep "restarts_$1" become "$@"
 }
 
 # become NAME ARGUMENT...: replaces this shell with ./ordinal, in a session that the terminal's Ctrl-C does not reach.
@@ -114,38 +99,40 @@ become() {
 
 # restarts_programs CODE DELAY: they end with 0 only if the machine was removed.
 restarts_programs() {
-  # A second refusal in a row, as for a port in use, ends the wait of `node start`.
-  if [[ $1 == [12] && $2 != 1 ]]; then echo "$1" >run/programs.failed; fi
-  [ "$1" != 0 ]
+  rm -f run/programs.{ready,problem}
+  case $1 in
+    0) return 1 ;;
+    "$needs_person") give_up programs "$1"; return 1 ;;
+    # A second refusal in a row, as for a port in use, ends the wait of `node start`.
+    1 | 2) if (($2 > 1)); then : >run/programs.retrying; fi ;;
+  esac
+  return 0
 }
 
-# restarts_replica CODE DELAY: whether a restart can help (docs/operate/restarts.md).
+# restarts_replica CODE DELAY
 restarts_replica() {
-  case $1 in
-    0 | 143) return ;; # somebody has stopped the replica alone
-    3 | 70 | 74 | 75) return ;;
-    132 | 134 | 135 | 136 | 137 | 139) return ;; # SIGILL, SIGABRT, SIGBUS, SIGFPE, SIGKILL, SIGSEGV
-    # Just after a boot, the programs may still renew an expired certificate, and the machine may lack its address.
-    2 | 16) if (($2 < 30)); then return 0; fi ;;
-  esac
-  echo "ended with exit code $1, which needs a person: see docs/operate/restarts.md. Then run 'ordinal node start'"
-  echo "$1" >run/replica.failed
+  local was_certified=${certified:-}
+  certified=
+  if (($1 == 16 && $2 > 1)); then : >run/replica.retrying; fi
+  if restart_helps "$1"; then return 0; fi
+  # A wrong clock or a full disk can leave the replica without a valid certificate. So code 2 is final only if the certificate was
+  # valid before and after that start.
+  if (($1 == 2)); then
+    "$ORDINAL_LAUNCHER" node renew --dir "$PWD" || return 0
+    certified=1
+    if [[ -z $was_certified || $2 == 1 ]]; then return 0; fi
+  fi
+  give_up replica "$1"
+  # A supervisor that was killed may have left its ID to another process.
+  if [ "/proc/$$/fd/9" -ef run/lock ]; then kill -USR1 $$; fi
   return 1
 }
 
-# end_job PID: asks a child to end, and kills it after 30 s.
-end_job() {
-  local tenths
-  trap '' TERM
-  is_job "$1" || return 0
-  kill "$1"
-  for ((tenths = 0; tenths < 300; tenths++)); do
-    sleep 0.1
-    kill -0 "$1" || return 0
-  done
-  kill -KILL "$1"
-  wait "$1"
-} 2>/dev/null
+# give_up NAME CODE
+give_up() {
+  echo "ended with exit code $2, which needs a person: see docs/operate/emergencies.md. Then run 'ordinal node start'"
+  echo "$2" >"run/$1.failed"
+}
 
 # write_log NAME: copies its input to standard output and to logs/NAME.log. At 8 MiB that file replaces NAME.log.1.
 write_log() {

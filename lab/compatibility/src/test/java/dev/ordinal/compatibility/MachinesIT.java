@@ -179,6 +179,82 @@ class MachinesIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  void lostServersThatReturnAfterARecoveryStopThemselves() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer s2 = lan.add("s2");
+      Computer s3 = lan.add("s3");
+      Computer w1 = lan.add("w1");
+      String printed = s1.run(INIT + " --agent");
+      String join = command(printed, "server") + SMALL;
+      s2.run(join);
+      s3.run(join);
+      w1.run(command(printed, "worker"));
+      String recover = advice("ordinal node recover");
+      assertThat(s2.run(1, recover)).contains("needs no recovery");
+
+      s1.switchOff();
+      s3.switchOff();
+      assertThat(s2.run("ordinal node recover")).contains("where [1, 2, 3] voted");
+      s2.run(recover);
+      assertThat(s2.run("ordinal node list")).contains("w1").doesNotContain("s1", "s3");
+      startService(s2);
+      awaitTasks(2, w1);
+
+      for (Computer lost : List.of(s1, s3)) {
+        lost.switchOn();
+        lost.run("ordinal node run >/dev/null 2>&1 &");
+      }
+      for (Computer lost : List.of(s1, s3)) {
+        eventually(() -> assertThat(lost.run(1, "ordinal node status")).contains("was removed"));
+        eventually(() -> lost.run("! pgrep -x java"));
+      }
+      for (Computer lost : List.of(s1, s3)) {
+        lost.run("ordinal node leave --erase-only; " + join.replace(s1.address(), s2.address()));
+      }
+      awaitVoters(s1, "s1", "s2", "s3");
+      assertThat(s3.asAdmin("ordinal cluster services")).contains("web");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aNodeOutlastsWhatPassesAndFailsForWhatNeedsAPerson() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer w1 = lan.add("w1");
+      w1.run(command(s1.run(INIT), "worker"));
+      String status = advice("ordinal node status");
+      String moment = s1.asAdmin("ordinal put a 1 | grep -o '[0-9,]*$'");
+      s1.asAdmin("ordinal delete --prefix ecs-nodes/");
+      eventually(() -> assertThat(w1.run(1, status)).contains("waiting", "does not list w1"));
+      s1.asAdmin("MOMENT=%s; %s".formatted(moment, advice("ordinal revert")));
+      eventually(() -> w1.run(status));
+
+      s1.run("ordinal node stop; ip address flush dev eth0");
+      assertThat(s1.run(1, "ordinal node start")).contains("keeps trying");
+      eventually(() -> assertThat(w1.run(1, status)).contains("no server can answer"));
+      s1.run("ip address add 10.0.0.1/24 dev eth0");
+      eventually(() -> s1.run(status));
+      eventually(() -> w1.run(status));
+
+      s1.run(78, "ordinal node stop; echo typo=1 >>s1/replica.conf; ordinal node run");
+      assertThat(s1.run(1, status)).contains("failed with exit code 2", "typo");
+      w1.run(78, "ordinal node stop; echo typo=1 >>w1/node.conf; ordinal node run");
+    }
+  }
+
+  /** The command with this {@code start} on the page "When things go wrong". */
+  private static String advice(String start) {
+    return Page.read(Page.PROJECT.resolve("docs/operate/emergencies.md")).blocks().stream()
+        .flatMap(block -> block.text().lines())
+        .filter(line -> line.startsWith(start))
+        .findAny()
+        .orElseThrow();
+  }
+
   /** The command that {@code printed} gives for a machine in this role. */
   private static String command(String printed, String role) {
     return printed.lines().filter(line -> line.contains("--token " + role)).findAny().orElseThrow();

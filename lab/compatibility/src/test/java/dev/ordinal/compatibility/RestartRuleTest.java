@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** systemd, Compose and Kubernetes restart a replica after the same exit codes. */
 class RestartRuleTest {
-  private static final List<Integer> CODES = List.of(3, 70, 74, 75);
+  private static final List<Integer> CODES = List.of(3, 16, 70, 74, 75);
   private static final Map<String, Integer> SIGNALS =
       Map.of("SIGILL", 4, "SIGABRT", 6, "SIGBUS", 7, "SIGFPE", 8, "SIGKILL", 9, "SIGSEGV", 11);
 
@@ -24,9 +24,11 @@ class RestartRuleTest {
 
   @BeforeEach
   void install() throws IOException {
-    Files.createDirectory(folder.resolve("config"));
-    Files.copy(
-        Page.PROJECT.resolve("packaging/scripts/supervise"), folder.resolve("config/supervise"));
+    Files.createDirectories(folder.resolve("config/launcher"));
+    for (String script : List.of("supervise", "launcher/supervisor.sh")) {
+      Files.copy(
+          Page.PROJECT.resolve("packaging/scripts/" + script), folder.resolve("config/" + script));
+    }
     Program.script(folder.resolve("ordinal"), "exit $1");
   }
 
@@ -44,7 +46,7 @@ class RestartRuleTest {
                 .flatMap(line -> Stream.of(line.substring(prefix.length()).split(" ", -1))))
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(CODES.stream().map(String::valueOf), SIGNALS.keySet().stream()).toList());
-    assertThat(read("docs/operate/restarts.md")).contains("codes 3, 70, 74 and 75");
+    assertThat(read("docs/operate/restarts.md")).contains("codes 3, 16, 70, 74 and 75");
   }
 
   @Test
@@ -72,10 +74,27 @@ class RestartRuleTest {
     }
   }
 
+  @Test
+  void aNodeNeverGivesUpWhileItsCertificateCannotBeRenewed() throws Exception {
+    Program.run(0, endingTwice(ServerExit.USAGE.code(), false));
+  }
+
   private void assertNodeRestarts(int code, boolean restarts) throws Exception {
+    Program.run(restarts ? 0 : 1, endingTwice(code, true));
+  }
+
+  private ProcessBuilder endingTwice(int code, boolean renews) {
     String script = Page.PROJECT.resolve("packaging/scripts/launcher/node.sh").toString();
-    String call = "mkdir -p run; . \"$0\"; restarts_replica %d 30".formatted(code);
-    Program.run(restarts ? 0 : 1, Program.of(folder, "bash", "-c", call, script));
+    String call = "mkdir -p run; . \"$0\"; restarts_replica $1 30 && restarts_replica $1 30";
+    return Program.of(
+        folder, "env", "ORDINAL_LAUNCHER=" + renews, "bash", "-c", call, script, "" + code);
+  }
+
+  @Test
+  void aStoppedContainerEndsWithTheCodeOfItsReplica() throws Exception {
+    Program.script(
+        folder.resolve("ordinal"), "trap 'exit 74' TERM; kill $PPID; while sleep 0.1; do :; done");
+    Program.run(74, Program.of(folder, "bash", "config/supervise"));
   }
 
   @Test

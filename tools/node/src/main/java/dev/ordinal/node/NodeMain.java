@@ -7,6 +7,7 @@ import dev.ordinal.node.verb.JoinVerb;
 import dev.ordinal.node.verb.LeaveVerb;
 import dev.ordinal.node.verb.ListVerb;
 import dev.ordinal.node.verb.ProfileVerbs;
+import dev.ordinal.node.verb.RecoverVerb;
 import dev.ordinal.node.verb.RemoveVerb;
 import dev.ordinal.node.verb.TokenVerbs;
 import dev.ordinal.terminal.CommandLines;
@@ -29,10 +30,12 @@ import picocli.CommandLine.Command;
       ProfileVerbs.class,
       LeaveVerb.class,
       RemoveVerb.class,
+      RecoverVerb.class,
       ServiceVerbs.Status.class,
       ServiceVerbs.Start.class,
       ServiceVerbs.Stop.class,
       ServiceVerbs.Run.class,
+      ServiceVerbs.Renew.class,
       ProgramsVerb.class
     })
 public final class NodeMain {

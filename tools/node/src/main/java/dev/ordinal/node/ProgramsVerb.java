@@ -1,10 +1,15 @@
 package dev.ordinal.node;
 
+import dev.ordinal.node.enrol.Routine;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.programs.NodePrograms;
 import dev.ordinal.node.service.RunFiles;
 import dev.ordinal.terminal.Verb;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -14,24 +19,55 @@ import picocli.CommandLine.Mixin;
     hidden = true,
     description = "Runs the programs of a node without its replica. 'node run' starts it.")
 final class ProgramsVerb extends Verb {
+  private static final Duration LOOK_PAUSE = Duration.ofSeconds(1);
+
   @Mixin private NodeDirOption dir = new NodeDirOption();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    try {
+      NodePrograms.check(dir.folder());
+    } catch (IllegalArgumentException wrongFile) {
+      out().println(wrongFile.getMessage());
+      return RunFiles.NEEDS_PERSON;
+    }
+    RunFiles files = new RunFiles(dir.folder().dir());
     NodePrograms programs = new NodePrograms(dir.folder());
     Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(programs::close));
     // A machine that was removed while it was down never gets through its start.
     var ended = programs.removal().thenAcceptAsync(this::end, Thread::startVirtualThread);
-    if (programs.start()) {
-      new RunFiles(dir.folder().dir()).markReady();
-      out().println("ready");
+    AtomicBoolean isReadyDue = new AtomicBoolean();
+    try (Routine status =
+        new Routine("record the status", () -> report(programs.problem(), isReadyDue, files))) {
+      status.start();
+      isReadyDue.set(programs.start());
+      status.wake();
+      ended.join();
     }
-    ended.join();
     return 0;
+  }
+
+  /** The start ends when all programs serve, and nothing hinders them. */
+  private Duration report(Optional<String> problem, AtomicBoolean isReadyDue, RunFiles files) {
+    try {
+      files.saveProblem(problem);
+      if (problem.isEmpty() && isReadyDue.get()) {
+        files.markReady();
+        isReadyDue.set(false);
+        out().println("ready");
+      }
+      return LOOK_PAUSE;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void end(String why) {
     out().println(why);
-    System.exit(0);
+    try {
+      dir.folder().saveRemoval(why);
+    } finally {
+      System.exit(0);
+    }
   }
 }

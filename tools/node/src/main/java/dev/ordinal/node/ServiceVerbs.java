@@ -1,7 +1,9 @@
 package dev.ordinal.node;
 
 import dev.ordinal.agent.AgentOptions;
+import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
+import dev.ordinal.node.enrol.ServerCredentials;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
@@ -14,9 +16,11 @@ import dev.ordinal.terminal.Verb;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,6 +40,21 @@ final class ServiceVerbs {
     public Integer call() {
       NodeSettings _ = dir.folder().settings();
       throw usage("only the script 'ordinal' runs a node, as 'ordinal node run --dir DIR'");
+    }
+  }
+
+  @Command(
+      name = "renew",
+      hidden = true,
+      description =
+          "Renews a server's certificates if they are due. Exits with 0 if they are valid.")
+  static final class Renew extends Verb {
+    @Mixin private NodeDirOption dir = new NodeDirOption();
+
+    @Override
+    public Integer call() {
+      new ServerCredentials(dir.folder(), dir.folder().settings()).makeValid(Instant.now());
+      return 0;
     }
   }
 
@@ -87,6 +106,11 @@ final class ServiceVerbs {
     public Integer call() throws IOException, InterruptedException {
       NodeFolder folder = dir.folder();
       RunFiles files = new RunFiles(folder.dir());
+      Optional<String> removal = folder.removal();
+      if (removal.isPresent()) {
+        out().println(removal.get());
+        return 1;
+      }
       Map<NodeProcess, String> states = new LinkedHashMap<>();
       if (folder.settings().role() == Role.SERVER) {
         states.put(NodeProcess.REPLICA, replica(files));
@@ -103,16 +127,27 @@ final class ServiceVerbs {
       return states.values().stream().allMatch(READY::equals) ? 0 : 1;
     }
 
-    private static String programs(RunFiles files) {
+    private String programs(RunFiles files) throws IOException {
       if (files.process(NodeProcess.PROGRAMS).isEmpty()) {
-        return "down";
+        return absent(files, NodeProcess.PROGRAMS);
       }
-      return files.isReady() ? READY : "starting";
+      String state = files.isReady() ? READY : "starting";
+      return files.problem().map(why -> "waiting: " + Printable.line(why)).orElse(state);
+    }
+
+    private String absent(RunFiles files, NodeProcess which) throws IOException {
+      Optional<String> code = files.failure(which);
+      if (code.isPresent()) {
+        return "failed with exit code " + code.get() + files.tail(which);
+      }
+      return new NodeService(dir.folder().dir()).isRunning()
+          ? "restarting" + files.tail(which)
+          : "down";
     }
 
     private String replica(RunFiles files) throws IOException, InterruptedException {
       if (files.process(NodeProcess.REPLICA).isEmpty()) {
-        return files.replicaFailure().map(code -> "failed with exit code " + code).orElse("down");
+        return absent(files, NodeProcess.REPLICA);
       }
       List<String> ask = List.of("ready", "--config", dir.folder().replicaConfig().toString());
       Process check =

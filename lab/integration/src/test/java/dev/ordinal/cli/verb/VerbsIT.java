@@ -62,6 +62,46 @@ class VerbsIT {
     assertThat(run("delete", "--all")).isZero();
   }
 
+  @Test
+  void theRowsOfMachinesChangeOnlyIfTheirPrefixIsNamed() throws IOException {
+    Key machine = Key.of("ecs-nodes/worker/w1");
+    assertThat(run("put", "a", "1")).isZero();
+    String before = Long.toString(client.snapshot().order().value());
+    assertThat(run("put", machine.text(), "joined")).isZero();
+    Path old =
+        Files.writeString(
+            folder.resolve("old"), "{\"key\":\"%s\",\"value\":\"old\"}".formatted(machine.text()));
+
+    assertThat(run("revert", "--all", "--to", before)).isZero();
+    assertThat(said.toString()).contains("left alone", machine.text());
+    assertThat(run("revert", "ecs", "--to", before)).isZero();
+    assertThat(run("import", old.toString())).isZero();
+    assertThat(said.toString()).contains("left alone", machine.text());
+    assertThat(run("delete", "--prefix", "ecs-nodes")).isZero();
+    // The first step of this deletion ends at the first key behind the machines.
+    putNumbered("b", Transaction.OPERATIONS_MAX / 2 - 1);
+    putNumbered("ecs-nodes", Transaction.OPERATIONS_MAX);
+    assertThat(run("delete", "--all")).isZero();
+    assertThat(client.snapshot().scan(KeyRange.all()).map(Row::value))
+        .containsExactly(Value.of("joined"));
+
+    assertThat(run("revert", "ecs-nodes/", "--to", before)).isZero();
+    assertThat(client.snapshot().get(machine)).isEmpty();
+    assertThat(
+            run("import", old.toString(), "--strip-prefix=ecs-nodes/", "--add-prefix=ecs-nodes/"))
+        .isZero();
+    assertThat(run("delete", "--prefix", "ecs-nodes/", "--if-exists")).isZero();
+    assertThat(client.snapshot().get(machine)).isEmpty();
+  }
+
+  private static void putNumbered(String prefix, int count) {
+    Transaction.Builder puts = Transaction.blind();
+    for (int i = 0; i < count; i++) {
+      puts.put(Key.of(prefix + i), Value.of(""));
+    }
+    assertThat(client.commit(puts.build()).isCommitted()).isTrue();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"-5", "@alice", "--", "a\\x0ab", "Zürich", "(deleted)", "", "\u202ex"})
   void aValueIsStoredAsItWasTyped(String value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.local.Launcher;
+import dev.ordinal.node.folder.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -105,13 +107,13 @@ class NodeServiceIT {
     start();
     ProcessHandle replica = running(NodeProcess.REPLICA);
     if (isSupervisorKilled) {
-      files.all().getFirst().destroyForcibly();
+      files.holders().all().getFirst().destroyForcibly();
     }
     assertThat(node.start()).isEqualTo("The node runs already.");
     node.stop();
 
     assertThat(dir.resolve("stopped")).hasContent("node\nserver");
-    assertThat(files.holdsLock(replica)).isFalse();
+    assertThat(files.holders().includes(replica)).isFalse();
     assertThat(node.isRunning()).isFalse();
   }
 
@@ -122,6 +124,53 @@ class NodeServiceIT {
     Files.delete(code);
     start();
     assertThat(running(NodeProcess.REPLICA).isAlive()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"server.code,13", "node.code,78"})
+  void whatNeedsAPersonEndsTheNodeWithTheCodeThatFailsItsUnit(String file, String code)
+      throws Exception {
+    Files.writeString(dir.resolve(file), code);
+    assertThat(runInForeground()).isEqualTo(RunFiles.NEEDS_PERSON);
+    await().until(() -> !node.isRunning());
+    unit.enable(launcher);
+    assertThat(root.resolve("etc/systemd/system").resolve(SystemdUnit.NAME))
+        .content()
+        .contains("RestartPreventExitStatus=" + RunFiles.NEEDS_PERSON);
+  }
+
+  private int runInForeground() throws Exception {
+    return new ProcessBuilder(launcher.command(List.of("node", "run", "--dir", dir.toString())))
+        .start()
+        .waitFor();
+  }
+
+  @Test
+  void aReplicaWithoutItsAddressStartsWhenThatComes() throws Exception {
+    Path code = Files.writeString(dir.resolve("server.code"), "16");
+    assertThatThrownBy(this::start).hasMessageContaining("the replica cannot start");
+    Files.delete(code);
+    await().until(() -> files.isReady() && files.process(NodeProcess.REPLICA).isPresent());
+  }
+
+  @Test
+  void processesAreFoundWithoutTheFilesOfTheirIds() throws Exception {
+    start();
+    ProcessHandle replica = running(NodeProcess.REPLICA);
+    for (String name : List.of("supervisor", "replica", "programs")) {
+      Files.delete(dir.resolve("run/" + name + ".pid"));
+    }
+    assertThat(files.process(NodeProcess.REPLICA)).contains(replica);
+    node.stop();
+    assertThat(dir.resolve("stopped")).hasContent("node\nserver");
+  }
+
+  @Test
+  void aMachineThatKnowsOfItsRemovalStartsNothing() throws Exception {
+    new NodeFolder(dir).saveRemoval("it was removed");
+    assertThatThrownBy(node::start).hasMessage("it was removed");
+    assertThat(runInForeground()).isZero();
+    assertThat(files.log(NodeProcess.REPLICA)).doesNotExist();
   }
 
   @Test

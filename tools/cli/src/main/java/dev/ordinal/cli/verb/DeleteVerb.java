@@ -2,6 +2,7 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -28,7 +29,8 @@ public final class DeleteVerb extends StoreVerb {
 
   @Option(
       names = "--all",
-      description = "Delete every key, as with --prefix. Access rules are kept.")
+      description =
+          "Delete every key, as with --prefix. Access rules and the rows of machines stay.")
   private boolean all;
 
   @Option(
@@ -52,7 +54,8 @@ public final class DeleteVerb extends StoreVerb {
 
   private ExitCode deleteRange(OrdinalClient client, Printer out) {
     KeyRange range = prefix == null ? KeyRange.all() : KeyRange.prefix(prefix);
-    PrefixDeletion deletion = new PrefixDeletion(client, store::say);
+    PrefixDeletion deletion =
+        new PrefixDeletion(client, new SparedRows(prefix == null ? "" : prefix), store::say);
     if (ifExists && !deletion.hasKeys(range)) {
       store.say(all ? "there is no key" : "no key starts with '%s'".formatted(prefix));
       return ExitCode.REFUSED;

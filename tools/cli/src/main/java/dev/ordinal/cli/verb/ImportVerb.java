@@ -6,6 +6,7 @@ import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.RowImport;
 import dev.ordinal.cli.undo.RowLines;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Printable;
@@ -54,11 +55,13 @@ public final class ImportVerb extends StoreVerb {
       RowProgress compared = new RowProgress("of %,d keys".formatted(checked.count()), store::say);
       Applying.Differences differences =
           each -> {
-            RowImport rows = new RowImport(client, writer, each);
+            SparedRows spared = new SparedRows(added);
+            RowImport rows = new RowImport(client, writer, spared.skipping(each));
             Consumer<RowLines.Line> add = rows::add;
             RowLines.read(
                 input.name(), input.second(), this::renamed, add.andThen(_ -> compared.run()));
             rows.flush();
+            spared.report(store::say);
           };
       Applying applying = new Applying(store, out, writer);
       return dryRun

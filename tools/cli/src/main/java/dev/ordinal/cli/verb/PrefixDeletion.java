@@ -1,5 +1,6 @@
 package dev.ordinal.cli.verb;
 
+import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  * Deletes a range of any size: in one transaction if it fits, and otherwise in batches from its
  * start. An interrupted deletion can simply be repeated.
  */
-record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
+record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> say) {
   /** Half of a transaction's limit, because others may add keys before a batch is applied. */
   private static final int KEYS_A_STEP = Transaction.OPERATIONS_MAX / 2;
 
@@ -39,7 +40,7 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
   /** Whether there is anything to delete. */
   boolean hasKeys(KeyRange range) {
     try (Stream<Row> rows = client.snapshot().scan(range)) {
-      return rows.anyMatch(row -> !STORE_KEYS.contains(row.key()));
+      return rows.anyMatch(row -> isDeleted(row.key()));
     }
   }
 
@@ -66,15 +67,20 @@ record PrefixDeletion(OrdinalClient client, Consumer<String> say) {
   /** The first key after the next batch; empty if that batch reaches the end. */
   private Optional<Key> keyAfterStep(KeyRange range) {
     try (Stream<Row> rows = client.snapshot().scan(range)) {
-      return rows.map(Row::key)
-          .filter(key -> !STORE_KEYS.contains(key))
-          .skip(KEYS_A_STEP)
-          .findFirst();
+      return rows.map(Row::key).filter(this::isDeleted).skip(KEYS_A_STEP).findFirst();
     }
   }
 
+  private boolean isDeleted(Key key) {
+    return !STORE_KEYS.contains(key) && !spared.contains(key);
+  }
+
   private Outcome commit(KeyRange range) {
-    return client.commit(Transaction.blind().deleteRange(range).build());
+    Transaction.Builder transaction = Transaction.blind();
+    for (KeyRange part : spared.around(range)) {
+      transaction.deleteRange(part);
+    }
+    return client.commit(transaction.build());
   }
 
   private static boolean isTooLarge(Outcome outcome) {

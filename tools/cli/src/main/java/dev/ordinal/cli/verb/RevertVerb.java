@@ -10,6 +10,7 @@ import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -62,7 +63,9 @@ public final class RevertVerb extends StoreVerb {
       description = "Accept a backup of another store, or of this one before it was restored.")
   private boolean otherHistory;
 
-  @Option(names = "--all", description = "Revert all keys but the access rules.")
+  @Option(
+      names = "--all",
+      description = "Revert all keys but the access rules and the rows of machines.")
   private boolean all;
 
   @Option(
@@ -148,7 +151,12 @@ public final class RevertVerb extends StoreVerb {
     store.say(
         "keys are written back without a lease or a time to live, and counters without claims;"
             + " --exclude leaves out prefixes that use them");
-    Applying.Differences differences = each -> findWrites(target, present, expiring, each);
+    Applying.Differences differences =
+        each -> {
+          SparedRows spared = new SparedRows(prefix);
+          findWrites(target, present, expiring, spared.skipping(each));
+          spared.report(store::say);
+        };
     GuardedWriter writer =
         new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
     Applying applying = new Applying(store, out, writer);

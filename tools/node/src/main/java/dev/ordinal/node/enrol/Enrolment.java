@@ -23,6 +23,7 @@ public final class Enrolment implements AutoCloseable {
   private final NodeFolder folder;
   private final NodeSettings settings;
   private final Optional<ServerDuties> duties;
+  private final Optional<SuccessorWatch> successors;
   private final JoinClient client;
   private final Routine checkIn = new Routine("ask for the servers", this::checkIn);
   private final CompletableFuture<String> removal = new CompletableFuture<>();
@@ -31,12 +32,14 @@ public final class Enrolment implements AutoCloseable {
   private Enrolment(NodeFolder folder) {
     this.folder = folder;
     this.settings = folder.settings();
-    this.servers = folder.servers();
     this.client = new JoinClient(folder);
     this.duties =
         settings.role() == Role.SERVER
             ? Optional.of(new ServerDuties(new ServerAccess(folder)))
             : Optional.empty();
+    // After a recovery, the access of the duties has just replaced the list.
+    this.servers = folder.servers();
+    this.successors = duties.map(_ -> new SuccessorWatch(folder, client, removal::complete));
   }
 
   /** Begins, without waiting for any other machine. A server's certificate is valid afterwards. */
@@ -48,8 +51,14 @@ public final class Enrolment implements AutoCloseable {
 
   /** Waits until a server's programs can start. Returns false if the machine was removed. */
   public boolean awaitMember() {
+    successors.ifPresent(watch -> CompletableFuture.anyOf(watch.asked(), removal).join());
     duties.ifPresent(server -> CompletableFuture.anyOf(server.member(), removal).join());
     return !removal.isDone();
+  }
+
+  /** What fails now. A server needs no answer from the join ports of the others. */
+  public Optional<String> problem() {
+    return duties.map(ServerDuties::problem).orElseGet(checkIn::problem);
   }
 
   /** The addresses of the replicas. */
@@ -114,6 +123,7 @@ public final class Enrolment implements AutoCloseable {
   @Override
   public void close() {
     checkIn.close();
+    successors.ifPresent(SuccessorWatch::close);
     client.close();
     duties.ifPresent(ServerDuties::close);
   }

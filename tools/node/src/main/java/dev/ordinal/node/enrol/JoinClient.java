@@ -8,6 +8,7 @@ import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Machines;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,12 +25,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls the join ports of servers. A failure is an {@link EcsException}. For one thread. */
+/** Calls the join ports of servers. A failure is an {@link EcsException}. */
 public final class JoinClient implements AutoCloseable {
   private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(3);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -43,7 +45,7 @@ public final class JoinClient implements AutoCloseable {
 
   private final NodeFolder folder;
   private final HttpClient http;
-  private String answeredLast = "";
+  private volatile String answeredLast = "";
 
   /** It trusts only the authority in {@code folder}. */
   public JoinClient(NodeFolder folder) {
@@ -93,9 +95,23 @@ public final class JoinClient implements AutoCloseable {
   /** Asks one of {@code servers} for all of them; empty: this machine was removed. */
   Optional<List<Endpoints>> servers(List<String> servers, String ownName)
       throws InterruptedException {
-    return Optional.of(call(servers, Messages.SERVERS, caller(ownName), Messages.Servers.class))
-        .filter(Messages.Servers::known)
-        .map(Messages.Servers::servers);
+    Messages.Servers answer =
+        call(servers, Messages.SERVERS, caller(ownName), Messages.Servers.class);
+    if (!answer.known() && answer.removedAt().isEmpty()) {
+      throw Machines.unlisted(ownName);
+    }
+    return answer.known() ? Optional.of(answer.servers()) : Optional.empty();
+  }
+
+  /** The history of that server's replica; empty if the server is down, or runs 0.4.0. */
+  Optional<UUID> history(Endpoints server) throws InterruptedException {
+    try {
+      return Optional.of(
+          call(addresses(List.of(server)), Messages.HISTORY, Map.of(), Messages.History.class)
+              .id());
+    } catch (EcsException unanswered) {
+      return Optional.empty();
+    }
   }
 
   /** Asks for the next step in the removal of the machine {@code name}. */
@@ -118,8 +134,9 @@ public final class JoinClient implements AutoCloseable {
   private <T> T call(List<String> servers, String path, Object request, Class<T> answer)
       throws InterruptedException {
     var body = HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(request));
+    String preferred = answeredLast;
     List<String> ordered =
-        servers.stream().sorted(Comparator.comparing(each -> !each.equals(answeredLast))).toList();
+        servers.stream().sorted(Comparator.comparing(each -> !each.equals(preferred))).toList();
     return firstAnswer(
         ordered,
         server -> {

@@ -80,6 +80,7 @@ final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                 HttpResponseStatus.OK, "application/x-pem-file", service.authority());
         case Messages.JOIN -> json(service.join(parse(body, Messages.Join.class)));
         case Messages.SERVERS -> json(service.servers(parse(body, Messages.Caller.class)));
+        case Messages.HISTORY -> json(service.history());
         case Messages.REMOVE -> json(service.remove(parse(body, Messages.Remove.class)));
         default ->
             HttpListener.text(HttpResponseStatus.NOT_FOUND, "this port serves 'ordinal node join'");

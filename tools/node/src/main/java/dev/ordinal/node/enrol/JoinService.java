@@ -13,6 +13,7 @@ import dev.ordinal.node.registry.JoinToken;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Tokens;
+import dev.ordinal.node.registry.Tombstone;
 import dev.ordinal.server.data.StoreLineage;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +42,10 @@ final class JoinService {
     return PrivateFiles.read(server.folder().authority());
   }
 
+  Messages.History history() {
+    return new Messages.History(server.history());
+  }
+
   Messages.Welcome join(Messages.Join request) {
     NodeSettings.requireName(request.name());
     Tokens.Entry token = authorize(request);
@@ -51,6 +56,9 @@ final class JoinService {
           clockError.toSeconds());
     }
     boolean isServer = request.role() == Role.SERVER;
+    if (isServer && Machines.predate(server.client().snapshot(), server.history())) {
+      throw EcsException.client("the recovery still removes the lost servers; repeat this soon");
+    }
     Machine machine =
         server
             .machines()
@@ -118,12 +126,17 @@ final class JoinService {
   /** The read is linearizable, so a lagging server never tells a machine that it was removed. */
   Messages.Servers servers(Messages.Caller caller) {
     ReadView view = server.client().snapshot();
-    boolean isKnown = identify(view, caller).isPresent();
-    return new Messages.Servers(isKnown, isKnown ? serving(view) : List.of());
+    if (identify(view, caller).isPresent()) {
+      return new Messages.Servers(true, serving(view), Optional.empty());
+    }
+    Tombstone removed =
+        Tombstone.find(view, server.key(), caller.name(), caller.secret())
+            .orElseThrow(() -> Machines.unlisted(caller.name()));
+    return new Messages.Servers(false, List.of(), Optional.of(removed.removedAt()));
   }
 
   private List<Endpoints> serving(ReadView view) {
-    List<Endpoints> joined = Machines.serving(view);
+    List<Endpoints> joined = Machines.serving(view, server.history());
     return joined.isEmpty() ? List.of(server.settings().endpoints()) : joined;
   }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The paths of the join port, and the JSON that they take and return. */
 public final class Messages {
@@ -16,6 +17,7 @@ public final class Messages {
 
   static final String JOIN = "/v1/join";
   static final String SERVERS = "/v1/servers";
+  static final String HISTORY = "/v1/history";
   static final String REMOVE = "/v1/remove";
 
   private Messages() {}
@@ -41,8 +43,14 @@ public final class Messages {
   /** A machine, which proves itself by the secret of its agent. */
   record Caller(String name, String secret) {}
 
-  /** The present servers; none if the caller is not {@code known}. */
-  record Servers(boolean known, List<Endpoints> servers) {}
+  /**
+   * The present servers; none if the caller is not {@code known}. A machine of 0.4.0 then stops,
+   * and a later one only with {@code removedAt}.
+   */
+  record Servers(boolean known, List<Endpoints> servers, Optional<Instant> removedAt) {}
+
+  /** The history of a server's replica. A server tells it also while the store is down. */
+  record History(UUID id) {}
 
   /** A request for the next step of a removal; {@code force} stops the machine's tasks. */
   record Remove(Caller caller, String name, boolean force) {}

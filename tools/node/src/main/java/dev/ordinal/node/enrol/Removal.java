@@ -46,7 +46,7 @@ record Removal(ServerAccess server, Machine machine) {
           .revoke(
               MachineIdentity.SERVER.of(machine.name()), MachineIdentity.ADMIN.of(machine.name()));
     }
-    server.machines().delete(machine);
+    server.machines().remove(machine, Instant.now());
     return new Messages.Progress(
         true, "removed the %s %s".formatted(machine.role(), machine.name()));
   }
@@ -77,6 +77,7 @@ record Removal(ServerAccess server, Machine machine) {
   private boolean mayStrandWorkers() {
     Duration known = Duration.between(server.folder().serversChanged(), Instant.now()).abs();
     return known.compareTo(Enrolment.PAUSE.multipliedBy(2)) < 0
+        && server.folder().servers().contains(machine.endpoints())
         && Machines.all(server.client().snapshot()).stream()
             .anyMatch(each -> each.role() == Role.WORKER);
   }

@@ -4,17 +4,19 @@ import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.terminal.Complaint;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Repeats a step on a thread of its own, also after failures. */
-final class Routine implements AutoCloseable {
+public final class Routine implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Routine.class);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  interface Step {
+  /** One round of the work. */
+  public interface Step {
     /** Returns the pause before the next step. */
     Duration run() throws InterruptedException;
   }
@@ -22,36 +24,42 @@ final class Routine implements AutoCloseable {
   private final Semaphore woken = new Semaphore(0);
   private final Thread thread;
   private volatile boolean isClosed;
+  private volatile Optional<String> problem = Optional.empty();
 
   /** {@code purpose} continues the words "cannot" in the log. */
-  Routine(String purpose, Step step) {
+  public Routine(String purpose, Step step) {
     this.thread = Thread.ofVirtual().name(purpose).unstarted(() -> repeat(purpose, step));
   }
 
-  void start() {
+  public void start() {
     thread.start();
   }
 
   /** Ends the present or the next pause. */
-  void wake() {
+  public void wake() {
     woken.release();
+  }
+
+  /** Why the last step has failed; empty if it has not. */
+  Optional<String> problem() {
+    return problem;
   }
 
   private void repeat(String purpose, Step step) {
     Backoff backoff = new Backoff(Duration.ofMillis(250), PATIENCE);
-    String logged = "";
     try {
       while (!isClosed) {
         Duration pause;
         try {
           pause = step.run();
           backoff.reset();
-          logged = "";
+          problem = Optional.empty();
         } catch (RuntimeException e) {
           pause = backoff.next();
-          if (!isClosed && !Complaint.words(e).equals(logged)) {
-            logged = Complaint.words(e);
-            LOG.atWarn().addKeyValue("reason", logged).log("cannot {} yet; trying again", purpose);
+          String why = "cannot %s: %s".formatted(purpose, Complaint.words(e));
+          if (!isClosed && !problem.equals(Optional.of(why))) {
+            problem = Optional.of(why);
+            LOG.atWarn().log("{}; trying again", why);
           }
         }
         boolean _ = woken.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);

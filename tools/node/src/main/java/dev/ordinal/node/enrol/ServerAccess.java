@@ -14,9 +14,13 @@ import dev.ordinal.node.registry.Grants;
 import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Tokens;
+import dev.ordinal.server.data.StoreLineage;
+import dev.ordinal.server.data.Succession;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 
 /** The store and the managers, with the credentials in a server's folder. */
@@ -26,10 +30,13 @@ public final class ServerAccess implements AutoCloseable {
   private final NodeFolder folder;
   private final NodeSettings settings;
   private final ServerCredentials credentials;
+  private final UUID history;
   private final OrdinalClient client;
   private final Supplier<Instances> instances = Suppliers.memoize(this::connectManagers);
 
-  /** Renews the certificates first, if they are due. */
+  /**
+   * Renews the certificates first, if they are due. After a recovery, it forgets the other servers.
+   */
   public ServerAccess(NodeFolder folder) {
     this.folder = folder;
     this.settings = folder.settings();
@@ -39,6 +46,11 @@ public final class ServerAccess implements AutoCloseable {
     }
     this.credentials = new ServerCredentials(folder, settings);
     credentials.renew(Instant.now());
+    this.history = StoreLineage.of(folder.replica()).history();
+    if (Succession.isRecovered(history) && !folder.hasServersOf(history)) {
+      folder.saveServers(List.of(settings.endpoints()));
+      folder.markServersOf(history);
+    }
     this.client =
         OrdinalClient.builder(
                 folder.servers().stream().map(each -> each.address(Port.CLIENTS)).toList())
@@ -75,6 +87,11 @@ public final class ServerAccess implements AutoCloseable {
 
   public OrdinalClient client() {
     return client;
+  }
+
+  /** The history of this server's replica. */
+  public UUID history() {
+    return history;
   }
 
   ClusterKey key() {

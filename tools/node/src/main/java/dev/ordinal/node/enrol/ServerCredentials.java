@@ -1,6 +1,7 @@
 package dev.ordinal.node.enrol;
 
 import dev.ordinal.client.tls.Pem;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.PrivateFiles;
@@ -25,7 +26,7 @@ public final class ServerCredentials {
   private final ClusterKey key;
   private final String machineId;
 
-  ServerCredentials(NodeFolder folder, NodeSettings settings) {
+  public ServerCredentials(NodeFolder folder, NodeSettings settings) {
     this.folder = folder;
     this.settings = settings;
     this.key = ClusterKey.of(folder);
@@ -42,6 +43,19 @@ public final class ServerCredentials {
 
   String adminSecret() {
     return key.adminSecret(settings.name(), machineId);
+  }
+
+  /** Renews what is due. Throws if no certificate of the authority can be valid {@code now}. */
+  public void makeValid(Instant now) {
+    renew(now);
+    var authority = Pem.read(folder.authority()).certificates().getFirst();
+    Instant start = authority.getNotBefore().toInstant();
+    Instant end = authority.getNotAfter().toInstant();
+    if (now.isBefore(start) || now.isAfter(end)) {
+      throw EcsException.client(
+          "the clock is outside the life of the cluster's authority, %s to %s; check it",
+          start, end);
+    }
   }
 
   /** Replaces each certificate, and its key, that has less than half of its life left. */

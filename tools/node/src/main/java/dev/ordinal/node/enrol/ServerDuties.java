@@ -7,8 +7,8 @@ import dev.ordinal.client.Membership;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.common.MachineRows;
 import dev.ordinal.http.HttpListener;
-import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.PrivateFiles;
@@ -16,7 +16,6 @@ import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
-import dev.ordinal.node.registry.Rows;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -46,7 +45,7 @@ final class ServerDuties implements AutoCloseable {
   ServerDuties(ServerAccess server) {
     this.server = server;
     this.listener = JoinHandler.listen(server);
-    this.mirror = server.client().mirror(List.of(Key.of(Rows.PREFIX)));
+    this.mirror = server.client().mirror(List.of(Key.of(MachineRows.PREFIX)));
     var _ =
         mirror.listen(_ -> {
           files.wake();
@@ -60,29 +59,37 @@ final class ServerDuties implements AutoCloseable {
     return member;
   }
 
+  /** Why one of the duties fails now. */
+  Optional<String> problem() {
+    return renewal.problem().or(membership::problem).or(files::problem);
+  }
+
   Map<String, String> adminKey() {
     return Map.of(
         MachineIdentity.ADMIN.of(server.settings().name()), server.credentials().adminSecret());
   }
 
   private Duration renew() {
-    server.credentials().renew(Instant.now());
+    server.credentials().makeValid(Instant.now());
     return Collections.min(
         List.of(PAUSE, server.settings().certificateLife().dividedBy(RENEWAL_CHECKS_A_LIFE)));
   }
 
   private Duration advance() throws InterruptedException {
     Snapshot view = server.client().snapshot();
-    if (!Machines.isFounded(view)) {
+    Membership store = server.client().membership();
+    List<MemberList.Member> members = store.list().members();
+    List<Integer> nodes = members.stream().map(MemberList.Member::node).toList();
+    if (!Machines.isFounded(view)
+        && nodes.equals(List.of(Machines.FOUNDER))
+        && Machines.replicas(view).isEmpty()) {
       found();
       return Duration.ZERO;
     }
     Machine own =
         Machines.named(view, server.settings().name())
             .filter(known -> known.id().equals(server.credentials().machineId()))
-            .orElseThrow(() -> EcsException.client("the cluster does not list this machine"));
-    Membership store = server.client().membership();
-    List<MemberList.Member> members = store.list().members();
+            .orElseThrow(() -> Machines.unlisted(server.settings().name()));
     Optional<MemberList.Member> replica =
         members.stream().filter(each -> each.node() == own.replica()).findAny();
     if (own.joining() && replica.isEmpty()) {
@@ -99,10 +106,27 @@ final class ServerDuties implements AutoCloseable {
     if (own.joining()) {
       finishJoining(own);
     }
+    if (Machines.predate(view, server.history())) {
+      removeLostServers(view, nodes);
+      return SOON;
+    }
     if (Voters.isNext(members, Machines.replicas(view), own.replica())) {
       var _ = store.change(new MemberChange.Promote(own.replica()));
     }
     return replica.filter(Voters::votes).isPresent() ? PAUSE : own.joining() ? SOON : LEARNER_PAUSE;
+  }
+
+  /** A recovery has taken them out of the store. This ends their rights, instances and rows. */
+  private void removeLostServers(ReadView view, List<Integer> members) throws InterruptedException {
+    boolean areGone = true;
+    for (Machine each : Machines.all(view)) {
+      if (each.role() == Role.SERVER && !members.contains(each.replica())) {
+        areGone &= new Removal(server, each).advance(true, false).done();
+      }
+    }
+    if (areGone) {
+      server.machines().markRecovered(server.history());
+    }
   }
 
   private void found() {
@@ -148,7 +172,7 @@ final class ServerDuties implements AutoCloseable {
         .accessKeys(view, Instant.now())
         .forEach((id, secret) -> keys.append(id).append('=').append(secret).append('\n'));
     PrivateFiles.write(server.folder().accessKeys(), keys.toString());
-    List<Endpoints> servers = Machines.serving(view);
+    List<Endpoints> servers = Machines.serving(view, server.history());
     if (!servers.isEmpty()) {
       server.folder().saveServers(Enrolment.preferredFirst(servers, server.settings()));
     }

@@ -29,6 +29,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
             folder.settings().equals(settings) && Formatting.profile(folder.replica()) == profile);
         return;
       }
+      requirePlausible(Instant.now());
       requireFreePorts();
       change.startOver();
       var _ = CertificateFolder.open(folder.keys());
@@ -137,6 +140,16 @@ public record Setup(NodeFolder folder, Applicant machine) {
     }
   }
 
+  /** The authority's life starts now, and no other machine can tell the time yet. */
+  static void requirePlausible(Instant now) {
+    // An early-access build of Java has a date in the future.
+    LocalDate earliest = LocalDate.parse(System.getProperty("java.version.date")).minusYears(1);
+    if (LocalDate.ofInstant(now, ZoneOffset.UTC).isBefore(earliest)) {
+      throw EcsException.client(
+          "the clock shows %s, which is before this program was made; set the clock first", now);
+    }
+  }
+
   /** A server that cannot listen must not get as far as the list of machines. */
   private void requireFreePorts() {
     if (machine.role() == Role.WORKER) {
@@ -175,6 +188,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
     StoreLineage store = given.store();
     Formatting.newcomer(
         folder.replica(), store.cluster(), store.history(), given.replica(), store.profile());
+    folder.markServersOf(store.history());
     completeServer(settings, given.replica(), folder.servers());
   }
 

@@ -48,7 +48,7 @@ public final class FolderChange implements AutoCloseable {
     if (lock.tryLock() == null) {
       lock.close();
       throw new IOException(
-          "another init, join or leave uses %s; wait for it".formatted(folder.dir()));
+          "another init, join, leave or recover uses %s; wait for it".formatted(folder.dir()));
     }
     if (folder.isSetUp()) {
       Files.deleteIfExists(marker(folder));
@@ -95,6 +95,8 @@ public final class FolderChange implements AutoCloseable {
         folder.admin(),
         folder.replicaConfig(),
         folder.serversFile(),
+        folder.historyFile(),
+        folder.removalFile(),
         folder.replica(),
         folder.agent());
   }

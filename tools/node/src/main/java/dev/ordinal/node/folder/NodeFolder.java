@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -149,5 +151,37 @@ public record NodeFolder(Path dir) {
 
   public Path serversFile() {
     return dir.resolve("servers.json");
+  }
+
+  /**
+   * Why this machine is no longer in its cluster. The node does not start while there is a cause.
+   */
+  public Optional<String> removal() {
+    return ifPresent(removalFile());
+  }
+
+  public void saveRemoval(String why) {
+    PrivateFiles.write(removalFile(), why + "\n");
+  }
+
+  Path removalFile() {
+    return dir.resolve("removed");
+  }
+
+  /** Whether {@link #servers} are known to be those of this history of the store. */
+  public boolean hasServersOf(UUID history) {
+    return ifPresent(historyFile()).equals(Optional.of(history.toString()));
+  }
+
+  public void markServersOf(UUID history) {
+    PrivateFiles.write(historyFile(), history + "\n");
+  }
+
+  Path historyFile() {
+    return dir.resolve("servers.history");
+  }
+
+  private static Optional<String> ifPresent(Path file) {
+    return Optional.of(file).filter(Files::exists).map(PrivateFiles::read).map(String::strip);
   }
 }

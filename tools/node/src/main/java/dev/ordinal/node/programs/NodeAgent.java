@@ -42,6 +42,7 @@ final class NodeAgent implements AutoCloseable {
   private final ManagerClient manager;
   private final CountDownLatch ready = new CountDownLatch(1);
   private final Thread thread;
+  private volatile Optional<String> problem = Optional.empty();
 
   NodeAgent(NodeFolder folder, Supplier<List<URI>> managers) throws IOException {
     this.settings = folder.settings();
@@ -59,11 +60,17 @@ final class NodeAgent implements AutoCloseable {
     ready.await();
   }
 
+  /** Why the last agent has ended, until the next can take tasks. */
+  Optional<String> problem() {
+    return problem;
+  }
+
   private void run() {
     Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX);
     try {
       while (true) {
         String why = serve();
+        problem = Optional.of("the agent has ended: " + why);
         LOG.atWarn().addKeyValue("why", why).log("the agent has ended, and starts again");
         Thread.sleep(backoff.next());
       }
@@ -79,6 +86,7 @@ final class NodeAgent implements AutoCloseable {
       while (!agent.awaitReady(PAUSE_MAX)) {
         LOG.atWarn().log("the agent cannot take tasks yet, and keeps trying");
       }
+      problem = Optional.empty();
       ready.countDown();
       return agent.refusal().get();
     } catch (IOException | ExecutionException | RuntimeException failure) {

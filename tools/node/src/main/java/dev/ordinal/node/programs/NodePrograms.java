@@ -3,6 +3,7 @@ package dev.ordinal.node.programs;
 import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.common.GracefulStop;
 import dev.ordinal.console.Console;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.client.AwsEnvironment;
@@ -11,6 +12,7 @@ import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.ClusterKey;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Deque;
@@ -30,6 +32,19 @@ public final class NodePrograms implements AutoCloseable {
   /** The part that started last stops first. */
   private final Deque<Runnable> stops = new ConcurrentLinkedDeque<>();
 
+  private volatile Optional<NodeAgent> agent = Optional.empty();
+
+  /** Throws {@link IllegalArgumentException} for a file that only a person can correct. */
+  public static void check(NodeFolder folder) {
+    NodeSettings settings = folder.settings();
+    var _ = AgentOptions.parse(settings.agentOptions());
+    var _ = folder.servers();
+    var _ = folder.agentKey();
+    if (settings.role() == Role.SERVER) {
+      var _ = ClusterKey.of(folder);
+    }
+  }
+
   /** Gives this process the machine's identity, and begins to keep that current. */
   public NodePrograms(NodeFolder folder) {
     this.folder = folder;
@@ -39,7 +54,12 @@ public final class NodePrograms implements AutoCloseable {
       System.setProperty(Encryption.REQUIRED, "true");
     }
     this.enrolment = Enrolment.start(folder);
-    stops.push(enrolment::close);
+    stops.push(new GracefulStop(enrolment::close));
+  }
+
+  /** What hinders the programs now. They keep trying. */
+  public Optional<String> problem() {
+    return enrolment.problem().or(() -> agent.flatMap(NodeAgent::problem));
   }
 
   /** Completes with a message if this machine is removed from the cluster. */
@@ -62,7 +82,7 @@ public final class NodePrograms implements AutoCloseable {
     }
     if (settings.role() == Role.SERVER) {
       ControlPlane plane = new ControlPlane(manager(), Optional.empty());
-      stops.push(plane::close);
+      stops.push(new GracefulStop(plane::close));
       plane.serveDns(address(Port.DNS));
       Console _ = plane.serveConsole(console());
     }
@@ -73,9 +93,10 @@ public final class NodePrograms implements AutoCloseable {
   }
 
   private NodeAgent startAgent() throws IOException {
-    NodeAgent agent = new NodeAgent(folder, enrolment::managers);
-    stops.push(agent::close);
-    return agent;
+    NodeAgent started = new NodeAgent(folder, enrolment::managers);
+    stops.push(started::close);
+    agent = Optional.of(started);
+    return started;
   }
 
   private Manager.Settings manager() {

@@ -7,9 +7,12 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.server.data.Succession;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +26,8 @@ public record Machines(OrdinalClient client) {
   private static final Rows<Machine> SERVERS = new Rows<>("server", Machine.class);
   private static final Rows<Machine> WORKERS = new Rows<>("worker", Machine.class);
   private static final Rows<Integer> LAST = new Rows<>("last", Integer.class);
+  private static final Rows<UUID> RECOVERED = new Rows<>("recovered", UUID.class);
+  private static final String HISTORY = "history";
   private static final String REPLICA = "replica";
 
   /** The servers, then the workers. */
@@ -34,8 +39,18 @@ public record Machines(OrdinalClient client) {
     return SERVERS.get(view, name).or(() -> WORKERS.get(view, name));
   }
 
-  /** The servers that have finished joining. */
-  public static List<Endpoints> serving(ReadView view) {
+  /** The refusal of a machine that has neither a row nor a {@link Tombstone}. */
+  public static EcsException unlisted(String name) {
+    return EcsException.client(
+        "the cluster does not list %s, and has no record of its removal; see docs/operate/emergencies.md",
+        name);
+  }
+
+  /** The servers that have finished joining; none while the rows {@link #predate} the history. */
+  public static List<Endpoints> serving(ReadView view, UUID history) {
+    if (predate(view, history)) {
+      return List.of();
+    }
     return SERVERS.all(view).stream()
         .filter(each -> !each.joining())
         .map(Machine::endpoints)
@@ -116,13 +131,31 @@ public record Machines(OrdinalClient client) {
                 .ifPresent(known -> SERVERS.put(view, known.name(), known.joined())));
   }
 
-  public void delete(Machine machine) {
+  /** Replaces the row of {@code machine} by a {@link Tombstone}. */
+  public void remove(Machine machine, Instant now) {
+    List<Tombstone> surplus = Tombstone.surplus(client.snapshot());
     Rows.update(
         client,
-        view ->
-            named(view, machine.name())
-                .filter(known -> known.id().equals(machine.id()))
-                .ifPresent(known -> rows(known).delete(view, known.name())));
+        view -> {
+          if (named(view, machine.name())
+              .filter(known -> known.id().equals(machine.id()))
+              .isPresent()) {
+            rows(machine).delete(view, machine.name());
+            surplus.forEach(each -> each.delete(view));
+            new Tombstone(machine, now).put(view);
+          }
+        });
+  }
+
+  /** Whether the rows may still list servers of the history that {@code history} has replaced. */
+  public static boolean predate(ReadView view, UUID history) {
+    return Succession.isRecovered(history)
+        && !RECOVERED.get(view, HISTORY).equals(Optional.of(history));
+  }
+
+  /** Notes that the servers which were lost before {@code history} are removed. */
+  public void markRecovered(UUID history) {
+    Rows.update(client, view -> RECOVERED.put(view, HISTORY, history));
   }
 
   private static Rows<Machine> rows(Machine machine) {

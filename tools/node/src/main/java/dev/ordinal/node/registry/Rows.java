@@ -7,6 +7,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
+import dev.ordinal.common.MachineRows;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.Optional;
@@ -15,16 +16,18 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Records of one kind, as JSON in the store. */
-public record Rows<T>(String kind, Class<T> type) {
-  /** Outside {@code ecs/}, so that a right on clusters does not include it. */
-  public static final String PREFIX = "ecs-nodes/";
-
+record Rows<T>(String kind, Class<T> type) {
   Optional<T> get(ReadView view, String name) {
     return view.get(key(name)).map(this::decode);
   }
 
   List<T> all(ReadView view) {
-    return view.scan(KeyRange.prefix(key(""))).map(this::decode).toList();
+    return under(view, "");
+  }
+
+  /** The records whose names start with {@code prefix}. */
+  List<T> under(ReadView view, String prefix) {
+    return view.scan(KeyRange.prefix(key(prefix))).map(this::decode).toList();
   }
 
   void put(TransactionView view, String name, T value) {
@@ -36,7 +39,7 @@ public record Rows<T>(String kind, Class<T> type) {
   }
 
   private Key key(String name) {
-    return Key.of(PREFIX + kind + "/" + name);
+    return Key.of(MachineRows.PREFIX + kind + "/" + name);
   }
 
   private T decode(Row row) {

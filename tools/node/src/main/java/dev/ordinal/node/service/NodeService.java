@@ -1,6 +1,7 @@
 package dev.ordinal.node.service;
 
 import dev.ordinal.local.Launcher;
+import dev.ordinal.node.folder.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Starts and stops the node of a folder: by systemd if that can run it, else in the background. */
 public final class NodeService {
-  private static final Duration LOOK_PAUSE = Duration.ofMillis(100);
+  private static final Duration LOOK_PAUSE = Duration.ofMillis(250);
   private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(30);
   private static final Duration START_PATIENCE = Duration.ofSeconds(30);
 
@@ -36,15 +38,16 @@ public final class NodeService {
   }
 
   public boolean isRunning() {
-    return !files.all().isEmpty();
+    return !files.holders().all().isEmpty();
   }
 
   /** Starts the node unless it runs, and returns a sentence that says how it runs. */
   public String start() throws IOException, InterruptedException {
-    if (files.replicaFailure().isPresent()) {
+    requireNotRemoved();
+    if (hasFailed()) {
       stop();
     }
-    files.forgetProgramsFailure();
+    files.forgetFailures();
     if (isRunning()) {
       return "The node runs already.";
     }
@@ -58,11 +61,22 @@ public final class NodeService {
           "The node runs in the background. After a reboot, run 'ordinal node start --dir %s'."
               .formatted(dir);
     }
-    if (!await(this::isRunning, START_PATIENCE)) {
+    if (!await(() -> isRunning() || hasFailed(), START_PATIENCE)) {
       throw new IOException(
           "the node has not started; 'ordinal node run --dir %s' shows why".formatted(dir));
     }
     return how;
+  }
+
+  private boolean hasFailed() {
+    return Stream.of(NodeProcess.values()).anyMatch(each -> files.failure(each).isPresent());
+  }
+
+  private void requireNotRemoved() throws IOException {
+    Optional<String> why = new NodeFolder(dir).removal();
+    if (why.isPresent()) {
+      throw new IOException(why.get());
+    }
   }
 
   private void detach() throws IOException {
@@ -88,15 +102,18 @@ public final class NodeService {
       left = left.minus(PROGRESS_PAUSE);
     }
     boolean _ = await(this::isSettled, left);
-    Optional<Long> code = files.replicaFailure();
-    if (code.isPresent()) {
-      throw new IOException(
-          "the replica ended with exit code %d; remove the cause, and run 'ordinal node start'%s"
-              .formatted(code.get(), files.tail(NodeProcess.REPLICA)));
-    }
-    if (files.programsKeepFailing()) {
-      throw new IOException(
-          "the programs cannot start, and keep trying" + files.tail(NodeProcess.PROGRAMS));
+    requireNotRemoved();
+    for (NodeProcess each : NodeProcess.values()) {
+      Optional<String> code = files.failure(each);
+      if (code.isPresent()) {
+        throw new IOException(
+            "the %s ended with exit code %s; remove the cause, and run 'ordinal node start'%s"
+                .formatted(each.label(), code.get(), files.tail(each)));
+      } else if (files.keepsFailing(each)) {
+        throw new IOException(
+            "the %s cannot start, and the node keeps trying%s"
+                .formatted(each.label(), files.tail(each)));
+      }
     }
     if (!files.isReady()) {
       String what =
@@ -110,8 +127,8 @@ public final class NodeService {
 
   private boolean isSettled() {
     return files.isReady()
-        || files.replicaFailure().isPresent()
-        || files.programsKeepFailing()
+        || hasFailed()
+        || Stream.of(NodeProcess.values()).anyMatch(files::keepsFailing)
         || !isRunning();
   }
 
@@ -120,9 +137,9 @@ public final class NodeService {
     if (unit.manages(dir)) {
       unit.stop();
     }
-    for (ProcessHandle process : files.all()) {
+    for (ProcessHandle process : files.holders().all()) {
       boolean _ = process.destroy();
-      if (!await(() -> !files.holdsLock(process), STOP_PATIENCE)) {
+      if (!await(() -> !files.holders().includes(process), STOP_PATIENCE)) {
         throw new IOException(
             "process %d of the node does not end; kill it".formatted(process.pid()));
       }

@@ -9,81 +9,91 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What the supervisor, {@code launcher/node.sh}, records in the folder of a node. */
 public final class RunFiles {
-  /** Every process of the node has the lock open as this file descriptor. */
-  private static final String LOCK_DESCRIPTOR = "9";
+  /** The exit code by which the programs tell the supervisor that no restart can help. */
+  public static final int NEEDS_PERSON = 78;
 
   private static final int TAIL_BYTES = 4_096;
   private static final int TAIL_LINES = 2;
 
   private final Path run;
   private final Path logs;
+  private final LockHolders holders;
 
   public RunFiles(Path dir) {
     this.run = dir.resolve("run");
     this.logs = dir.resolve("logs");
+    this.holders = new LockHolders(run.resolve("lock"));
   }
 
   /** Records that the programs serve. The supervisor takes that back when they end. */
   public void markReady() throws IOException {
-    forgetProgramsFailure();
+    Files.deleteIfExists(retrying(NodeProcess.PROGRAMS));
     Files.writeString(run.resolve("programs.ready"), "");
   }
 
+  /** Whether the programs run, and have finished their start. */
   public boolean isReady() {
-    return process(NodeProcess.PROGRAMS).isPresent() && Files.exists(run.resolve("programs.ready"));
+    return Files.exists(run.resolve("programs.ready")) && process(NodeProcess.PROGRAMS).isPresent();
   }
 
-  public Optional<ProcessHandle> process(NodeProcess which) {
-    return living(which.label());
-  }
-
-  /** The exit code after which the supervisor has given the replica up. */
-  public Optional<Long> replicaFailure() {
-    return number("replica.failed");
-  }
-
-  /** Whether the programs cannot start. The supervisor still tries again. */
-  boolean programsKeepFailing() {
-    return Files.exists(run.resolve("programs.failed"));
-  }
-
-  void forgetProgramsFailure() throws IOException {
-    Files.deleteIfExists(run.resolve("programs.failed"));
-  }
-
-  /** The processes that run, each before those that it would start again. */
-  List<ProcessHandle> all() {
-    Stream<String> kept =
-        Stream.of(NodeProcess.values())
-            .flatMap(each -> Stream.of(each.label() + "-keeper", each.label()));
-    return Stream.concat(Stream.of("supervisor"), kept)
-        .flatMap(name -> living(name).stream())
-        .toList();
-  }
-
-  private Optional<ProcessHandle> living(String name) {
-    return number(name + ".pid").flatMap(ProcessHandle::of).filter(this::holdsLock);
-  }
-
-  /** False for a process that has ended, and for a stranger that got its ID after a reboot. */
-  boolean holdsLock(ProcessHandle process) {
-    try {
-      return Files.isSameFile(
-          Path.of("/proc", Long.toString(process.pid()), "fd", LOCK_DESCRIPTOR),
-          run.resolve("lock"));
-    } catch (IOException gone) {
-      return false;
+  /** Records what hinders the programs now; empty: nothing. */
+  public void saveProblem(Optional<String> problem) throws IOException {
+    if (problem.isEmpty()) {
+      Files.deleteIfExists(problemFile());
+    } else if (!problem.equals(problem())) {
+      Files.writeString(problemFile(), problem.get());
     }
   }
 
-  private Optional<Long> number(String file) {
+  /** On a full disk, its text is empty. */
+  public Optional<String> problem() {
+    return text(problemFile());
+  }
+
+  private Path problemFile() {
+    return run.resolve("programs.problem");
+  }
+
+  public Optional<ProcessHandle> process(NodeProcess which) {
+    return holders.find(which);
+  }
+
+  /** The exit code after which the supervisor has given up. */
+  public Optional<String> failure(NodeProcess which) {
+    return text(failed(which));
+  }
+
+  /** Whether it could not start twice in a row. The supervisor still tries again. */
+  boolean keepsFailing(NodeProcess which) {
+    return Files.exists(retrying(which));
+  }
+
+  void forgetFailures() throws IOException {
+    for (NodeProcess each : NodeProcess.values()) {
+      Files.deleteIfExists(failed(each));
+      Files.deleteIfExists(retrying(each));
+    }
+  }
+
+  private Path failed(NodeProcess which) {
+    return run.resolve(which.label() + ".failed");
+  }
+
+  private Path retrying(NodeProcess which) {
+    return run.resolve(which.label() + ".retrying");
+  }
+
+  LockHolders holders() {
+    return holders;
+  }
+
+  private static Optional<String> text(Path file) {
     try {
-      return Optional.of(Long.parseLong(Files.readString(run.resolve(file)).strip()));
-    } catch (NoSuchFileException | NumberFormatException unwritten) {
+      return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip());
+    } catch (NoSuchFileException unwritten) {
       return Optional.empty();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -95,7 +105,7 @@ public final class RunFiles {
   }
 
   /** The last lines of a log, for a message; empty if there is no log. */
-  String tail(NodeProcess which) throws IOException {
+  public String tail(NodeProcess which) throws IOException {
     try (InputStream in = Files.newInputStream(log(which))) {
       long _ = in.skip(Math.max(0, Files.size(log(which)) - TAIL_BYTES));
       List<String> lines =

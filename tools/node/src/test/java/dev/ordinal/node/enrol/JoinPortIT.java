@@ -13,6 +13,9 @@ import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
 import dev.ordinal.server.config.Profile;
+import dev.ordinal.server.data.Formatting;
+import dev.ordinal.server.data.StoreLineage;
+import dev.ordinal.server.data.UnsafeRecovery;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -26,9 +29,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** What a server does without its store. */
 class JoinPortIT {
@@ -53,6 +58,42 @@ class JoinPortIT {
     assertThat(Pem.read(folder.certificate()).privateKey()).isEqualTo(first);
     credentials.renew(Instant.now().plus(Duration.ofDays(46)));
     assertThat(Pem.read(folder.certificate()).privateKey()).isNotEqualTo(first);
+  }
+
+  @Test
+  void aWrongClockIsNamed() {
+    Instant past = Instant.parse("2001-01-01T00:00:00Z");
+    assertThatThrownBy(() -> Setup.requirePlausible(past)).hasMessageContaining("set the clock");
+    assertThatThrownBy(() -> new ServerCredentials(folder, folder.settings()).makeValid(past))
+        .hasMessageContaining("the clock is outside");
+  }
+
+  @Test
+  void aRecoveredServerForgetsTheOthersAndTheyLearnOfIt(@TempDir Path other) throws Exception {
+    Endpoints elsewhere = new Endpoints("127.0.0.1", Map.of(Port.JOIN, Ports.free(1).getFirst()));
+    NodeFolder lost = new NodeFolder(other);
+    lost.save(
+        new Applicant("b", Role.SERVER, elsewhere, false, List.of(), Map.of())
+            .in("default", new Realm("r", "1"), LIFE));
+    StoreLineage store = StoreLineage.of(folder.replica());
+    Formatting.newcomer(lost.replica(), store.cluster(), store.history(), 2, store.profile());
+    List.of(folder, lost).forEach(each -> each.saveServers(List.of(endpoints, elsewhere)));
+    var _ = new UnsafeRecovery(folder.replica()).run();
+
+    CompletableFuture<String> why = new CompletableFuture<>();
+    try (ServerAccess server = new ServerAccess(folder);
+        var _ = JoinHandler.listen(server);
+        JoinClient client = new JoinClient(folder);
+        var _ = new SuccessorWatch(lost, client, why::complete)) {
+      assertThat(folder.servers()).containsExactly(endpoints);
+      assertThat(why.get()).startsWith("the cluster was recovered at 127.0.0.1, so b was removed");
+    }
+  }
+
+  @Test
+  void anAnswerOfAnOlderServerNamesNoRemoval() {
+    String answer = "{\"known\":false,\"servers\":[]}";
+    assertThat(JsonMapper.shared().readValue(answer, Messages.Servers.class).removedAt()).isEmpty();
   }
 
   @Test

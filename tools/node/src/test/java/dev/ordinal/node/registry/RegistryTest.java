@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.common.MachineRows;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeFolder;
@@ -34,7 +35,7 @@ class RegistryTest {
 
   @BeforeEach
   void empty() {
-    Rows.update(client, view -> view.deleteRange(KeyRange.prefix(Rows.PREFIX)));
+    Rows.update(client, view -> view.deleteRange(KeyRange.prefix(MachineRows.PREFIX)));
   }
 
   private ClusterKey newKey() {
@@ -108,15 +109,33 @@ class RegistryTest {
     ClusterKey key = newKey();
     Machine first = machines.add(server("a", "key", "127.0.0.2"));
     Map<String, String> before = key.accessKeys(client.snapshot(), NOW);
-    machines.delete(first);
+    machines.remove(first, NOW);
     Machine second = machines.add(server("a", "other", "127.0.0.2"));
     machines.markJoined(first);
-    machines.delete(first);
+    machines.remove(first, NOW);
     assertThat(Machines.all(client.snapshot())).containsExactly(second);
     assertThat(second.replica()).isEqualTo(2);
     assertThat(key.accessKeys(client.snapshot(), NOW).values())
         .hasSize(2)
         .doesNotContainAnyElementsOf(before.values());
+  }
+
+  @Test
+  void onlyARemovalLeavesATombstoneAndOnlyForThatMachine() {
+    ClusterKey key = newKey();
+    Machine lost = machines.add(server("a", "key", "127.0.0.2"));
+    empty();
+    Machine removed = machines.add(server("a", "other", "127.0.0.2"));
+    machines.remove(removed, NOW);
+
+    assertThat(
+            Tombstone.find(
+                client.snapshot(), key, "a", key.agentSecret(Role.SERVER, "a", lost.id())))
+        .isEmpty();
+    assertThat(
+            Tombstone.find(
+                client.snapshot(), key, "a", key.agentSecret(Role.SERVER, "a", removed.id())))
+        .contains(new Tombstone(removed, NOW));
   }
 
   @Test

@@ -1,0 +1,108 @@
+package dev.ordinal.node.verb;
+
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.enrol.Messages;
+import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.folder.FolderChange;
+import dev.ordinal.node.folder.NodeDirOption;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.registry.Machines;
+import dev.ordinal.node.service.NodeService;
+import dev.ordinal.server.data.UnsafeRecovery;
+import dev.ordinal.server.wiring.ServerExit;
+import dev.ordinal.terminal.Complaint;
+import dev.ordinal.terminal.Durations;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The verb {@code node recover}. */
+@Command(
+    name = "recover",
+    mixinStandardHelpOptions = true,
+    description =
+        "Makes this server the only one, after most servers are lost for good. Commits that only"
+            + " they had are lost. Without --accept-loss, it stops the node and prints the position"
+            + " of its log.")
+public final class RecoverVerb implements Callable<Integer> {
+  @Mixin private NodeDirOption dir = new NodeDirOption();
+
+  @Option(names = "--accept-loss", description = "Recover, and accept that commits may be lost.")
+  private boolean acceptsLoss;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      defaultValue = "5m",
+      converter = Durations.Converter.class,
+      description = "How long to wait until the node works (default: ${DEFAULT-VALUE}).")
+  private Duration timeout = Duration.ZERO;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    NodeFolder folder = dir.folder();
+    requireLostCluster(folder);
+    NodeService service = new NodeService(folder.dir());
+    try (FolderChange _ = FolderChange.begin(folder)) {
+      service.stop();
+      recoverReplica(folder);
+    }
+    if (!acceptsLoss) {
+      System.out.println(
+          "The node is stopped, and its data is unchanged. Add --accept-loss on the voter with the"
+              + " highest ballot, then the most slots. 'ordinal node start' goes on as before.");
+      return 0;
+    }
+    System.out.println(service.start());
+    service.awaitReady(timeout);
+    try (ServerAccess server = new ServerAccess(folder)) {
+      Waiting.untilDone(
+          timeout,
+          "the node goes on by itself, see 'ordinal node status'",
+          () ->
+              new Messages.Progress(
+                  !Machines.predate(server.client().snapshot(), server.history()), ""));
+    }
+    System.out.printf(
+        "%s is the only server now. 'ordinal node token create --role server' adds others.%n",
+        folder.settings().name());
+    return 0;
+  }
+
+  /** A store that answers has a majority, or was recovered on another server. */
+  private static void requireLostCluster(NodeFolder folder) {
+    Optional<String> removal = folder.removal();
+    if (removal.isPresent()) {
+      throw EcsException.client("%s", removal.get());
+    }
+    try (ServerAccess server = new ServerAccess(folder)) {
+      var _ = server.client().snapshot().order();
+    } catch (OrdinalException failure) {
+      if (failure.kind() != OrdinalException.Kind.REFUSED) {
+        return;
+      }
+    }
+    throw EcsException.client(
+        "the store answers, so it needs no recovery; 'ordinal node remove' removes a lost server");
+  }
+
+  private void recoverReplica(NodeFolder folder) throws IOException {
+    try {
+      UnsafeRecovery recovery = new UnsafeRecovery(folder.replica());
+      System.out.println(recovery.describe());
+      if (acceptsLoss) {
+        System.out.println("the store goes on in history " + recovery.run());
+      }
+    } catch (RuntimeException failure) {
+      if (ServerExit.of(failure).isExplained()) {
+        throw new IOException(Complaint.words(failure), failure);
+      }
+      throw failure;
+    }
+  }
+}
