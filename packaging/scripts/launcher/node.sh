@@ -28,6 +28,9 @@ run_node() {
 
 # add_programs_flags ARGUMENT...: a server runs a manager, schedulers and the console in one JVM, and a worker only an agent.
 add_programs_flags() {
+  local version
+  read -r _ version _ <"$scripts/help.txt"
+  flags+=("-Dordinal.version=${version%:}")
   # glibc keeps the memory that the JIT compiler has freed, unless it is asked for it.
   if [[ $OSTYPE == linux-gnu* ]]; then flags+=(-XX:TrimNativeHeapInterval=30000); fi
   add_flags quick-warm-up

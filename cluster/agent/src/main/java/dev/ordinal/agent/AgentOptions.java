@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -149,16 +150,37 @@ public final class AgentOptions {
       ManagerClient manager, String cluster, Path folder, Map<String, String> defaults)
       throws InterruptedException {
     Agent.Machine machine = machine(cluster, folder, defaults);
+    return new Agent(manager, machine, runtime(folder), identity(folder));
+  }
+
+  private ContainerRuntime runtime(Path folder) {
     boolean hasGpus = !gpus.isEmpty();
     Duration patience = Duration.ofSeconds(stopTimeoutSeconds);
     OutputStore output =
         new OutputStore(folder.resolve("logs"), OutputLimits.ofMib(logContainerMib, logTotalMib));
-    ContainerRuntime runtime =
-        docker
-            ? new DockerRuntime(
-                Optional.ofNullable(network), patience, imagePull, folder, output, hasGpus)
-            : new ProcessRuntime(folder.resolve("tasks"), patience, output, hasGpus);
-    return new Agent(manager, machine, runtime, identity(folder));
+    return docker
+        ? new DockerRuntime(
+            Optional.ofNullable(network), patience, imagePull, folder, output, hasGpus)
+        : new ProcessRuntime(folder.resolve("tasks"), patience, output, hasGpus);
+  }
+
+  public boolean usesDocker() {
+    return docker;
+  }
+
+  /**
+   * Kills and deletes the tasks that the stopped agent of {@code folder} has left. It knows them by
+   * their output, because other agents may share the engine. It waits until the engine answers.
+   */
+  public void evictTasks(Path folder) throws InterruptedException {
+    try (ContainerRuntime runtime = runtime(folder)) {
+      Set<String> own = runtime.output().tasks();
+      for (String arn : own.isEmpty() ? own : runtime.keptTasks()) {
+        if (own.contains(arn.substring(arn.lastIndexOf('/') + 1))) {
+          runtime.evict(arn);
+        }
+      }
+    }
   }
 
   private static Identity identity(Path folder) {

@@ -22,6 +22,8 @@ class DebianUpgradeTest {
     String postinst =
         Files.readString(Page.PROJECT.resolve("packaging/release/debian/control/postinst"))
             .replace("/run/systemd/system", folder.toString())
+            .replace("/etc/systemd/system", folder.toString())
+            .replace("/var/lib/ordinal-node/run", folder.toString())
             .replace("/var/lib/ordinal", folder.toString());
     Files.writeString(folder.resolve("postinst"), postinst);
     Files.createFile(folder.resolve("events"));
@@ -37,6 +39,8 @@ class DebianUpgradeTest {
           *--state=failed*) cat failed 2>/dev/null ;;
           is-active*ordinal-node*) [ -e node.runs ] ;;
           is-active*) [ ! -e "$3.ends" ] ;;
+          is-enabled*) echo enabled ;;
+          --quiet*) echo "$2 $3" >>events ;;
           *) exit 64 ;;
         esac
         """);
@@ -44,6 +48,7 @@ class DebianUpgradeTest {
     script(
         "ordinal",
         """
+        if [ "$2" = prepare-stop ]; then [ ! -e node.needed ]; exit; fi
         if [ "$1" = node ]; then name=node; else name=$(basename "$3" .conf); fi
         [ -e "$name.asked" ] || { touch "$name.asked"; exit 1; }
         [ ! -e "$name.hangs" ] || { echo 'no leader is known'; exit 1; }
@@ -82,6 +87,30 @@ class DebianUpgradeTest {
 
     Files.createFile(folder.resolve("node.hangs"));
     assertThat(upgrade(1)).contains("ordinal-node.service is not ready", "no leader is known");
+  }
+
+  @Test
+  void aServerThatTheMajorityNeedsKeepsRunning() throws Exception {
+    Files.createFile(folder.resolve("node.runs"));
+    Files.createFile(folder.resolve("node.needed"));
+    assertThat(upgrade(1)).contains("could stop the store", "dpkg --configure ordinal");
+    assertThat(events()).noneMatch(event -> event.contains("node"));
+  }
+
+  @Test
+  void theUnitOfAnArchiveGivesWay() throws Exception {
+    Path unit = Files.writeString(folder.resolve("ordinal-node.service"), "ExecStart=\"/opt/o\"\n");
+    upgrade(0);
+    assertThat(unit).doesNotExist();
+    assertThat(events()).startsWith("disable ordinal-node.service", "enable ordinal-node.service");
+  }
+
+  @Test
+  void aNodeThatStoppedWithTheRemovalOfThePackageStartsOnce() throws Exception {
+    Files.createFile(folder.resolve("uninstalled"));
+    upgrade(0);
+    upgrade(0);
+    assertThat(events()).containsOnlyOnce("start ordinal-node.service");
   }
 
   @Test

@@ -45,7 +45,9 @@ class MachinesIT {
       await().until(() -> Instant.now().isAfter(expired.expiry()));
       assertThat(worker.run(1, JOIN + expired.text())).contains("expired at");
 
-      assertThat(worker.run(command(printed, "worker"))).contains("w1 is ready at 10.0.0.2");
+      assertThat(worker.run(command(printed, "worker")))
+          .contains("w1 is ready at 10.0.0.2", "plain processes");
+      assertThat(printed).contains(token.text() + " -- --docker");
       assertThat(worker.run("ls w1/keys").lines())
           .containsExactly("agent.key", "ca.pem", "machine.key");
       assertThat(worker.run("ordinal node leave")).contains("removed the worker w1");
@@ -246,6 +248,44 @@ class MachinesIT {
     }
   }
 
+  @Test
+  @Tag("long")
+  void machinesGetNewAddressesAndServersStopInTurn() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer s2 = lan.add("s2");
+      Computer s3 = lan.add("s3");
+      Computer w1 = lan.add("w1");
+      s1.run("printf '127.0.1.1 s1\\n10.0.0.1 api\\n' >hosts; mount --bind hosts /etc/hosts");
+      assertThat(s1.run(1, "ordinal node init --address s1")).contains("loopback");
+      String printed = s1.run(INIT + " --listen 0.0.0.0 --tls-name api");
+      s1.asAdmin("AWS_ENDPOINT_URL=https://api:7500 aws ecs list-clusters");
+      s2.run(command(printed, "server") + SMALL);
+      s3.run(command(printed, "server") + SMALL);
+      w1.run(command(printed, "worker"));
+
+      String renumber = "ip address flush dev eth0; ip address add dev eth0 ";
+      w1.run(renumber + "10.0.0.44/24");
+      s2.run(renumber + "10.0.0.22/24; " + advice("ordinal node address"));
+      eventually(() ->
+          assertThat(s3.run("ordinal node list"))
+              .contains("10.0.0.22", "10.0.0.44")
+              .doesNotContain("not ready", "Upgrade"));
+      eventually(() -> assertThat(w1.file("servers.json")).content().contains("10.0.0.22"));
+      eventually(() ->
+          assertThat(s3.asAdmin("aws ecs list-attributes --target-type container-instance"))
+              .contains("10.0.0.44"));
+
+      String prepare = "ordinal node prepare-stop";
+      s1.run(prepare);
+      assertThat(s3.run(1, prepare + " --timeout 1s")).contains("the restart of s1");
+      s1.switchOff();
+      eventually(
+          () -> assertThat(s3.run(1, prepare + " --timeout 1s")).contains("the majority needs s3"));
+      s3.asAdmin("ordinal put a 1");
+    }
+  }
+
   /** The command with this {@code start} on the page "When things go wrong". */
   private static String advice(String start) {
     return Page.read(Page.PROJECT.resolve("docs/operate/emergencies.md")).blocks().stream()
@@ -255,9 +295,14 @@ class MachinesIT {
         .orElseThrow();
   }
 
-  /** The command that {@code printed} gives for a machine in this role. */
+  /** The command that {@code printed} gives for a machine in this role, without Docker. */
   private static String command(String printed, String role) {
-    return printed.lines().filter(line -> line.contains("--token " + role)).findAny().orElseThrow();
+    return printed
+        .lines()
+        .filter(line -> line.contains("--token " + role))
+        .findAny()
+        .orElseThrow()
+        .replace(" -- --docker", "");
   }
 
   private static JoinToken token(String command) {

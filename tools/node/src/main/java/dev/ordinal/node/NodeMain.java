@@ -2,10 +2,12 @@ package dev.ordinal.node;
 
 import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.node.verb.AddressVerb;
 import dev.ordinal.node.verb.InitVerb;
 import dev.ordinal.node.verb.JoinVerb;
 import dev.ordinal.node.verb.LeaveVerb;
 import dev.ordinal.node.verb.ListVerb;
+import dev.ordinal.node.verb.PrepareStopVerb;
 import dev.ordinal.node.verb.ProfileVerbs;
 import dev.ordinal.node.verb.RecoverVerb;
 import dev.ordinal.node.verb.RemoveVerb;
@@ -30,9 +32,11 @@ import picocli.CommandLine.Command;
       ProfileVerbs.class,
       LeaveVerb.class,
       RemoveVerb.class,
+      AddressVerb.class,
       RecoverVerb.class,
       ServiceVerbs.Status.class,
       ServiceVerbs.Start.class,
+      PrepareStopVerb.class,
       ServiceVerbs.Stop.class,
       ServiceVerbs.Run.class,
       ServiceVerbs.Renew.class,

@@ -250,6 +250,20 @@ class NodeServiceIT {
   }
 
   @Test
+  void theUnitOfThePackageReplacesThatOfTheArchiveButNotOneOfTheOperator() throws Exception {
+    Path file = root.resolve("etc/systemd/system").resolve(SystemdUnit.NAME);
+    unit.enable(launcher);
+    Files.createFile(
+        Files.createDirectories(root.resolve("usr/lib/systemd/system")).resolve(SystemdUnit.NAME));
+    unit.enable(launcher);
+    assertThat(file).doesNotExist();
+
+    Files.writeString(file, "[Service]\nExecStart=/usr/bin/ordinal node run\n");
+    unit.enable(launcher);
+    assertThat(file).exists();
+  }
+
+  @Test
   void theUnitOfThePackageIsOnlyEnabled() throws Exception {
     Files.createFile(
         Files.createDirectories(root.resolve("usr/lib/systemd/system")).resolve(SystemdUnit.NAME));

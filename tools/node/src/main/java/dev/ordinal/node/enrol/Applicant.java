@@ -2,6 +2,7 @@ package dev.ordinal.node.enrol;
 
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Networking;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Role;
 import java.time.Duration;
@@ -18,6 +19,7 @@ public record Applicant(
     String name,
     Role role,
     Endpoints endpoints,
+    Networking networking,
     boolean agent,
     List<String> agentOptions,
     Map<String, String> replicaSettings) {
@@ -30,6 +32,7 @@ public record Applicant(
           "the node itself sets %s; leave them out of --replica"
               .formatted(String.join(", ", FIXED)));
     }
+    networking.requireFor(role);
     NodeSettings.requireName(name);
     agentOptions = List.copyOf(agentOptions);
     replicaSettings = Map.copyOf(replicaSettings);
@@ -37,6 +40,6 @@ public record Applicant(
 
   NodeSettings in(String cluster, Realm realm, Duration certificateLife) {
     return new NodeSettings(
-        name, role, endpoints, cluster, realm, certificateLife, agent, agentOptions);
+        name, role, endpoints, networking, cluster, realm, certificateLife, agent, agentOptions);
   }
 }

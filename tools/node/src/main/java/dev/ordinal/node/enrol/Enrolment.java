@@ -5,6 +5,7 @@ import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,18 +21,27 @@ public final class Enrolment implements AutoCloseable {
   /** The time between two questions for the present servers. */
   static final Duration PAUSE = Duration.ofSeconds(10);
 
+  /** The launcher sets it. */
+  private static final String VERSION = System.getProperty("ordinal.version", "0");
+
   private final NodeFolder folder;
   private final NodeSettings settings;
   private final Optional<ServerDuties> duties;
   private final Optional<SuccessorWatch> successors;
   private final JoinClient client;
   private final Routine checkIn = new Routine("ask for the servers", this::checkIn);
+  private final Routine announcement = new Routine("announce this machine", this::announce);
   private final CompletableFuture<String> removal = new CompletableFuture<>();
   private volatile List<Endpoints> servers;
+  private String host;
+
+  /** The host that the servers were last told; only {@link #announce} uses it. */
+  private String announced = "";
 
   private Enrolment(NodeFolder folder) {
     this.folder = folder;
     this.settings = folder.settings();
+    this.host = settings.endpoints().host();
     this.client = new JoinClient(folder);
     this.duties =
         settings.role() == Role.SERVER
@@ -46,6 +56,7 @@ public final class Enrolment implements AutoCloseable {
   public static Enrolment start(NodeFolder folder) {
     Enrolment enrolment = new Enrolment(folder);
     enrolment.checkIn.start();
+    enrolment.announcement.start();
     return enrolment;
   }
 
@@ -59,6 +70,25 @@ public final class Enrolment implements AutoCloseable {
   /** What fails now. A server needs no answer from the join ports of the others. */
   public Optional<String> problem() {
     return duties.map(ServerDuties::problem).orElseGet(checkIn::problem);
+  }
+
+  /** The host that this machine publishes now. */
+  public synchronized String host() {
+    try {
+      host = OwnAddress.published(settings, servers);
+    } catch (IOException noRoute) {
+      // The last one may come back.
+    }
+    return host;
+  }
+
+  private Duration announce() throws InterruptedException {
+    String present = host();
+    if (!present.equals(announced)) {
+      client.announce(withOwn().toList(), settings.name(), present, VERSION);
+      announced = present;
+    }
+    return PAUSE;
   }
 
   /** The addresses of the replicas. */
@@ -123,6 +153,7 @@ public final class Enrolment implements AutoCloseable {
   @Override
   public void close() {
     checkIn.close();
+    announcement.close();
     successors.ifPresent(SuccessorWatch::close);
     client.close();
     duties.ifPresent(ServerDuties::close);

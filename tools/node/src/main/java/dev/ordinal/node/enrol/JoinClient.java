@@ -103,6 +103,16 @@ public final class JoinClient implements AutoCloseable {
     return answer.known() ? Optional.of(answer.servers()) : Optional.empty();
   }
 
+  void announce(List<Endpoints> servers, String ownName, String host, String version)
+      throws InterruptedException {
+    var _ =
+        call(
+            addresses(servers),
+            Messages.ANNOUNCE,
+            new Messages.Announce(caller(ownName), host, version),
+            Messages.Progress.class);
+  }
+
   /** The history of that server's replica; empty if the server is down, or runs 0.4.0. */
   Optional<UUID> history(Endpoints server) throws InterruptedException {
     try {

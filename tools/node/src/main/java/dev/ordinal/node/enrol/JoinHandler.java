@@ -8,7 +8,6 @@ import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.http.HttpLimits;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.Port;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -17,7 +16,6 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -47,11 +45,10 @@ final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   }
 
   static HttpListener listen(ServerAccess server) {
-    Endpoints own = server.settings().endpoints();
     TlsCredentials credentials = new TlsCredentials(TlsSettings.of(server.folder().certificate()));
     JoinService service = new JoinService(server);
     return HttpListener.start(
-        new InetSocketAddress(own.host(), own.port(Port.JOIN)),
+        server.settings().socket(Port.JOIN),
         new HttpTls(new Encryption(credentials, false))::guard,
         LIMITS,
         workers -> () -> new JoinHandler(service, workers));
@@ -81,6 +78,7 @@ final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         case Messages.JOIN -> json(service.join(parse(body, Messages.Join.class)));
         case Messages.SERVERS -> json(service.servers(parse(body, Messages.Caller.class)));
         case Messages.HISTORY -> json(service.history());
+        case Messages.ANNOUNCE -> json(service.announce(parse(body, Messages.Announce.class)));
         case Messages.REMOVE -> json(service.remove(parse(body, Messages.Remove.class)));
         default ->
             HttpListener.text(HttpResponseStatus.NOT_FOUND, "this port serves 'ordinal node join'");

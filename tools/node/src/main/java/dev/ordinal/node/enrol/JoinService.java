@@ -14,6 +14,7 @@ import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Tokens;
 import dev.ordinal.node.registry.Tombstone;
+import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.server.data.StoreLineage;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,6 +139,22 @@ final class JoinService {
   private List<Endpoints> serving(ReadView view) {
     List<Endpoints> joined = Machines.serving(view, server.history());
     return joined.isEmpty() ? List.of(server.settings().endpoints()) : joined;
+  }
+
+  Messages.Progress announce(Messages.Announce request) {
+    Machine machine =
+        identify(server.client().snapshot(), request.caller())
+            .orElseThrow(() -> Machines.unlisted(request.caller().name()));
+    if (!machine.endpoints().host().equals(request.host())) {
+      server.machines().move(machine, request.host());
+      AUDIT
+          .atInfo()
+          .addKeyValue("machine", machine.name())
+          .addKeyValue("address", request.host())
+          .log("a machine has a new address");
+    }
+    new Upgrades(server.client()).started(machine.name(), request.version());
+    return new Messages.Progress(true, "");
   }
 
   Messages.Progress remove(Messages.Remove request) throws InterruptedException {

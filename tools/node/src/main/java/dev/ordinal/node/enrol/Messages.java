@@ -18,6 +18,7 @@ public final class Messages {
   static final String JOIN = "/v1/join";
   static final String SERVERS = "/v1/servers";
   static final String HISTORY = "/v1/history";
+  static final String ANNOUNCE = "/v1/announce";
   static final String REMOVE = "/v1/remove";
 
   private Messages() {}
@@ -49,12 +50,15 @@ public final class Messages {
    */
   record Servers(boolean known, List<Endpoints> servers, Optional<Instant> removedAt) {}
 
+  /** What a machine says of itself at its start, and when its address changes. */
+  record Announce(Caller caller, String host, String version) {}
+
   /** The history of a server's replica. A server tells it also while the store is down. */
   record History(UUID id) {}
 
   /** A request for the next step of a removal; {@code force} stops the machine's tasks. */
   record Remove(Caller caller, String name, boolean force) {}
 
-  /** The state of a removal, with a sentence for the user. */
+  /** The state of a change, with a sentence for the user. */
   public record Progress(boolean done, String text) {}
 }

@@ -14,6 +14,7 @@ import dev.ordinal.server.certificate.CertificateSubject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -58,23 +59,22 @@ public final class ServerCredentials {
     }
   }
 
-  /** Replaces each certificate, and its key, that has less than half of its life left. */
+  /** Replaces each certificate, and its key, that has other names or half of its life left. */
   void renew(Instant now) {
     String name = settings.name();
-    renew(
-        now,
-        folder.certificate(),
-        new CertificateSubject.Node(
-            List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host())));
-    renew(
-        now,
-        new ProfileFolder(folder.admin()).certificate(),
-        new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)));
-  }
-
-  private void renew(Instant now, Path file, CertificateSubject subject) {
-    if (isDue(now, file)) {
-      issue(subject, settings.certificateLife(), file);
+    List<String> hosts =
+        new ArrayList<>(List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host()));
+    hosts.addAll(settings.networking().tlsNames());
+    if (isDue(now, folder.certificate()) || !folder.isCertifiedFor(hosts)) {
+      issue(new CertificateSubject.Node(hosts), settings.certificateLife(), folder.certificate());
+      folder.markCertifiedFor(hosts);
+    }
+    Path admin = new ProfileFolder(folder.admin()).certificate();
+    if (isDue(now, admin)) {
+      issue(
+          new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)),
+          settings.certificateLife(),
+          admin);
     }
   }
 

@@ -173,7 +173,12 @@ final class ServerDuties implements AutoCloseable {
         .forEach((id, secret) -> keys.append(id).append('=').append(secret).append('\n'));
     PrivateFiles.write(server.folder().accessKeys(), keys.toString());
     List<Endpoints> servers = Machines.serving(view, server.history());
-    if (!servers.isEmpty()) {
+    // Until its new address is announced, a server must not go back to dialling its old one.
+    boolean hasMoved =
+        Machines.named(view, server.settings().name())
+            .filter(own -> !own.endpoints().host().equals(server.settings().endpoints().host()))
+            .isPresent();
+    if (!servers.isEmpty() && !hasMoved) {
       server.folder().saveServers(Enrolment.preferredFirst(servers, server.settings()));
     }
     server.credentials().writeAdminProfile();

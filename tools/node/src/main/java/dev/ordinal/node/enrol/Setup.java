@@ -22,10 +22,7 @@ import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.AdminNomination;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.StoreLineage;
-import dev.ordinal.terminal.Complaint;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +48,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
         return;
       }
       requirePlausible(Instant.now());
-      requireFreePorts();
+      requireAddresses();
       change.startOver();
       var _ = CertificateFolder.open(folder.keys());
       var _ = Keyring.create(folder.secretKey());
@@ -65,7 +62,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
           folder.replica(),
           UUID.randomUUID(),
           Machines.FOUNDER,
-          Members.parse(Machines.FOUNDER + "=" + replicaAddress()),
+          Members.parse(Machines.FOUNDER + "=" + machine.endpoints().replicaAddress()),
           profile);
       new AdminNomination(MachineIdentity.SERVER.of(machine.name()), true)
           .leaveIn(folder.replica());
@@ -81,7 +78,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
         rejoin(servers, token);
         return;
       }
-      requireFreePorts();
+      requireAddresses();
       change.startOver();
       PrivateFiles.write(folder.authority(), JoinClient.authority(servers, token));
       Messages.Welcome welcome;
@@ -151,20 +148,10 @@ public record Setup(NodeFolder folder, Applicant machine) {
   }
 
   /** A server that cannot listen must not get as far as the list of machines. */
-  private void requireFreePorts() {
-    if (machine.role() == Role.WORKER) {
-      return;
-    }
-    Endpoints own = machine.endpoints();
-    for (Port port : Port.values()) {
-      try (ServerSocket probe = new ServerSocket()) {
-        probe.bind(new InetSocketAddress(own.host(), own.port(port)));
-      } catch (IOException e) {
-        throw EcsException.client(
-            "cannot listen at %s: %s; give an --address of this machine, or another --port"
-                + " %s=NUMBER",
-            own.address(port), Complaint.words(e), port);
-      }
+  private void requireAddresses() {
+    OwnAddress.refuseHiddenLoopback(machine.endpoints().host());
+    if (machine.role() == Role.SERVER) {
+      OwnAddress.requireFreePorts(machine.endpoints(), machine.networking());
     }
   }
 
@@ -199,13 +186,12 @@ public record Setup(NodeFolder folder, Applicant machine) {
     Map<String, String> replica = new LinkedHashMap<>();
     replica.put("dir", folder.replica().toString());
     replica.put("node", Integer.toString(number));
-    replica.put("address", replicaAddress());
+    replica.putAll(AddressChange.ofReplica(settings));
     if (!seeds.isEmpty()) {
       replica.put(
           "join",
           seeds.stream().map(each -> each.address(Port.PEERS)).collect(Collectors.joining(",")));
     }
-    replica.put("listen-metrics", machine.endpoints().address(Port.METRICS));
     replica.put("tls-cert", folder.certificate().toString());
     replica.put("require-tls", "true");
     replica.putAll(new TreeMap<>(machine.replicaSettings()));
@@ -216,11 +202,5 @@ public record Setup(NodeFolder folder, Applicant machine) {
     return settings.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue().replace("\\", "\\\\"))
         .toList();
-  }
-
-  private String replicaAddress() {
-    return machine.endpoints().address(Port.PEERS)
-        + "/"
-        + machine.endpoints().address(Port.CLIENTS);
   }
 }

@@ -32,6 +32,21 @@ public final class Voters {
         : new MemberChange.Remove(node);
   }
 
+  /**
+   * The voters that are not ready, if a stop of {@code node} would leave no majority. Of fewer than
+   * three voters each stop does, so that alone is no reason to wait.
+   */
+  public static List<Integer> awaitedBy(List<MemberList.Member> members, int leader, int node) {
+    List<MemberList.Member> voters = members.stream().filter(Voters::votes).toList();
+    List<MemberList.Member> others = voters.stream().filter(each -> each.node() != node).toList();
+    List<Integer> absent =
+        others.stream()
+            .filter(each -> each.node() != leader && !isReady(each))
+            .map(MemberList.Member::node)
+            .toList();
+    return others.size() - absent.size() > voters.size() / 2 ? List.of() : absent;
+  }
+
   private static List<Integer> candidates(List<MemberList.Member> members, Set<Integer> servers) {
     return members.stream()
         .filter(each -> !votes(each) && isReady(each))

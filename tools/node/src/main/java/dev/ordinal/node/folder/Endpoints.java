@@ -18,17 +18,21 @@ public record Endpoints(String host, Map<Port, Integer> ports) {
 
   public Endpoints {
     ports = Map.copyOf(ports);
-    if (!isDiallable(host)) {
-      throw new IllegalArgumentException(
-          "'%s' is no address of a machine; give an IP address or a host name, without a port"
-              .formatted(Printable.of(host)));
-    }
+    requireHost(host);
     ports.forEach((port, number) -> {
       if (number < 1 || number > PORT_MAX) {
         throw new IllegalArgumentException(
             "the port '%s' must be from 1 to %d, not %d".formatted(port, PORT_MAX, number));
       }
     });
+  }
+
+  static void requireHost(String host) {
+    if (!isDiallable(host)) {
+      throw new IllegalArgumentException(
+          "'%s' is no address of a machine; give an IP address or a host name, without a port"
+              .formatted(Printable.of(host)));
+    }
   }
 
   private static boolean isDiallable(String host) {
@@ -38,6 +42,11 @@ public record Endpoints(String host, Map<Port, Integer> ports) {
             : InternetDomainName.isValid(host));
   }
 
+  /** The same ports at another host. */
+  public Endpoints at(String other) {
+    return new Endpoints(other, ports);
+  }
+
   public int port(Port port) {
     return ports.getOrDefault(port, port.usual());
   }
@@ -45,6 +54,11 @@ public record Endpoints(String host, Map<Port, Integer> ports) {
   /** Returns {@code HOST:PORT}. */
   public String address(Port port) {
     return HostAndPort.fromParts(host, port(port)).toString();
+  }
+
+  /** Returns {@code PEERS/CLIENTS}, as the store names a member. */
+  public String replicaAddress() {
+    return address(Port.PEERS) + "/" + address(Port.CLIENTS);
   }
 
   public URI url(Port port) {

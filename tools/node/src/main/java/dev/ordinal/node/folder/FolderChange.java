@@ -47,8 +47,7 @@ public final class FolderChange implements AutoCloseable {
             StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
       lock.close();
-      throw new IOException(
-          "another init, join, leave or recover uses %s; wait for it".formatted(folder.dir()));
+      throw new IOException("another command changes %s; wait for it".formatted(folder.dir()));
     }
     if (folder.isSetUp()) {
       Files.deleteIfExists(marker(folder));

@@ -93,6 +93,19 @@ public record NodeFolder(Path dir) {
     return keys().resolve("server.pem");
   }
 
+  /** Whether {@link #certificate} was made for exactly these hosts. */
+  public boolean isCertifiedFor(List<String> hosts) {
+    return ifPresent(namesFile()).equals(Optional.of(String.join("\n", hosts)));
+  }
+
+  public void markCertifiedFor(List<String> hosts) {
+    PrivateFiles.write(namesFile(), String.join("\n", hosts) + "\n");
+  }
+
+  private Path namesFile() {
+    return keys().resolve("server.names");
+  }
+
   /** A server's key file for the secrets of tasks. */
   public Path secretKey() {
     return keys().resolve("secret.key");

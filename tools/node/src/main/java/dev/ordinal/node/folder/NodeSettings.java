@@ -2,6 +2,7 @@ package dev.ordinal.node.folder;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.Realm;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,6 +19,7 @@ public record NodeSettings(
     String name,
     Role role,
     Endpoints endpoints,
+    Networking networking,
     String cluster,
     Realm realm,
     Duration certificateLife,
@@ -28,12 +30,33 @@ public record NodeSettings(
 
   public NodeSettings {
     requireName(name);
+    networking.requireFor(role);
     requireCluster(cluster);
     requireLife(certificateLife);
     agentOptions = List.copyOf(agentOptions);
     if (!agent && role == Role.WORKER) {
       throw new IllegalArgumentException("a worker needs its agent; set agent=true");
     }
+  }
+
+  /** The same machine with other addresses. */
+  public NodeSettings at(String host, Networking other) {
+    return new NodeSettings(
+        name,
+        role,
+        endpoints.at(host),
+        other,
+        cluster,
+        realm,
+        certificateLife,
+        agent,
+        agentOptions);
+  }
+
+  /** Where a server listens. */
+  public InetSocketAddress socket(Port port) {
+    return new InetSocketAddress(
+        networking.listener(endpoints, port).getHost(), endpoints.port(port));
   }
 
   /** Refuses a name that cannot be part of a DNS label, an identity and a file's name. */

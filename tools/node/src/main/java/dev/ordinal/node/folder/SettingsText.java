@@ -17,9 +17,13 @@ import java.util.stream.Stream;
 /** The form of {@link NodeSettings} in a file: one {@code KEY=VALUE} a line. */
 final class SettingsText {
   private static final String AGENT_OPTION = "agent-option";
+  private static final String TLS_NAME = "tls-name";
+  private static final String LISTEN = "listen";
+  private static final String FOLLOW_ROUTE = "follow-route";
 
   private final Map<String, String> unread = new TreeMap<>();
   private final List<String> agentOptions = new ArrayList<>();
+  private final List<String> tlsNames = new ArrayList<>();
 
   private SettingsText() {}
 
@@ -30,13 +34,19 @@ final class SettingsText {
     lines.add("# The cluster knows this machine by these. To change them, leave and join again.");
     lines.add("name=" + settings.name());
     lines.add("role=" + settings.role());
-    lines.add("address=" + settings.endpoints().host());
     new TreeMap<>(settings.endpoints().ports())
         .forEach((port, number) -> lines.add("port." + port + "=" + number));
     lines.add("cluster=" + settings.cluster());
     lines.add("region=" + settings.realm().region());
     lines.add("account=" + settings.realm().account());
+    lines.add("# 'ordinal node address' changes these.");
+    lines.add("address=" + settings.endpoints().host());
+    settings.networking().listen().ifPresent(address -> lines.add(LISTEN + "=" + address));
     lines.add("# A change of these takes effect at the next start.");
+    settings.networking().tlsNames().forEach(name -> lines.add(TLS_NAME + "=" + name));
+    if (settings.networking().followsRoute()) {
+      lines.add(FOLLOW_ROUTE + "=true");
+    }
     lines.add("certificate-life=" + (isDays ? life.toDays() + "d" : life.toSeconds() + "s"));
     lines.add("agent=" + settings.agent());
     lines.add("# One argument of the agent a line, such as agent-option=--cpu=2048");
@@ -59,6 +69,8 @@ final class SettingsText {
       throw new IllegalArgumentException("'%s' is not KEY=VALUE".formatted(Printable.of(line)));
     } else if (sides[0].equals(AGENT_OPTION)) {
       agentOptions.add(sides[1]);
+    } else if (sides[0].equals(TLS_NAME)) {
+      tlsNames.add(sides[1]);
     } else if (unread.put(sides[0], sides[1]) != null) {
       throw new IllegalArgumentException("'%s' is set twice".formatted(Printable.of(sides[0])));
     }
@@ -78,6 +90,10 @@ final class SettingsText {
             take("name"),
             either("role", Role.SERVER, Role.WORKER),
             new Endpoints(take("address"), ports),
+            new Networking(
+                Optional.ofNullable(unread.remove(LISTEN)),
+                tlsNames,
+                unread.containsKey(FOLLOW_ROUTE) && either(FOLLOW_ROUTE, true, false)),
             take("cluster"),
             new Realm(take("region"), take("account")),
             take("certificate-life", "a duration such as 90d", Durations::parse),

@@ -6,27 +6,27 @@ import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.Backoff;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.program.Signer;
+import dev.ordinal.node.enrol.Enrolment;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.services.plan.Traffic;
 import dev.ordinal.terminal.Complaint;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +35,10 @@ final class NodeAgent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
   private static final Duration PAUSE_MIN = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
+  private static final Duration ADDRESS_LOOK = Duration.ofSeconds(5);
 
   private final NodeSettings settings;
+  private final Enrolment enrolment;
   private final AgentOptions options;
   private final Path data;
   private final ManagerClient manager;
@@ -44,14 +46,15 @@ final class NodeAgent implements AutoCloseable {
   private final Thread thread;
   private volatile Optional<String> problem = Optional.empty();
 
-  NodeAgent(NodeFolder folder, Supplier<List<URI>> managers) throws IOException {
+  NodeAgent(NodeFolder folder, Enrolment enrolment) throws IOException {
+    this.enrolment = enrolment;
     this.settings = folder.settings();
     this.options = AgentOptions.parse(settings.agentOptions());
     this.data = Files.createDirectories(folder.agent());
     Optional<Signer> signer =
         AwsEnvironment.ofProcess().signer(folder.agentKey(), settings.realm().region());
     HttpClient http = HttpTls.client(TlsSettings.of(null, null, folder.authority()));
-    this.manager = new ManagerClient(http, managers, signer);
+    this.manager = new ManagerClient(http, enrolment::managers, signer);
     this.thread = Thread.ofPlatform().name("node-agent").start(this::run);
   }
 
@@ -81,25 +84,32 @@ final class NodeAgent implements AutoCloseable {
 
   /** Runs one agent until it fails, and returns the cause. */
   private String serve() throws InterruptedException {
-    try (Agent agent = options.agent(manager, settings.cluster(), data, address())) {
+    String host = enrolment.host();
+    try (Agent agent = options.agent(manager, settings.cluster(), data, address(host))) {
       agent.start();
       while (!agent.awaitReady(PAUSE_MAX)) {
         LOG.atWarn().log("the agent cannot take tasks yet, and keeps trying");
       }
       problem = Optional.empty();
       ready.countDown();
-      return agent.refusal().get();
+      CompletableFuture<String> refusal = agent.refusal();
+      while (!Host.system().await(refusal, ADDRESS_LOOK)) {
+        if (!enrolment.host().equals(host)) {
+          return "this machine has a new address";
+        }
+      }
+      return refusal.get();
     } catch (IOException | ExecutionException | RuntimeException failure) {
       return Complaint.words(failure);
     }
   }
 
   /** DNS publishes IP addresses, also for a machine that has joined by its name. */
-  private Map<String, String> address() throws IOException {
+  private Map<String, String> address(String host) throws IOException {
     Path last = data.resolve("address");
     String known = Files.exists(last) ? Files.readString(last) : "";
     try {
-      String address = InetAddress.getByName(settings.endpoints().host()).getHostAddress();
+      String address = InetAddress.getByName(host).getHostAddress();
       if (!address.equals(known)) {
         remember(last, address);
       }

@@ -14,7 +14,6 @@ import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.ClusterKey;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,7 @@ public final class NodePrograms implements AutoCloseable {
     if (settings.role() == Role.SERVER) {
       ControlPlane plane = new ControlPlane(manager(), Optional.empty());
       stops.push(new GracefulStop(plane::close));
-      plane.serveDns(address(Port.DNS));
+      plane.serveDns(settings.socket(Port.DNS));
       Console _ = plane.serveConsole(console());
     }
     if (settings.agent()) {
@@ -93,7 +92,7 @@ public final class NodePrograms implements AutoCloseable {
   }
 
   private NodeAgent startAgent() throws IOException {
-    NodeAgent started = new NodeAgent(folder, enrolment::managers);
+    NodeAgent started = new NodeAgent(folder, enrolment);
     stops.push(started::close);
     agent = Optional.of(started);
     return started;
@@ -102,7 +101,7 @@ public final class NodePrograms implements AutoCloseable {
   private Manager.Settings manager() {
     return new Manager.Settings(
         enrolment.store(),
-        address(Port.MANAGER),
+        settings.socket(Port.MANAGER),
         settings.realm(),
         Map.of(),
         Manager.Settings.INSTANCES_MAX,
@@ -120,11 +119,11 @@ public final class NodePrograms implements AutoCloseable {
             List.of(settings.endpoints().url(Port.MANAGER)),
             AwsEnvironment.ofProcess().signer(enrolment.adminKey(), settings.realm().region()));
     return new Console.Settings(
-        enrolment.store(), address(Port.CONSOLE), Optional.of(login), Optional.of(own), false);
-  }
-
-  private InetSocketAddress address(Port port) {
-    return new InetSocketAddress(settings.endpoints().host(), settings.endpoints().port(port));
+        enrolment.store(),
+        settings.socket(Port.CONSOLE),
+        Optional.of(login),
+        Optional.of(own),
+        false);
   }
 
   @Override

@@ -29,6 +29,10 @@ public record Machine(
     return new Machine(name, id, role, endpoints, cluster, number, joining);
   }
 
+  Machine at(String host) {
+    return new Machine(name, id, role, endpoints.at(host), cluster, replica, joining);
+  }
+
   Machine joined() {
     return new Machine(name, id, role, endpoints, cluster, replica, false);
   }

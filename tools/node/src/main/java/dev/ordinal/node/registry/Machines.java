@@ -131,15 +131,27 @@ public record Machines(OrdinalClient client) {
                 .ifPresent(known -> SERVERS.put(view, known.name(), known.joined())));
   }
 
+  /** Gives a machine another address, unless it was removed meanwhile. */
+  public void move(Machine machine, String host) {
+    Rows.update(
+        client,
+        view ->
+            present(view, machine)
+                .ifPresent(known -> rows(known).put(view, known.name(), known.at(host))));
+  }
+
+  private static Optional<Machine> present(ReadView view, Machine machine) {
+    return named(view, machine.name()).filter(known -> known.id().equals(machine.id()));
+  }
+
   /** Replaces the row of {@code machine} by a {@link Tombstone}. */
   public void remove(Machine machine, Instant now) {
     List<Tombstone> surplus = Tombstone.surplus(client.snapshot());
     Rows.update(
         client,
         view -> {
-          if (named(view, machine.name())
-              .filter(known -> known.id().equals(machine.id()))
-              .isPresent()) {
+          if (present(view, machine).isPresent()) {
+            Upgrades.forget(view, machine.name());
             rows(machine).delete(view, machine.name());
             surplus.forEach(each -> each.delete(view));
             new Tombstone(machine, now).put(view);

@@ -2,9 +2,11 @@ package dev.ordinal.node.registry;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.MachineRows;
@@ -31,7 +33,12 @@ record Rows<T>(String kind, Class<T> type) {
   }
 
   void put(TransactionView view, String name, T value) {
-    view.put(key(name), Value.of(JsonMapper.shared().writeValueAsString(value)));
+    put(view, name, value, Tenure.forever());
+  }
+
+  void put(TransactionView view, String name, T value, Tenure tenure) {
+    view.operation(
+        Operation.put(key(name), Value.of(JsonMapper.shared().writeValueAsString(value)), tenure));
   }
 
   void delete(TransactionView view, String name) {

@@ -38,6 +38,9 @@ final class SystemdUnit {
       Files.createDirectories(installed().getParent());
       Files.writeString(installed(), text(launcher));
       call("daemon-reload");
+    } else if (isOfArchive()) {
+      // It would hide the unit of the package.
+      disable();
     }
     call("enable", "--now", NAME);
   }
@@ -50,13 +53,19 @@ final class SystemdUnit {
 
   /** Keeps the node from starting at boot, and removes the unit that {@link #enable} installed. */
   void disable() throws IOException {
-    if (Files.exists(packaged())) {
+    if (Files.exists(packaged()) || Files.exists(installed())) {
       call("disable", NAME);
-    } else if (Files.exists(installed())) {
-      call("disable", NAME);
+    }
+    if (isOfArchive()) {
       Files.delete(installed());
       call("daemon-reload");
     }
+  }
+
+  /** An operator's copy of the package's unit has no quotes there. */
+  private boolean isOfArchive() throws IOException {
+    return Files.isRegularFile(installed())
+        && Files.readString(installed()).contains("\nExecStart=\"");
   }
 
   private Path packaged() {

@@ -64,7 +64,7 @@ public final class InitVerb implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     machine
-        .setup(Role.SERVER, address, agentOptions)
+        .setup(Role.SERVER, address, false, agentOptions)
         .init(cluster, realm.realm(), certificateLife, profile);
     if (!machine.start()) {
       return 0;

@@ -29,12 +29,13 @@ record Invitation(JoinToken token, List<String> servers) {
   }
 
   String text() {
-    return "To add a %s, run this on it before %s:%n  ordinal node join %s%s --token %s"
+    return "To add a %s, run this on it before %s:%n  ordinal node join %s%s --token %s%s"
         .formatted(
             token.role(),
             token.expiry(),
             ProfileFolder.quoted(String.join(",", servers)),
             token.role() == Role.SERVER ? " --server" : "",
-            token.text());
+            token.text(),
+            token.role() == Role.WORKER ? " -- --docker" : "");
   }
 }

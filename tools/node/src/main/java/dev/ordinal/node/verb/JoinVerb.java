@@ -1,15 +1,13 @@
 package dev.ordinal.node.verb;
 
 import com.google.common.net.HostAndPort;
-import com.google.common.net.InetAddresses;
+import dev.ordinal.node.enrol.OwnAddress;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
 import dev.ordinal.terminal.FromFile;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -65,7 +63,11 @@ public final class JoinVerb implements Callable<Integer> {
     JoinToken parsed = JoinToken.parse(token);
     List<Endpoints> asked = Stream.of(servers.split(",", -1)).map(JoinVerb::server).toList();
     machine
-        .setup(isServer ? Role.SERVER : Role.WORKER, address(asked.getFirst()), agentOptions)
+        .setup(
+            isServer ? Role.SERVER : Role.WORKER,
+            address(asked.getFirst()),
+            followsRoute(),
+            agentOptions)
         .join(asked.stream().map(each -> each.address(Port.JOIN)).toList(), parsed);
     boolean _ = machine.start();
     return 0;
@@ -82,20 +84,18 @@ public final class JoinVerb implements Callable<Integer> {
     }
   }
 
-  /** Connecting a datagram socket chooses the route, and sends nothing. */
+  private boolean followsRoute() {
+    return machine.folder().isSetUp()
+        ? machine.folder().settings().networking().followsRoute()
+        : address == null && !isServer;
+  }
+
   private String address(Endpoints server) throws IOException {
     if (address != null) {
       return address;
     } else if (machine.folder().isSetUp()) {
       return machine.folder().settings().endpoints().host();
     }
-    try (DatagramSocket probe = new DatagramSocket()) {
-      probe.connect(new InetSocketAddress(server.host(), server.port(Port.JOIN)));
-      return InetAddresses.toAddrString(probe.getLocalAddress());
-    } catch (IOException e) {
-      throw new IOException(
-          "there is no route to %s: %s; check the address".formatted(server.host(), e.getMessage()),
-          e);
-    }
+    return OwnAddress.towards(server);
   }
 }

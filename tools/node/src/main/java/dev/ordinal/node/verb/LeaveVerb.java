@@ -1,5 +1,6 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.FolderChange;
 import dev.ordinal.node.folder.NodeDirOption;
@@ -9,7 +10,12 @@ import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.service.NodeService;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -20,8 +26,10 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description =
         "Drains this machine, removes it from the cluster, stops its node, and deletes its"
-            + " keys and data.")
+            + " keys, data and containers.")
 public final class LeaveVerb implements Callable<Integer> {
+  private static final long ENGINE_SECONDS_MAX = 120;
+
   @Mixin private NodeDirOption dir = new NodeDirOption();
   @Mixin private RemovalOptions removal = new RemovalOptions();
 
@@ -43,10 +51,34 @@ public final class LeaveVerb implements Callable<Integer> {
     }
     try (FolderChange change = FolderChange.begin(folder)) {
       new NodeService(folder.dir()).disable();
+      if (folder.isSetUp()) {
+        removeContainers(folder);
+      }
       change.erase();
     }
     System.out.println("stopped the node, and deleted its keys and data in " + folder.dir());
     return 0;
+  }
+
+  /** Stopped containers still hold the secrets of their tasks. */
+  private static void removeContainers(NodeFolder folder) throws InterruptedException {
+    FutureTask<Boolean> eviction =
+        new FutureTask<>(() -> {
+          AgentOptions options = AgentOptions.parse(folder.settings().agentOptions());
+          if (options.usesDocker()) {
+            options.evictTasks(folder.agent());
+          }
+          return true;
+        });
+    Thread.startVirtualThread(eviction);
+    try {
+      boolean _ = eviction.get(ENGINE_SECONDS_MAX, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException failure) {
+      eviction.cancel(true);
+      System.err.printf(
+          "warning: containers of tasks may be left, see 'docker ps --all': %s%n",
+          Objects.requireNonNullElse(failure.getMessage(), "the engine does not answer"));
+    }
   }
 
   private static void requireAnotherServer(NodeFolder folder, NodeSettings own) {

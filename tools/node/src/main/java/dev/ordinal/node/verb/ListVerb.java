@@ -11,8 +11,10 @@ import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
+import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.terminal.Table;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +41,8 @@ public final class ListVerb implements Runnable {
       String address,
       @Nullable Integer node,
       @Nullable String replica,
-      Instances.@Nullable Instance instance) {}
+      Instances.@Nullable Instance instance,
+      @Nullable String version) {}
 
   @Override
   public void run() {
@@ -47,17 +50,22 @@ public final class ListVerb implements Runnable {
       Snapshot view = server.client().snapshot();
       Catalog seen = new SnapshotCatalog(view);
       MemberList members = server.client().membership().list();
-      List<Line> lines =
-          Machines.all(view).stream().map(each -> line(each, members, seen)).toList();
+      List<Machine> all = Machines.all(view);
+      Map<String, String> versions = Upgrades.versions(view);
+      List<Line> lines = all.stream().map(each -> line(each, members, seen, versions)).toList();
       if (json) {
         lines.forEach(line -> System.out.println(JsonMapper.shared().writeValueAsString(line)));
       } else {
         System.out.println(table(lines).text());
+        Upgrades.next(all, versions, members.leader())
+            .ifPresent(
+                next -> System.err.printf("The versions differ. Upgrade %s next.%n", next.name()));
       }
     }
   }
 
-  private static Line line(Machine machine, MemberList members, Catalog seen) {
+  private static Line line(
+      Machine machine, MemberList members, Catalog seen, Map<String, String> versions) {
     boolean isServer = machine.role() == Role.SERVER;
     return new Line(
         machine.name(),
@@ -65,7 +73,8 @@ public final class ListVerb implements Runnable {
         machine.endpoints().host(),
         isServer ? machine.replica() : null,
         isServer ? replica(machine, members) : null,
-        Instances.of(seen, machine).orElse(null));
+        Instances.of(seen, machine).orElse(null),
+        versions.get(machine.name()));
   }
 
   private static String replica(Machine server, MemberList list) {
@@ -85,7 +94,8 @@ public final class ListVerb implements Runnable {
 
   private static Table table(List<Line> lines) {
     Table table =
-        new Table("NAME", "ROLE", "ADDRESS", "NODE", "REPLICA", "AGENT", "CLUSTER", "TASKS");
+        new Table(
+            "NAME", "ROLE", "ADDRESS", "NODE", "REPLICA", "AGENT", "CLUSTER", "TASKS", "VERSION");
     for (Line line : lines) {
       Optional<Instances.Instance> instance = Optional.ofNullable(line.instance());
       table.row(
@@ -96,7 +106,8 @@ public final class ListVerb implements Runnable {
           Objects.toString(line.replica(), "-"),
           instance.map(ListVerb::state).orElse("-"),
           instance.map(Instances.Instance::cluster).orElse("-"),
-          instance.map(known -> Integer.toString(known.tasks())).orElse("-"));
+          instance.map(known -> Integer.toString(known.tasks())).orElse("-"),
+          Objects.toString(line.version(), "-"));
     }
     return table;
   }

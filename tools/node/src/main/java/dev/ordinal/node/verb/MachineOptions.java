@@ -10,6 +10,7 @@ import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.enrol.Setup;
 import dev.ordinal.node.enrol.Voters;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Networking;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Option;
 /** What {@code init} and {@code join} share: a picocli mixin. */
 final class MachineOptions {
   @Mixin private NodeDirOption dir = new NodeDirOption();
+  @Mixin private NetworkOptions network = new NetworkOptions();
 
   @Option(
       names = "--name",
@@ -73,7 +75,7 @@ final class MachineOptions {
     return dir.folder();
   }
 
-  Setup setup(Role role, String address, List<String> agentOptions)
+  Setup setup(Role role, String address, boolean followsRoute, List<String> agentOptions)
       throws IOException, InterruptedException {
     boolean runsTasks = agent || role == Role.WORKER;
     if (role == Role.WORKER && !(ports.isEmpty() && replica.isEmpty())) {
@@ -82,11 +84,19 @@ final class MachineOptions {
       throw new IllegalArgumentException(
           "the arguments %s are for an agent; add --agent".formatted(agentOptions));
     }
-    AgentOptions.parse(agentOptions).checkGpus();
+    AgentOptions options = AgentOptions.parse(agentOptions);
+    options.checkGpus();
+    if (runsTasks && !options.usesDocker()) {
+      System.err.printf(
+          "warning: without '-- --docker', tasks run as plain processes of the user %s%n",
+          System.getProperty("user.name"));
+    }
+    Networking networking = network.over(Networking.PLAIN, followsRoute);
     Endpoints endpoints =
         new Endpoints(address, Maps.transformValues(ports, MachineOptions::number));
     return new Setup(
-        folder(), new Applicant(name(), role, endpoints, runsTasks, agentOptions, replica));
+        folder(),
+        new Applicant(name(), role, endpoints, networking, runsTasks, agentOptions, replica));
   }
 
   private static int number(String port) {

@@ -8,6 +8,7 @@ import dev.ordinal.client.tls.Pem;
 import dev.ordinal.local.Ports;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Networking;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
@@ -24,11 +25,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -46,7 +50,10 @@ class JoinPortIT {
     Map<Port, Integer> ports = Maps.toMap(List.of(Port.values()), _ -> Ports.free(1).getFirst());
     this.folder = new NodeFolder(dir);
     this.endpoints = new Endpoints("127.0.0.1", ports);
-    new Setup(folder, new Applicant("a", Role.SERVER, endpoints, false, List.of(), Map.of()))
+    new Setup(
+            folder,
+            new Applicant(
+                "a", Role.SERVER, endpoints, Networking.PLAIN, false, List.of(), Map.of()))
         .init("default", new Realm("r", "1"), LIFE, Profile.SMALL);
   }
 
@@ -73,7 +80,7 @@ class JoinPortIT {
     Endpoints elsewhere = new Endpoints("127.0.0.1", Map.of(Port.JOIN, Ports.free(1).getFirst()));
     NodeFolder lost = new NodeFolder(other);
     lost.save(
-        new Applicant("b", Role.SERVER, elsewhere, false, List.of(), Map.of())
+        new Applicant("b", Role.SERVER, elsewhere, Networking.PLAIN, false, List.of(), Map.of())
             .in("default", new Realm("r", "1"), LIFE));
     StoreLineage store = StoreLineage.of(folder.replica());
     Formatting.newcomer(lost.replica(), store.cluster(), store.history(), 2, store.profile());
@@ -94,6 +101,30 @@ class JoinPortIT {
   void anAnswerOfAnOlderServerNamesNoRemoval() {
     String answer = "{\"known\":false,\"servers\":[]}";
     assertThat(JsonMapper.shared().readValue(answer, Messages.Servers.class).removedAt()).isEmpty();
+  }
+
+  @Test
+  void aNewAddressReachesTheReplicaTheCertificateAndTheListOfServers() throws Exception {
+    Files.writeString(
+        folder.replicaConfig(), "listen-peers = 127.0.0.1:9\n", StandardOpenOption.APPEND);
+    Networking nat = new Networking(Optional.of("127.0.0.1"), List.of("api.example"), false);
+    AddressChange change = new AddressChange(folder, folder.settings().at("127.0.0.2", nat));
+    change.apply();
+    change.apply();
+
+    Endpoints moved = endpoints.at("127.0.0.2");
+    assertThat(folder.servers()).containsExactly(moved);
+    assertThat(Files.readAllLines(folder.replicaConfig()))
+        .filteredOn(line -> line.contains("127.0.0."))
+        .containsExactlyInAnyOrder(
+            "address=" + moved.replicaAddress(),
+            "listen-peers = 127.0.0.1:9",
+            "listen-clients=" + endpoints.address(Port.CLIENTS),
+            "listen-metrics=" + endpoints.address(Port.METRICS));
+    assertThat(
+            Pem.read(folder.certificate()).certificates().getFirst().getSubjectAlternativeNames())
+        .map(name -> name.getLast().toString())
+        .contains("127.0.0.2", "api.example");
   }
 
   @Test
@@ -120,7 +151,8 @@ class JoinPortIT {
     Setup setup =
         new Setup(
             new NodeFolder(other),
-            new Applicant("b", Role.SERVER, endpoints, false, List.of(), Map.of()));
+            new Applicant(
+                "b", Role.SERVER, endpoints, Networking.PLAIN, false, List.of(), Map.of()));
     for (Port port : Port.values()) {
       try (var _ = new ServerSocket(endpoints.port(port), 1, InetAddress.getLoopbackAddress())) {
         assertThatThrownBy(() -> setup.init("default", new Realm("r", "1"), LIFE, Profile.SMALL))

@@ -14,18 +14,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VotersTest {
   private static final Set<Integer> SERVERS = Set.of(1, 2, 3, 4, 5, 6, 7);
 
-  /** A letter for each node from 1: a voter, a ready learner, or a learner that is behind. */
+  /** A letter for each node from 1: a voter, one that is down, a learner, or one that is behind. */
   private static List<MemberList.Member> members(String letters) {
     return IntStream.range(0, letters.length())
         .mapToObj(i ->
             new MemberList.Member(
                 i + 1,
-                letters.charAt(i) == 'v' ? MemberList.Role.VOTER : MemberList.Role.LEARNER,
+                "vd".indexOf(letters.charAt(i)) >= 0
+                    ? MemberList.Role.VOTER
+                    : MemberList.Role.LEARNER,
                 0,
                 "",
                 "",
                 "",
-                new MemberList.Progress(0, 0, 0, letters.charAt(i) != 'b')))
+                new MemberList.Progress(0, 0, 0, "vl".indexOf(letters.charAt(i)) >= 0)))
         .toList();
   }
 
@@ -45,6 +47,22 @@ class VotersTest {
     assertThat(SERVERS)
         .allMatch(node -> Voters.isNext(members(letters), SERVERS, node) == (node == next));
     assertThat(Voters.areSettled(members(letters), SERVERS)).isEqualTo(next == 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "v,1,0",
+    "vv,2,0",
+    "vvv,2,0",
+    "vvd,2,1",
+    "vvd,3,0",
+    "vvdl,1,1",
+    "vvdl,4,0",
+    "vvvvd,1,0",
+    "vvvdd,1,2"
+  })
+  void aStopWaitsForTheVotersThatTheMajorityWouldLack(String letters, int node, int awaited) {
+    assertThat(Voters.awaitedBy(members(letters), 1, node)).hasSize(awaited);
   }
 
   @Test

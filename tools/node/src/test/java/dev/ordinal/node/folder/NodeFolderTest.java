@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ class NodeFolderTest {
           "a",
           Role.SERVER,
           new Endpoints("::1", Map.of(Port.DNS, 53)),
+          new Networking(Optional.of("::"), List.of("a.example", "b.example"), false),
           "shop",
           new Realm("eu-west-1", "1"),
           Duration.ofDays(90),
@@ -51,6 +53,8 @@ class NodeFolderTest {
     "name=b,is set twice",
     "port.join=x,must be a number",
     "port.join=0,must be from 1",
+    "follow-route=true,is for workers",
+    "tls-name=a b,is no address",
     "agent,is not KEY=VALUE"
   })
   void aWrongLineIsNamed(String line, String cause) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.node.folder.Endpoints;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,38 @@ class RegistryTest {
             Tombstone.find(
                 client.snapshot(), key, "a", key.agentSecret(Role.SERVER, "a", removed.id())))
         .contains(new Tombstone(removed, NOW));
+  }
+
+  @Test
+  void oneServerHasTheTurnUntilItHasStartedAgain() {
+    Upgrades upgrades = new Upgrades(client);
+    assertThat(upgrades.takeTurn("a")).isEqualTo("a");
+    upgrades.started("c", "1.0");
+    assertThat(upgrades.takeTurn("b")).isEqualTo("a");
+    upgrades.started("a", "1.0");
+    assertThat(upgrades.takeTurn("b")).isEqualTo("b");
+  }
+
+  @Test
+  void followersAreUpgradedFirstAndWorkersLast() {
+    Upgrades upgrades = new Upgrades(client);
+    List.of("a", "b", "c").forEach(name -> machines.add(server(name, name, name)));
+    var _ =
+        machines.add(
+            new Machine("w", "w", Role.WORKER, new Endpoints("w", Map.of()), "default", 0, false));
+    upgrades.started("a", "0.9.0");
+    upgrades.started("b", "0.10.0-SNAPSHOT");
+    upgrades.started("c", "0.10.0");
+    for (String name : List.of("b", "a", "w")) {
+      assertThat(nextUpgrade()).contains(name);
+      upgrades.started(name, "0.10.0");
+    }
+    assertThat(nextUpgrade()).isEmpty();
+  }
+
+  private Optional<String> nextUpgrade() {
+    ReadView view = client.snapshot();
+    return Upgrades.next(Machines.all(view), Upgrades.versions(view), 1).map(Machine::name);
   }
 
   @Test
