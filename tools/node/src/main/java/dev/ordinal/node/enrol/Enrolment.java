@@ -56,7 +56,13 @@ public final class Enrolment implements AutoCloseable {
   public static Enrolment start(NodeFolder folder) {
     Enrolment enrolment = new Enrolment(folder);
     enrolment.checkIn.start();
-    enrolment.announcement.start();
+    // The first server has no row before it is a member.
+    var _ =
+        enrolment
+            .duties
+            .map(ServerDuties::member)
+            .orElse(CompletableFuture.completedFuture(true))
+            .thenRun(enrolment.announcement::start);
     return enrolment;
   }
 

@@ -7,7 +7,6 @@ import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.Networking;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
-import dev.ordinal.terminal.Complaint;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -71,7 +70,7 @@ public final class OwnAddress {
     } catch (IOException e) {
       throw EcsException.client(
           "cannot listen at %s: %s; give an address of this machine, with --listen behind NAT%s",
-          address, Complaint.words(e), furtherAdvice);
+          address, e.getMessage(), furtherAdvice);
     }
   }
 }
