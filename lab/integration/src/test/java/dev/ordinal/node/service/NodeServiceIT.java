@@ -98,7 +98,9 @@ class NodeServiceIT {
 
     await().until(() -> files.process(victim).filter(next -> !next.equals(killed)).isPresent());
     assertThat(running(other)).isEqualTo(spared);
-    assertThat(files.log(victim)).content().contains("exit code 137, starts again in 1 s");
+    await()
+        .untilAsserted(() ->
+            assertThat(files.log(victim)).content().contains("exit code 137, starts again in 1 s"));
   }
 
   @ParameterizedTest

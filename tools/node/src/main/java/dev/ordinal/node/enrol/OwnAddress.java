@@ -49,7 +49,8 @@ public final class OwnAddress {
           && !InetAddresses.isInetAddress(host)
           && !host.equals("localhost")) {
         throw EcsException.client(
-            "%s resolves to the loopback address %s here; correct /etc/hosts, or give an IP address",
+            "%s resolves to the loopback address %s here; correct /etc/hosts,"
+                + " or give an IP address",
             host, address.getHostAddress());
       }
     } catch (UnknownHostException notYet) {

@@ -42,7 +42,8 @@ public record Machines(OrdinalClient client) {
   /** The refusal of a machine that has neither a row nor a {@link Tombstone}. */
   public static EcsException unlisted(String name) {
     return EcsException.client(
-        "the cluster does not list %s, and has no record of its removal; see docs/operate/emergencies.md",
+        "the cluster does not list %s, and has no record of its removal;"
+            + " see docs/operate/emergencies.md",
         name);
   }
 
