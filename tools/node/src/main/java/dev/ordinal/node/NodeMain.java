@@ -2,11 +2,14 @@ package dev.ordinal.node;
 
 import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.node.verb.AddressVerb;
 import dev.ordinal.node.verb.InitVerb;
 import dev.ordinal.node.verb.JoinVerb;
 import dev.ordinal.node.verb.LeaveVerb;
 import dev.ordinal.node.verb.ListVerb;
+import dev.ordinal.node.verb.PrepareStopVerb;
 import dev.ordinal.node.verb.ProfileVerbs;
+import dev.ordinal.node.verb.RecoverVerb;
 import dev.ordinal.node.verb.RemoveVerb;
 import dev.ordinal.node.verb.TokenVerbs;
 import dev.ordinal.terminal.CommandLines;
@@ -29,10 +32,14 @@ import picocli.CommandLine.Command;
       ProfileVerbs.class,
       LeaveVerb.class,
       RemoveVerb.class,
+      AddressVerb.class,
+      RecoverVerb.class,
       ServiceVerbs.Status.class,
       ServiceVerbs.Start.class,
+      PrepareStopVerb.class,
       ServiceVerbs.Stop.class,
       ServiceVerbs.Run.class,
+      ServiceVerbs.Renew.class,
       ProgramsVerb.class
     })
 public final class NodeMain {

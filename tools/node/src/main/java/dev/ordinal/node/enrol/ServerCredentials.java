@@ -1,6 +1,7 @@
 package dev.ordinal.node.enrol;
 
 import dev.ordinal.client.tls.Pem;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.PrivateFiles;
@@ -13,6 +14,7 @@ import dev.ordinal.server.certificate.CertificateSubject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -25,7 +27,7 @@ public final class ServerCredentials {
   private final ClusterKey key;
   private final String machineId;
 
-  ServerCredentials(NodeFolder folder, NodeSettings settings) {
+  public ServerCredentials(NodeFolder folder, NodeSettings settings) {
     this.folder = folder;
     this.settings = settings;
     this.key = ClusterKey.of(folder);
@@ -44,23 +46,35 @@ public final class ServerCredentials {
     return key.adminSecret(settings.name(), machineId);
   }
 
-  /** Replaces each certificate, and its key, that has less than half of its life left. */
-  void renew(Instant now) {
-    String name = settings.name();
-    renew(
-        now,
-        folder.certificate(),
-        new CertificateSubject.Node(
-            List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host())));
-    renew(
-        now,
-        new ProfileFolder(folder.admin()).certificate(),
-        new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)));
+  /** Renews what is due. Throws if no certificate of the authority can be valid {@code now}. */
+  public void makeValid(Instant now) {
+    renew(now);
+    var authority = Pem.read(folder.authority()).certificates().getFirst();
+    Instant start = authority.getNotBefore().toInstant();
+    Instant end = authority.getNotAfter().toInstant();
+    if (now.isBefore(start) || now.isAfter(end)) {
+      throw EcsException.client(
+          "the clock is outside the life of the cluster's authority, %s to %s; check it",
+          start, end);
+    }
   }
 
-  private void renew(Instant now, Path file, CertificateSubject subject) {
-    if (isDue(now, file)) {
-      issue(subject, settings.certificateLife(), file);
+  /** Replaces each certificate, and its key, that has other names or half of its life left. */
+  void renew(Instant now) {
+    String name = settings.name();
+    List<String> hosts =
+        new ArrayList<>(List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host()));
+    hosts.addAll(settings.networking().tlsNames());
+    if (isDue(now, folder.certificate()) || !folder.isCertifiedFor(hosts)) {
+      issue(new CertificateSubject.Node(hosts), settings.certificateLife(), folder.certificate());
+      folder.markCertifiedFor(hosts);
+    }
+    Path admin = new ProfileFolder(folder.admin()).certificate();
+    if (isDue(now, admin)) {
+      issue(
+          new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)),
+          settings.certificateLife(),
+          admin);
     }
   }
 

@@ -22,13 +22,12 @@ import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.AdminNomination;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.StoreLineage;
-import dev.ordinal.terminal.Complaint;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +47,8 @@ public record Setup(NodeFolder folder, Applicant machine) {
             folder.settings().equals(settings) && Formatting.profile(folder.replica()) == profile);
         return;
       }
-      requireFreePorts();
+      requirePlausible(Instant.now());
+      requireAddresses();
       change.startOver();
       var _ = CertificateFolder.open(folder.keys());
       var _ = Keyring.create(folder.secretKey());
@@ -62,7 +62,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
           folder.replica(),
           UUID.randomUUID(),
           Machines.FOUNDER,
-          Members.parse(Machines.FOUNDER + "=" + replicaAddress()),
+          Members.parse(Machines.FOUNDER + "=" + machine.endpoints().replicaAddress()),
           profile);
       new AdminNomination(MachineIdentity.SERVER.of(machine.name()), true)
           .leaveIn(folder.replica());
@@ -78,7 +78,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
         rejoin(servers, token);
         return;
       }
-      requireFreePorts();
+      requireAddresses();
       change.startOver();
       PrivateFiles.write(folder.authority(), JoinClient.authority(servers, token));
       Messages.Welcome welcome;
@@ -137,21 +137,21 @@ public record Setup(NodeFolder folder, Applicant machine) {
     }
   }
 
-  /** A server that cannot listen must not get as far as the list of machines. */
-  private void requireFreePorts() {
-    if (machine.role() == Role.WORKER) {
-      return;
+  /** The authority's life starts now, and no other machine can tell the time yet. */
+  static void requirePlausible(Instant now) {
+    // An early-access build of Java has a date in the future.
+    LocalDate earliest = LocalDate.parse(System.getProperty("java.version.date")).minusYears(1);
+    if (LocalDate.ofInstant(now, ZoneOffset.UTC).isBefore(earliest)) {
+      throw EcsException.client(
+          "the clock shows %s, which is before this program was made; set the clock first", now);
     }
-    Endpoints own = machine.endpoints();
-    for (Port port : Port.values()) {
-      try (ServerSocket probe = new ServerSocket()) {
-        probe.bind(new InetSocketAddress(own.host(), own.port(port)));
-      } catch (IOException e) {
-        throw EcsException.client(
-            "cannot listen at %s: %s; give an --address of this machine, or another --port"
-                + " %s=NUMBER",
-            own.address(port), Complaint.words(e), port);
-      }
+  }
+
+  /** A server that cannot listen must not get as far as the list of machines. */
+  private void requireAddresses() {
+    OwnAddress.refuseHiddenLoopback(machine.endpoints().host());
+    if (machine.role() == Role.SERVER) {
+      OwnAddress.requireFreePorts(machine.endpoints(), machine.networking());
     }
   }
 
@@ -175,6 +175,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
     StoreLineage store = given.store();
     Formatting.newcomer(
         folder.replica(), store.cluster(), store.history(), given.replica(), store.profile());
+    folder.markServersOf(store.history());
     completeServer(settings, given.replica(), folder.servers());
   }
 
@@ -185,13 +186,12 @@ public record Setup(NodeFolder folder, Applicant machine) {
     Map<String, String> replica = new LinkedHashMap<>();
     replica.put("dir", folder.replica().toString());
     replica.put("node", Integer.toString(number));
-    replica.put("address", replicaAddress());
+    replica.putAll(AddressChange.ofReplica(settings));
     if (!seeds.isEmpty()) {
       replica.put(
           "join",
           seeds.stream().map(each -> each.address(Port.PEERS)).collect(Collectors.joining(",")));
     }
-    replica.put("listen-metrics", machine.endpoints().address(Port.METRICS));
     replica.put("tls-cert", folder.certificate().toString());
     replica.put("require-tls", "true");
     replica.putAll(new TreeMap<>(machine.replicaSettings()));
@@ -202,11 +202,5 @@ public record Setup(NodeFolder folder, Applicant machine) {
     return settings.entrySet().stream()
         .map(each -> each.getKey() + "=" + each.getValue().replace("\\", "\\\\"))
         .toList();
-  }
-
-  private String replicaAddress() {
-    return machine.endpoints().address(Port.PEERS)
-        + "/"
-        + machine.endpoints().address(Port.CLIENTS);
   }
 }

@@ -47,8 +47,7 @@ public final class FolderChange implements AutoCloseable {
             StandardOpenOption.WRITE);
     if (lock.tryLock() == null) {
       lock.close();
-      throw new IOException(
-          "another init, join or leave uses %s; wait for it".formatted(folder.dir()));
+      throw new IOException("another command changes %s; wait for it".formatted(folder.dir()));
     }
     if (folder.isSetUp()) {
       Files.deleteIfExists(marker(folder));
@@ -95,6 +94,8 @@ public final class FolderChange implements AutoCloseable {
         folder.admin(),
         folder.replicaConfig(),
         folder.serversFile(),
+        folder.historyFile(),
+        folder.removalFile(),
         folder.replica(),
         folder.agent());
   }

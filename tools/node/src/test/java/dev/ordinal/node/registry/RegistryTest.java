@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
+import dev.ordinal.common.MachineRows;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.NodeFolder;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +37,7 @@ class RegistryTest {
 
   @BeforeEach
   void empty() {
-    Rows.update(client, view -> view.deleteRange(KeyRange.prefix(Rows.PREFIX)));
+    Rows.update(client, view -> view.deleteRange(KeyRange.prefix(MachineRows.PREFIX)));
   }
 
   private ClusterKey newKey() {
@@ -108,15 +111,65 @@ class RegistryTest {
     ClusterKey key = newKey();
     Machine first = machines.add(server("a", "key", "127.0.0.2"));
     Map<String, String> before = key.accessKeys(client.snapshot(), NOW);
-    machines.delete(first);
+    machines.remove(first, NOW);
     Machine second = machines.add(server("a", "other", "127.0.0.2"));
     machines.markJoined(first);
-    machines.delete(first);
+    machines.remove(first, NOW);
     assertThat(Machines.all(client.snapshot())).containsExactly(second);
     assertThat(second.replica()).isEqualTo(2);
     assertThat(key.accessKeys(client.snapshot(), NOW).values())
         .hasSize(2)
         .doesNotContainAnyElementsOf(before.values());
+  }
+
+  @Test
+  void onlyARemovalLeavesATombstoneAndOnlyForThatMachine() {
+    ClusterKey key = newKey();
+    Machine lost = machines.add(server("a", "key", "127.0.0.2"));
+    empty();
+    Machine removed = machines.add(server("a", "other", "127.0.0.2"));
+    machines.remove(removed, NOW);
+
+    assertThat(
+            Tombstone.find(
+                client.snapshot(), key, "a", key.agentSecret(Role.SERVER, "a", lost.id())))
+        .isEmpty();
+    assertThat(
+            Tombstone.find(
+                client.snapshot(), key, "a", key.agentSecret(Role.SERVER, "a", removed.id())))
+        .contains(new Tombstone(removed, NOW));
+  }
+
+  @Test
+  void oneServerHasTheTurnUntilItHasStartedAgain() {
+    Upgrades upgrades = new Upgrades(client);
+    assertThat(upgrades.takeTurn("a")).isEqualTo("a");
+    upgrades.started("c", "1.0");
+    assertThat(upgrades.takeTurn("b")).isEqualTo("a");
+    upgrades.started("a", "1.0");
+    assertThat(upgrades.takeTurn("b")).isEqualTo("b");
+  }
+
+  @Test
+  void followersAreUpgradedFirstAndWorkersLast() {
+    Upgrades upgrades = new Upgrades(client);
+    List.of("a", "b", "c").forEach(name -> machines.add(server(name, name, name)));
+    var _ =
+        machines.add(
+            new Machine("w", "w", Role.WORKER, new Endpoints("w", Map.of()), "default", 0, false));
+    upgrades.started("a", "0.9.0");
+    upgrades.started("b", "0.10.0-SNAPSHOT");
+    upgrades.started("c", "0.10.0");
+    for (String name : List.of("b", "a", "w")) {
+      assertThat(nextUpgrade()).contains(name);
+      upgrades.started(name, "0.10.0");
+    }
+    assertThat(nextUpgrade()).isEmpty();
+  }
+
+  private Optional<String> nextUpgrade() {
+    ReadView view = client.snapshot();
+    return Upgrades.next(Machines.all(view), Upgrades.versions(view), 1).map(Machine::name);
   }
 
   @Test
