@@ -93,7 +93,8 @@ class DebianUpgradeTest {
   void aServerThatTheMajorityNeedsKeepsRunning() throws Exception {
     Files.createFile(folder.resolve("node.runs"));
     Files.createFile(folder.resolve("node.needed"));
-    assertThat(upgrade(1)).contains("could stop the store", "dpkg --configure ordinal");
+    assertThat(upgrade(1))
+        .contains("could stop the store", "dpkg --configure ordinal; ordinal node start");
     assertThat(events()).noneMatch(event -> event.contains("node"));
   }
 

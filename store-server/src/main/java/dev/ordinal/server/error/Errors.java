@@ -350,7 +350,8 @@ public final class Errors {
   public static RequestFailure historyReplaced(UUID own, String successor) {
     return new RequestFailure(
         ErrorReason.HISTORY_REPLACED,
-        "this replica is in history %s, which a recovery has replaced by %s; stop it"
+        ("this replica is in history %s, which a recovery has replaced by %s; stop it,"
+                + " or restart the client if the store was set back on purpose")
             .formatted(own, successor),
         List.of());
   }

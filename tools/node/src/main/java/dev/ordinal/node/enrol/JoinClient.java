@@ -41,6 +41,10 @@ public final class JoinClient implements AutoCloseable {
 
   private static final int ANSWER_BYTES_MAX = 1 << 20;
   private static final int OK = 200;
+
+  /** A server of an older release answers so to a newer call. The next one may know it. */
+  private static final int NOT_FOUND = 404;
+
   private static final int SERVER_ERROR = 500;
 
   private final NodeFolder folder;
@@ -155,7 +159,7 @@ public final class JoinClient implements AutoCloseable {
           if (response.statusCode() == OK) {
             answeredLast = server;
             return JsonMapper.shared().readValue(response.body(), answer);
-          } else if (response.statusCode() < SERVER_ERROR) {
+          } else if (response.statusCode() < SERVER_ERROR && response.statusCode() != NOT_FOUND) {
             throw EcsException.client("%s", response.body().strip());
           }
           throw new IOException(response.body().strip());

@@ -12,6 +12,7 @@ import dev.ordinal.node.registry.Profiles;
 import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
 import java.nio.file.Path;
+import java.security.cert.CertificateParsingException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ public final class ServerCredentials {
     List<String> hosts =
         new ArrayList<>(List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host()));
     hosts.addAll(settings.networking().tlsNames());
-    if (isDue(now, folder.certificate()) || !folder.isCertifiedFor(hosts)) {
+    if (isDue(now, folder.certificate()) || !isCertifiedFor(hosts)) {
       issue(new CertificateSubject.Node(hosts), settings.certificateLife(), folder.certificate());
       folder.markCertifiedFor(hosts);
     }
@@ -75,6 +76,21 @@ public final class ServerCredentials {
           new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)),
           settings.certificateLife(),
           admin);
+    }
+  }
+
+  private boolean isCertifiedFor(List<String> hosts) {
+    return folder.certifiedHosts().map(hosts::equals).orElseGet(() -> hasNames(hosts));
+  }
+
+  private boolean hasNames(List<String> hosts) {
+    try {
+      var names =
+          Pem.read(folder.certificate()).certificates().getFirst().getSubjectAlternativeNames();
+      return names != null
+          && names.stream().map(name -> String.valueOf(name.getLast())).toList().containsAll(hosts);
+    } catch (CertificateParsingException damaged) {
+      return false;
     }
   }
 

@@ -93,9 +93,9 @@ public record NodeFolder(Path dir) {
     return keys().resolve("server.pem");
   }
 
-  /** Whether {@link #certificate} was made for exactly these hosts. */
-  public boolean isCertifiedFor(List<String> hosts) {
-    return ifPresent(namesFile()).equals(Optional.of(String.join("\n", hosts)));
+  /** The hosts that {@link #certificate} was made for. A folder of 0.4.0 does not say. */
+  public Optional<List<String>> certifiedHosts() {
+    return ifPresent(namesFile()).map(text -> text.lines().toList());
   }
 
   public void markCertifiedFor(List<String> hosts) {

@@ -7,6 +7,7 @@ import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.enrol.Voters;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.programs.NodePrograms;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Upgrades;
@@ -39,6 +40,7 @@ public final class PrepareStopVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    NodePrograms.check(dir.folder()); // A wrong file would keep the node from starting again.
     if (dir.folder().settings().role() == Role.WORKER) {
       System.out.println("the store needs no worker");
       return 0;

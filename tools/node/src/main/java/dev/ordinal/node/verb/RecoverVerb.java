@@ -83,8 +83,11 @@ public final class RecoverVerb implements Callable<Integer> {
     try (ServerAccess server = new ServerAccess(folder)) {
       var _ = server.client().snapshot().order();
     } catch (OrdinalException failure) {
-      if (failure.kind() != OrdinalException.Kind.REFUSED) {
+      if (failure.kind() == OrdinalException.Kind.UNAVAILABLE
+          || failure.kind() == OrdinalException.Kind.TIMED_OUT) {
         return;
+      } else if (failure.kind() != OrdinalException.Kind.REFUSED) {
+        throw failure;
       }
     }
     throw EcsException.client(

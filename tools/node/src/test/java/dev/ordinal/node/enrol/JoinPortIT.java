@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.Maps;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.ordinal.client.tls.Pem;
+import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.local.Ports;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.folder.Endpoints;
@@ -19,6 +23,7 @@ import dev.ordinal.server.data.StoreLineage;
 import dev.ordinal.server.data.UnsafeRecovery;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -65,6 +70,32 @@ class JoinPortIT {
     assertThat(Pem.read(folder.certificate()).privateKey()).isEqualTo(first);
     credentials.renew(Instant.now().plus(Duration.ofDays(46)));
     assertThat(Pem.read(folder.certificate()).privateKey()).isNotEqualTo(first);
+  }
+
+  @Test
+  void aCertificateOfAnOlderFolderIsKept() throws IOException {
+    String before = Files.readString(folder.certificate());
+    Files.delete(folder.keys().resolve("server.names"));
+
+    new ServerCredentials(folder, folder.settings()).renew(Instant.now());
+
+    assertThat(folder.certificate()).hasContent(before);
+  }
+
+  @Test
+  void aCallThatAnOlderServerLacksGoesToTheNext() throws IOException {
+    HttpsServer older = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    TlsSettings tls =
+        new TlsSettings(folder.certificate(), folder.certificate(), folder.authority());
+    older.setHttpsConfigurator(new HttpsConfigurator(new TlsCredentials(tls).context()));
+    older.start();
+    Endpoints first = new Endpoints("127.0.0.1", Map.of(Port.JOIN, older.getAddress().getPort()));
+    try (JoinClient client = new JoinClient(folder)) {
+      assertThatThrownBy(() -> client.announce(List.of(first, endpoints), "a", "127.0.0.1", "1"))
+          .hasMessageContaining(endpoints.address(Port.JOIN));
+    } finally {
+      older.stop(0);
+    }
   }
 
   @Test
