@@ -73,6 +73,17 @@ class GuaranteesTest {
   }
 
   @Test
+  void aShareThatUsesItsGuaranteedCoresTakesNoMoreForBorrowedGpus() {
+    teams.nodes(1, 8, 1);
+    teams.guarantee("red", 4, 0);
+    teams.submit("prepare", teams.tasks(1, 4, 0).withShare("red"));
+    teams.submit("guest", teams.tasks(1, 4, 0));
+    teams.submit("train", teams.tasks(1, 4, 1).withShare("red"));
+
+    assertThat(teams.victims()).isEmpty();
+  }
+
+  @Test
   void aLoanOnSeveralDevicesComesBack() {
     teams.nodes(1, 16, 2);
     teams.guarantee("red", 0, 1);

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code -Dsweep.first=N -Dsweep.seeds=1} repeats one seed. */
 @Tag("cluster")
@@ -31,6 +33,13 @@ class ClusterSweepIT {
   @Test
   void someContestsBreakNoRule() {
     sweep(ContestRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 8));
+  }
+
+  /** In these seeds, several owners want the room of one victim that is slow to stop. */
+  @ParameterizedTest
+  @ValueSource(longs = {151, 185, 206})
+  void aReservationDoesNotKeepChangingHands(long seed) {
+    assertThat(ContestRun.run(seed).transactions()).isLessThan(2_000);
   }
 
   @Test

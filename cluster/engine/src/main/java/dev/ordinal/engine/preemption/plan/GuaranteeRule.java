@@ -195,8 +195,7 @@ final class GuaranteeRule {
   /** Returns whether the pending tasks take the victim's place within their share's guarantee. */
   private boolean inherits(Case one, Resources.Kind kind, Selection chosen, Stage stage) {
     ShareUsage.Scope own =
-        new ShareUsage.Scope(
-            one.scope.share(), pending.need().gpus() > 0, one.scope.withReservations());
+        new ShareUsage.Scope(one.scope.share(), false, one.scope.withReservations());
     Resources used = stage == Stage.COMPLETE ? left(own, victims(own, chosen)) : Resources.NONE;
     return isOwn(one.scope.share()) && quota(one).covers(kind, used, wanted(chosen.tasks()));
   }

@@ -5,6 +5,7 @@ import dev.ordinal.manager.reservation.FreeResources;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks whether the reservations of an owner still serve its pending tasks. */
@@ -74,11 +75,14 @@ record ReservationCheck(PendingTasks pending, ClusterSnapshot snapshot, Schedule
             task -> pending.reliesOn(task, now) || (own.waits() && pending.mayWaitFor(task, now)))
         .forEach(each -> each.releaseTo(free));
     if (!own.waits()) {
-      snapshot
-          .reservations()
-          .on(host.id())
-          .headSet(own, false)
-          .forEach(earlier -> earlier.slotsOn(host.id()).forEach(free::take));
+      Set<Reservation> earlier = snapshot.reservations().on(host.id()).headSet(own, false);
+      earlier.forEach(each -> each.slotsOn(host.id()).forEach(free::take));
+      // The reservation of a service may count on the room of its own stopping task.
+      host.stopping().stream()
+          .filter(
+              task -> task.isLongRunning() && !task.isOverdue(now) && !pending.reliesOn(task, now))
+          .filter(task -> earlier.stream().anyMatch(each -> each.owner().equals(task.group())))
+          .forEach(task -> task.releaseTo(free));
     }
     return free;
   }

@@ -9,8 +9,8 @@ import java.util.Map;
 
 /**
  * Measures the use of shares against their guarantees. Stopping tasks do not count, so two requests
- * do not reclaim the same loan. The tasks with GPUs use a guarantee first, so the other tasks of
- * their share cannot make them borrowers.
+ * do not reclaim the same loan. As victims, the tasks with GPUs use a guarantee first, so the other
+ * tasks of their share cannot make them borrowers.
  */
 final class ShareUsage {
 
@@ -27,7 +27,7 @@ final class ShareUsage {
     }
 
     static Scope of(PendingTasks pending) {
-      return new Scope(pending.entitlement().share(), pending.need().gpus() > 0, true);
+      return new Scope(pending.entitlement().share(), false, true);
     }
 
     boolean includes(Victim victim) {

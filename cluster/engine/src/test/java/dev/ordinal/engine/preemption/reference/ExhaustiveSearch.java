@@ -136,15 +136,13 @@ record ExhaustiveSearch(SmallCluster cluster, Work work) {
     if (other.share().equals(work.share())) {
       return isLower
           && (isFresh
-              || held.stream()
-                  .allMatch(
-                      keeps.or(each -> isGuaranteed(each, left(work, each, solution.stopped)))));
+              || held.stream().allMatch(keeps.or(each -> isGuaranteed(each, solution.stopped))));
     }
     Predicate<Integer> reclaims =
         each ->
             !cluster.onlyJobsPreempt
                 && (isLower || other.kind() != Kind.DAEMON)
-                && isGuaranteed(each, left(work, each, List.of()));
+                && isGuaranteed(each, List.of());
     if (reclaims.test(contested)) {
       List<Running> after =
           SmallCluster.with(work, solution.places, minus(cluster.tasks, solution.stopped))
@@ -186,7 +184,12 @@ record ExhaustiveSearch(SmallCluster cluster, Work work) {
             < count * work.devices();
   }
 
-  private boolean isGuaranteed(int resource, int used) {
+  private boolean isGuaranteed(int resource, List<Running> stopped) {
+    int used =
+        sum(
+            minus(cluster.tasks, stopped),
+            task -> task.work().share().equals(work.share()),
+            resource);
     int wanted = work.together() * work.size().get(resource);
     return wanted > 0 && used + wanted <= guarantee(work, resource);
   }
