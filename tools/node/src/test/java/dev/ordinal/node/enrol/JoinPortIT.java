@@ -84,7 +84,8 @@ class JoinPortIT {
 
   @Test
   void aCallThatAnOlderServerLacksGoesToTheNext() throws IOException {
-    HttpsServer older = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpsServer older =
+        HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     TlsSettings tls =
         new TlsSettings(folder.certificate(), folder.certificate(), folder.authority());
     older.setHttpsConfigurator(new HttpsConfigurator(new TlsCredentials(tls).context()));
