@@ -22,12 +22,17 @@ final class MirrorState {
    */
 
   private final List<Key> prefixes;
+
+  /** Older replicas send these keys too, so they are also dropped here. */
+  private final @Nullable Key excluded;
+
   private final Duration delay;
   private MirrorView view = MirrorView.EMPTY;
   private boolean loaded;
   private @Nullable Loading loading;
 
-  MirrorState(List<Key> prefixes, Duration delay) {
+  MirrorState(List<Key> prefixes, @Nullable Key excluded, Duration delay) {
+    this.excluded = excluded;
     this.delay = delay;
     this.prefixes = List.copyOf(prefixes);
   }
@@ -50,6 +55,9 @@ final class MirrorState {
         SubscribeRequest.newBuilder()
             .addAllPrefixes(RowCodec.bytes(prefixes))
             .setBatchMillis((int) delay.toMillis());
+    if (excluded != null) {
+      request.setExcludedPrefix(excluded.bytes());
+    }
     return loaded
         ? request.setAfterOrder(view.order().value()).setHistory(view.history().value()).build()
         : request.setInitialState(true).build();
@@ -99,7 +107,9 @@ final class MirrorState {
     TreePMap<Key, Row> rows = before.rows();
     for (var message : state.getRowsList()) {
       Row row = RowCodec.row(message);
-      rows = rows.plus(row.key(), row);
+      if (isWanted(row.key())) {
+        rows = rows.plus(row.key(), row);
+      }
     }
     if (!state.getLast()) {
       loading = new Loading(order, rows);
@@ -122,6 +132,9 @@ final class MirrorState {
             "record %s came after order ID %s".formatted(order, next.order()));
       }
       List<Change> changes = RowCodec.changes(record);
+      if (excluded != null) {
+        changes = changes.stream().filter(change -> isWanted(change.key())).toList();
+      }
       next = new MirrorView(next.history(), order, changed(next.rows(), order, changes));
       events.add(new MirrorEvent.Changed(next, RowCodec.labels(record), changes));
     }
@@ -158,6 +171,10 @@ final class MirrorState {
     }
     view = new MirrorView(view.history(), order, view.rows());
     return List.of();
+  }
+
+  private boolean isWanted(Key key) {
+    return excluded == null || !key.startsWith(excluded);
   }
 
   private void checkLoaded(String what) throws StreamGapException {

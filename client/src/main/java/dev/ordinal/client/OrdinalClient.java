@@ -140,6 +140,12 @@ public interface OrdinalClient extends AutoCloseable {
    */
   Mirror mirror(List<Key> prefixes);
 
+  /** A local copy of the rows under {@code prefix} that may lack those under a longer prefix. */
+  @Internal
+  default Mirror mirrorExcept(Key prefix, Key excluded) {
+    return mirror(List.of(prefix));
+  }
+
   /**
    * Delivers every record after {@code after} that changes a key under {@code prefixes}, until the
    * subscription is closed. An empty list selects all records.

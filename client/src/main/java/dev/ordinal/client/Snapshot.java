@@ -1,5 +1,6 @@
 package dev.ordinal.client;
 
+import dev.ordinal.common.Internal;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,12 @@ public interface Snapshot extends ReadView {
    */
   default Stream<Row> scan(KeyRange range, int pageRows) {
     return scan(range);
+  }
+
+  /** Counts the keys of a range. It fetches no values. */
+  @Internal
+  default long count(KeyRange range) {
+    return scan(range).count();
   }
 
   /** {@link #get} without waiting; completes on the client's own thread. */

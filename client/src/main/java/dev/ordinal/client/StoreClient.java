@@ -200,7 +200,15 @@ final class StoreClient implements OrdinalClient {
 
   @Override
   public Mirror mirror(List<Key> prefixes) {
-    MirrorState state = new MirrorState(prefixes, settings.wire().mirrorDelay());
+    return mirror(new MirrorState(prefixes, null, settings.wire().mirrorDelay()));
+  }
+
+  @Override
+  public Mirror mirrorExcept(Key prefix, Key excluded) {
+    return mirror(new MirrorState(List.of(prefix), excluded, settings.wire().mirrorDelay()));
+  }
+
+  private Mirror mirror(MirrorState state) {
     LocalMirror mirror = new LocalMirror(loop, replicas, state, current, followers::remove);
     follow(mirror);
     return mirror;

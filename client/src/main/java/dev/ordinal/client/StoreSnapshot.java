@@ -249,6 +249,13 @@ final class StoreSnapshot implements Snapshot {
   }
 
   @Override
+  public long count(KeyRange range) {
+    ReadRequest keys =
+        ReadRequest.newBuilder().setRange(RowCodec.range(range)).setKeysOnly(true).build();
+    return scan(keys, Function.identity()).count();
+  }
+
+  @Override
   public Stream<LeasedRow> scanWithLeases(KeyRange range) {
     return scan(ReadRequest.newBuilder().setRange(RowCodec.range(range)).build(), RowCodec::leased);
   }

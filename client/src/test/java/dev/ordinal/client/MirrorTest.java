@@ -274,4 +274,14 @@ class MirrorTest {
     assertThatThrownBy(() -> builder.mirrorDelay(Duration.ofSeconds(2)))
         .hasMessage("mirrorDelay must be from 0 to 1 s, was PT2S");
   }
+
+  @Test
+  void excludedKeysAreDroppedIfAnOlderReplicaSendsThem() throws StreamGapException {
+    MirrorState state =
+        new MirrorState(List.of(Key.of("node/")), Key.of("node/old/"), Duration.ZERO);
+    assertThat(state.next().getExcludedPrefix().toStringUtf8()).isEqualTo("node/old/");
+    state.accept(reply().setState(StateRows.newBuilder().setOrder(10).setLast(true)).build());
+    state.accept(record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)));
+    assertThat(contents(state.view())).containsExactly("node/a=1");
+  }
 }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /**
  * The key filter of a subscription: a set of prefixes.
  *
- * @param ranges one a prefix, ascending; none overlaps another
+ * @param ranges ascending; none overlaps another
  */
 public record Selection(List<KeyRange> ranges) {
   /** Also selects records that changed no key. */
@@ -39,6 +39,23 @@ public record Selection(List<KeyRange> ranges) {
       }
     }
     return new Selection(ranges);
+  }
+
+  /** Returns the same keys, except those that begin with {@code prefix}. */
+  public Selection without(Key prefix) {
+    Key after = KeyRange.under(prefix).end();
+    List<KeyRange> rest = new ArrayList<>();
+    for (KeyRange range : ranges) {
+      if (range.start().compareTo(prefix) < 0) {
+        rest.add(range.contains(prefix) ? new KeyRange(range.start(), prefix) : range);
+      }
+      if (after != null && range.contains(after)) {
+        rest.add(new KeyRange(after, range.end()));
+      } else if (after != null && range.start().compareTo(after) > 0) {
+        rest.add(range);
+      }
+    }
+    return new Selection(rest);
   }
 
   boolean selects(JournalRecord candidate) {

@@ -2,9 +2,12 @@ package dev.ordinal.journal.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.Lists;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class SelectionTest {
@@ -43,5 +46,18 @@ class SelectionTest {
         .allMatch(selection::admits);
     assertThat(List.of(key(0), key(2), key(3), key(3, 0xFE), key(4), key(6), Key.EMPTY))
         .noneMatch(selection::admits);
+  }
+
+  @Test
+  void anExcludedPrefixRemovesExactlyItsKeys() {
+    List<String> texts = List.of("a", "aa", "ab", "aba", "ac", "b", "ba", "c");
+    Function<String, Key> key = text -> Key.wrap(text.getBytes(StandardCharsets.UTF_8));
+    for (List<String> each : Lists.cartesianProduct(texts, texts, texts, texts)) {
+      Selection all = Selection.under(List.of(key.apply(each.get(0)), key.apply(each.get(1))));
+      Key asked = key.apply(each.get(3));
+      assertThat(all.without(key.apply(each.get(2))).admits(asked))
+          .as("%s", each)
+          .isEqualTo(all.admits(asked) && !each.get(3).startsWith(each.get(2)));
+    }
   }
 }

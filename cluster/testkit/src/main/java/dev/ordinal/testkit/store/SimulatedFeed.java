@@ -8,7 +8,7 @@ import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.rpc.read.PageReader;
-import dev.ordinal.server.rpc.read.ReadQuery;
+import dev.ordinal.server.rpc.subscribe.SubscribeCalls;
 import io.grpc.Metadata;
 import io.grpc.Status;
 
@@ -20,8 +20,7 @@ final class SimulatedFeed {
 
   SimulatedFeed(Journal journal, SubscribeRequest request, SimulatedCall<?, ?> call) {
     this.call = call;
-    Selection selection =
-        Selection.under(request.getPrefixesList().stream().map(ReadQuery::key).toList());
+    Selection selection = SubscribeCalls.selection(request);
     this.subscription =
         request.getInitialState()
             ? journal.feed().withState(selection, this::wake)

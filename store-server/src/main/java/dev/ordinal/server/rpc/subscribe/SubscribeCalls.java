@@ -120,7 +120,17 @@ public final class SubscribeCalls {
         });
   }
 
-  private static Selection selection(SubscribeRequest request) {
-    return Selection.under(request.getPrefixesList().stream().map(ReadQuery::key).toList());
+  /** Returns the keys that a request selects. */
+  public static Selection selection(SubscribeRequest request) {
+    Selection all =
+        Selection.under(request.getPrefixesList().stream().map(ReadQuery::key).toList());
+    if (request.getExcludedPrefix().isEmpty()) {
+      return all;
+    }
+    Selection rest = all.without(ReadQuery.key(request.getExcludedPrefix()));
+    if (rest.ranges().isEmpty()) {
+      throw Errors.malformed("excluded_prefix covers all prefixes; make it longer");
+    }
+    return rest;
   }
 }
