@@ -15,6 +15,7 @@ import dev.ordinal.engine.work.NoPlace;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -269,7 +270,7 @@ public final class TaskRequests {
   }
 
   private Set<String> present(List<NewTask> wanted) {
-    Catalog now = engine.store().latest();
+    Catalog now = Archive.including(engine.store().latest());
     Set<String> present = new LinkedHashSet<>();
     for (NewTask task : wanted) {
       if (task.template().exists(now, task.id())) {

@@ -4,6 +4,9 @@ import com.google.common.collect.Maps;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Reconciler.Revisit;
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.ArchiveAware;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
@@ -29,6 +32,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,6 +87,7 @@ final class PolicyReconciler implements Reconciler {
   public List<Name> affected(Catalog seen, Touched change) {
     boolean hasAttempts = attempts.note(change);
     if (change.groups().contains(group)
+        && !change.others().contains(ArchiveKeys.BYTES)
         && change.tasks().stream().anyMatch(task -> !seen.hasTask(task.cluster(), task.name()))) {
       fulfilled = Set.of();
       return List.of(group);
@@ -101,18 +106,30 @@ final class PolicyReconciler implements Reconciler {
   @Override
   public Revisit reconcile(Catalog before, Name item, Shares shares) {
     Catalog seen = attempts.review(before) ? store.latest() : before;
+    ArchiveAware.declare(store, self.cluster(), self.group());
     List<Task> unwanted = new ArrayList<>();
     List<Wish.Run> open = new ArrayList<>();
     Set<Tasks> done = new HashSet<>();
     Map<String, WaitReason> reasons = new LinkedHashMap<>();
     List<WaitingTask> queued =
         queue.read(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
-    Catalog own = ReservationRows.seenBy(seen, self.cluster(), preemption.owner(""));
+    Catalog own =
+        Archive.including(ReservationRows.seenBy(seen, self.cluster(), preemption.owner("")));
     Policy.Input input = new Policy.Input(own, self.cluster(), queued, engine.clock().instant());
-    for (Wish wish : policy.wishes(input)) {
+    List<Wish> wishes = policy.wishes(input);
+    StartedTasks started = new StartedTasks(seen, self);
+    started.prefetch(
+        wishes.stream()
+            .flatMap(wish ->
+                wish instanceof Wish.Run run
+                        && !isOfQueue(run)
+                        && !fulfilled.contains(new Tasks(run.name(), run.count()))
+                    ? Stream.of(run)
+                    : Stream.empty()));
+    for (Wish wish : wishes) {
       switch (wish) {
         case Wish.Stop(Task task) -> unwanted.add(task);
-        case Wish.Run run when isFulfilled(seen, run) -> {
+        case Wish.Run run when isFulfilled(started, run) -> {
           done.add(new Tasks(run.name(), run.count()));
           if (!run.changes().stream().allMatch(change -> change.isDoneIn(seen))) {
             reasons.put(run.name(), WishRound.NAME_IS_USED);
@@ -132,13 +149,17 @@ final class PolicyReconciler implements Reconciler {
     return hasActed ? Revisit.NEXT : Revisit.SOON;
   }
 
-  private boolean isFulfilled(Catalog seen, Wish.Run wish) {
-    if (!wish.changes().isEmpty() && wish.changes().getFirst().isOfQueue()) {
+  private static boolean isOfQueue(Wish.Run wish) {
+    return !wish.changes().isEmpty() && wish.changes().getFirst().isOfQueue();
+  }
+
+  private boolean isFulfilled(StartedTasks started, Wish.Run wish) {
+    if (isOfQueue(wish)) {
       return false; // Its start would have taken it out of the queue.
     }
     return fulfilled.contains(new Tasks(wish.name(), wish.count()))
         || IntStream.range(0, wish.count())
-            .allMatch(index -> seen.hasTask(self.cluster(), self.taskId(wish.name(), index)));
+            .allMatch(index -> started.contains(self.taskId(wish.name(), index)));
   }
 
   /** Returns whether there was anything to stop. */

@@ -4,6 +4,7 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.attempt.Attempts;
 import dev.ordinal.manager.attempt.EndCause;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -113,7 +114,8 @@ final class QueueAttempts {
 
   /** Tasks that have started together start again together, so an interruption stops them all. */
   private Optional<Consumer<Draft>> afterStart(Catalog seen, String name, AttemptRow row) {
-    List<Task> tasks = seen.tasks(self.cluster(), row.taskIds(self).stream()).toList();
+    List<Task> tasks =
+        Archive.including(seen).tasks(self.cluster(), row.taskIds(self).stream()).toList();
     List<Task> running = tasks.stream().filter(task -> !task.progress().isToStop()).toList();
     List<AttemptEnd> ends =
         tasks.stream()
@@ -151,7 +153,8 @@ final class QueueAttempts {
   /** The cluster may still remember the attempts of an earlier submission of this name. */
   private int unusedAttempt(Catalog seen, AttemptRow row) {
     return Stream.iterate(row.attempt() + 1, attempt -> attempt + 1)
-        .filter(attempt -> !seen.hasTask(self.cluster(), self.taskId(row.wish(), 0, attempt)))
+        .filter(attempt ->
+            !Archive.including(seen).hasTask(self.cluster(), self.taskId(row.wish(), 0, attempt)))
         .findFirst()
         .orElseThrow();
   }

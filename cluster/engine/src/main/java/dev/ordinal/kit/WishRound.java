@@ -16,6 +16,7 @@ import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -50,6 +51,7 @@ final class WishRound {
   private final Shares shares;
   private final WishPreemption preemption;
   private final Round round;
+  private final StartedTasks started;
   private final Templates templates;
   private final Map<String, WaitReason> waiting = new LinkedHashMap<>();
 
@@ -107,6 +109,7 @@ final class WishRound {
     this.explains = explains;
     this.seen = seen;
     this.self = self;
+    this.started = new StartedTasks(seen, self);
     this.shares = shares;
     this.preemption = preemption;
     this.templates = new Templates(seen, self.cluster(), self.name());
@@ -122,6 +125,7 @@ final class WishRound {
   /** Starts the wishes in this order, and returns whether there was anything to commit. */
   boolean start(List<Wish.Run> wishes) {
     preemption.begin(wishes, shares);
+    started.prefetch(wishes.stream().limit(TASKS_MAX));
     round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))));
     for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
       Wish.Run wish = wishes.get(index);
@@ -209,12 +213,24 @@ final class WishRound {
   }
 
   private List<NewTask> missing(Wish.Run wish, TaskTemplate template) {
-    int attempt = attemptOf(wish).map(RowChange::value).map(AttemptRow::attempt).orElse(0);
+    Optional<AttemptRow> row = attemptOf(wish).map(RowChange::value);
+    int attempt = row.map(AttemptRow::attempt).orElse(0);
+    TaskTemplate queued =
+        row.flatMap(each -> queuedAt(wish, each))
+            .map(time -> template.with(template.options().queuedAt(time)))
+            .orElse(template);
     return IntStream.range(0, wish.count())
         .mapToObj(index -> self.taskId(wish.name(), index, attempt))
-        .filter(id -> !seen.hasTask(self.cluster(), id))
-        .map(id -> new NewTask(template, id, where(wish)))
+        .filter(id -> !started.contains(id))
+        .map(id -> new NewTask(queued, id, where(wish)))
         .toList();
+  }
+
+  /** Returns since when a submission waits for the attempt that is about to start. */
+  private Optional<Moment> queuedAt(Wish.Run wish, AttemptRow starting) {
+    return seen.on(AttemptRow.shelf(self.cluster(), self.name()), wish.changes().getFirst().name())
+        .map(AttemptRow::queuedFrom)
+        .or(() -> starting.submission().submittedAt().map(time -> new Moment(time.toEpochMilli())));
   }
 
   private static Where.Chosen where(Wish.Run wish) {

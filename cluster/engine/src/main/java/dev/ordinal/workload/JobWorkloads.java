@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Topology;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,9 @@ public final class JobWorkloads {
 
   /** The name of the shelf that holds the jobs. */
   public static final String SHELF = "jobs";
+
+  /** An ended job is kept for this long. */
+  public static final Duration KEPT = Duration.ofDays(1);
 
   private static final Shelf<Head> HEADS = new Shelf<>(SHELF, Head.class);
 

@@ -1,7 +1,8 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Printable;
-import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.exec.ExecVerb;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.program.PlainErrors;
@@ -33,6 +34,8 @@ import picocli.CommandLine.Mixin;
       ExecVerb.class,
       ExplainVerb.class,
       SharesVerb.class,
+      UsageVerb.class,
+      HistoryVerb.class,
       QuotaVerb.class,
       PreemptionVerb.class,
       LimitsVerb.class,
@@ -64,8 +67,8 @@ public final class ClusterMain {
           "Shows for each running scheduler how many tasks it tried to place, how old its"
               + " view of the clusters was, and its conflicts, by cause and by instance.")
   int schedulers(@Mixin StoreOptions store) {
-    try (ClusterStore clusters = ClusterStore.connect(store.addresses(), "ordinal")) {
-      List<SchedulerFigures> schedulers = clusters.current().schedulers();
+    try (OrdinalClient client = OrdinalClient.builder(store.addresses()).name("ordinal").build()) {
+      List<SchedulerFigures> schedulers = new DirectStore(client).current().schedulers();
       schedulers.forEach(each -> System.out.print(told(each)));
       System.out.printf("%d schedulers%n", schedulers.size());
       return 0;

@@ -7,6 +7,7 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.history.ArchiveMigration;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Released;
@@ -150,6 +151,7 @@ public final class Manager implements AutoCloseable {
    */
   public static Manager start(Settings settings) {
     OrdinalClient client = OrdinalClient.builder(settings.store()).name("cluster-manager").build();
+    new ArchiveMigration(client, settings.stoppedKept()).run();
     Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();

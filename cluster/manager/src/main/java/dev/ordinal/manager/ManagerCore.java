@@ -15,6 +15,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.exec.ExecService;
+import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.RequestHandlers;
 import dev.ordinal.manager.keys.AccessKeys;
@@ -111,6 +112,7 @@ public final class ManagerCore implements AutoCloseable {
     repeat("publisher", REPAIR_PAUSE, this::republish);
     repeat("counters", REPAIR_PAUSE, this::maintainCounters);
     repeat("timers", Timers.PAUSE, new Timers(store)::tick);
+    repeat("archiver", Archiver.PAUSE, this::archive);
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {
@@ -146,6 +148,16 @@ public final class ManagerCore implements AutoCloseable {
             .addKeyValue("cluster", cluster.clusterName())
             .setCause(failure)
             .log("wrong counters could not be corrected; see 'ordinal cluster audit'");
+      }
+    }
+  }
+
+  private void archive() {
+    try {
+      new Archiver(store).run();
+    } catch (RuntimeException failure) {
+      if (!closed.isDone()) {
+        LOG.atWarn().setCause(failure).log("stopped tasks could not be archived; trying again");
       }
     }
   }

@@ -63,10 +63,11 @@ abstract class TableVerb<T> extends Verb {
               warnings(shown, found.now()).forEach(line -> err().println(Printable.of(line))));
       if (found.total() == 0) {
         err().printf("no such %s in the cluster %s%n", noun, Printable.of(cluster.name()));
-      } else if (found.total() > found.rows().size()) {
+      } else if (found.total() > found.rows().size() || found.hasMore()) {
         err()
             .printf(
-                "%,d of %,d %s; --limit shows more%n", found.rows().size(), found.total(), noun);
+                "%,d of %s%,d %s; --limit shows more%n",
+                found.rows().size(), found.hasMore() ? "over " : "", found.total(), noun);
       }
       err().flush();
       return 0;

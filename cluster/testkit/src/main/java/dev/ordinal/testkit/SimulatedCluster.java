@@ -14,6 +14,7 @@ import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.audit.ClusterAudit;
 import dev.ordinal.manager.audit.Promises;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
@@ -204,7 +205,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** All tasks, also those that have stopped. */
   public List<Task> tasks() {
-    return catalog().tasks(NAME).map(Versioned::value).toList();
+    return Archive.including(catalog()).tasks(NAME).map(Versioned::value).toList();
   }
 
   /** The tasks whose last status is {@code RUNNING}. */

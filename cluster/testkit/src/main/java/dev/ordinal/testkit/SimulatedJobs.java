@@ -5,6 +5,7 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.util.List;
@@ -65,14 +66,16 @@ public final class SimulatedJobs {
   }
 
   private JobState find(String name) {
-    return JobRows.find(cluster.catalog(), name)
+    return JobRows.find(Archive.including(cluster.catalog()), name)
         .orElseThrow(() ->
             new IllegalArgumentException("there is no job %s; submit it first".formatted(name)));
   }
 
   /** Sets whether jobs may start while an earlier one does not fit. The default is true. */
   public void setBackfill(boolean isOn) {
-    change(old -> new Queue(isOn, old.patienceSeconds(), old.preemption(), old.weights()));
+    change(old ->
+        new Queue(
+            isOn, old.patienceSeconds(), old.preemption(), old.weights(), old.halfLifeDays()));
   }
 
   /**
@@ -82,7 +85,8 @@ public final class SimulatedJobs {
    */
   public void setPatience(Duration age) {
     long seconds = wholeSeconds("the patience", age, 0);
-    change(old -> new Queue(old.backfill(), seconds, old.preemption(), old.weights()));
+    change(old ->
+        new Queue(old.backfill(), seconds, old.preemption(), old.weights(), old.halfLifeDays()));
   }
 
   /**
@@ -90,7 +94,8 @@ public final class SimulatedJobs {
    * SimulatedShares#setPreemption} covers the tasks of all schedulers.
    */
   public void setPreemption(boolean isOn) {
-    change(old -> new Queue(old.backfill(), old.patienceSeconds(), isOn, old.weights()));
+    change(old ->
+        new Queue(old.backfill(), old.patienceSeconds(), isOn, old.weights(), old.halfLifeDays()));
   }
 
   /**
@@ -102,7 +107,8 @@ public final class SimulatedJobs {
     change(old -> {
       SortedMap<String, Integer> weights = new TreeMap<>(old.weights());
       weights.put(share, weight);
-      return new Queue(old.backfill(), old.patienceSeconds(), old.preemption(), weights);
+      return new Queue(
+          old.backfill(), old.patienceSeconds(), old.preemption(), weights, old.halfLifeDays());
     });
   }
 

@@ -3,6 +3,7 @@ package dev.ordinal.manager.api;
 import static dev.ordinal.manager.api.Guard.reads;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.UsageRows;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.InstanceSummary;
@@ -11,6 +12,7 @@ import dev.ordinal.manager.inspect.ServiceSummary;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.inspect.TaskSummary;
+import dev.ordinal.manager.usage.UsageReport;
 
 /** The operations behind {@code ordinal cluster}. ECS does not have them. They only read. */
 record InspectionCalls(ApiContext site) {
@@ -45,6 +47,11 @@ record InspectionCalls(ApiContext site) {
         reads(InstanceSummary.Query::cluster),
         (asked, request) -> InstanceSummary.list(inspector(request), asked));
     api.addOwn(
+        UsageReport.OPERATION,
+        UsageReport.Query.class,
+        reads(UsageReport.Query::cluster),
+        this::usage);
+    api.addOwn(
         ShareReport.OPERATION,
         ShareReport.Query.class,
         reads(ShareReport.Query::cluster),
@@ -52,6 +59,13 @@ record InspectionCalls(ApiContext site) {
           Catalog seen = site.read(request);
           return ShareReport.of(seen, seen.activeCluster(asked.cluster()));
         });
+  }
+
+  private UsageReport usage(UsageReport.Query asked, ApiRequest request) {
+    Catalog seen = site.read(request);
+    return UsageReport.of(
+        UsageRows.read(
+            seen, TaskSelection.activeCluster(seen, asked.cluster()), site.now(), asked.days()));
   }
 
   private Inspector inspector(ApiRequest request) {

@@ -7,6 +7,7 @@ import dev.ordinal.engine.work.NoPlace;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.Premises;
@@ -107,7 +108,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
   private TaskCalls.Tasks run(Run asked, int count, ApiRequest request) {
     Catalog seen = site.store().current();
     TaskTemplate tasks = template(asked, request.rights(), seen);
-    List<String> ids = ids(asked, count, request, seen);
+    List<String> ids = ids(asked, count, request, Archive.including(seen));
     boolean together = ApiRequest.orEmpty(asked.tags()).contains(Tags.TOGETHER);
     if (mayWait(tasks, seen) && UnplacedRows.isSupported(seen)) {
       return runOrWait(asked, tasks, ids, together);
@@ -166,7 +167,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     Catalog seen = site.store().current();
     TaskTemplate tasks = template(asked, request.rights(), seen);
     SequencedMap<String, String> places = new LinkedHashMap<>();
-    for (String id : ids(asked, instances.size(), request, seen)) {
+    for (String id : ids(asked, instances.size(), request, Archive.including(seen))) {
       places.put(id, InstanceCalls.id(asked.cluster(), instances.get(places.size())));
     }
     return answer(asked, requests.startOn(tasks, places));
@@ -198,7 +199,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
 
   private TaskCalls.Tasks answer(Run asked, TaskRequests.Started started) {
     String cluster = Cluster.nameIn(asked.cluster());
-    Catalog now = site.store().latest();
+    Catalog now = Archive.including(site.store().latest());
     List<Versioned<Task>> tasks =
         started.tasks().stream()
             .flatMap(id -> UnplacedRows.anyTask(now, cluster, id).stream())

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
@@ -78,7 +79,9 @@ record ProtectionCalls(ApiContext site) {
             cluster,
             Realm.Kind.TASK,
             wanted,
-            id -> UnplacedRows.anyTask(catalog, cluster, id).map(Versioned::value));
+            id ->
+                UnplacedRows.anyTask(Archive.including(catalog), cluster, id)
+                    .map(Versioned::value));
     Found<Task> valid = new Found<>(new ArrayList<>(), new ArrayList<>(found.failures()));
     for (Task task : found.items()) {
       if (task.group().startsWith("service:") && !task.progress().isToStop()) {

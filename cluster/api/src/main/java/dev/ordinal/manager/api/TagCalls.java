@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -41,7 +42,13 @@ record TagCalls(ApiContext site) {
   private Done change(Asked asked, Rights rights, UnaryOperator<List<Tag>> change) {
     site.store()
         .update(draft -> {
-          ResourceName resource = resource(draft, asked, each -> requireWrite(rights, each));
+          ResourceName resource =
+              resource(Archive.including(draft), asked, each -> requireWrite(rights, each));
+          if (!exists(draft, resource)) {
+            throw EcsException.invalid(
+                "The task %s has stopped and is archived, so its tags cannot change.",
+                resource.name());
+          }
           List<Tag> before = tags(draft, resource);
           List<Tag> after = change.apply(before);
           if (resource.kind() == Realm.Kind.SERVICE
@@ -81,7 +88,7 @@ record TagCalls(ApiContext site) {
   record Listed(List<Tag> tags) {}
 
   Listed list(Asked asked, ApiRequest request) {
-    Catalog catalog = site.read(request);
+    Catalog catalog = Archive.including(site.read(request));
     return new Listed(
         tags(
             catalog,
@@ -138,10 +145,7 @@ record TagCalls(ApiContext site) {
     if (possible.size() == 1) {
       guard.accept(possible.getFirst()); // A stranger does not learn whether it exists.
     }
-    List<ResourceName> found =
-        possible.stream()
-            .filter(each -> catalog.arn(each).isPresent() || unplaced(catalog, each).isPresent())
-            .toList();
+    List<ResourceName> found = possible.stream().filter(each -> exists(catalog, each)).toList();
     if (found.isEmpty()) {
       throw new EcsException(
           EcsException.Kind.RESOURCE_NOT_FOUND, "The resource %s was not found.", arn);
@@ -149,6 +153,10 @@ record TagCalls(ApiContext site) {
     ResourceName resource = found.size() == 1 ? found.getFirst() : onlyActive(catalog, found, arn);
     guard.accept(resource);
     return resource;
+  }
+
+  private static boolean exists(Catalog catalog, ResourceName resource) {
+    return catalog.arn(resource).isPresent() || unplaced(catalog, resource).isPresent();
   }
 
   /** The clusters that the resource can be in. A short ARN does not say which it is. */

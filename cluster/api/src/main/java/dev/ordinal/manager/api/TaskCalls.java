@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
 import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
@@ -57,7 +58,7 @@ record TaskCalls(ApiContext site) {
         site.change(draft -> {
           String name = draft.activeCluster(asked.cluster());
           Task task =
-              UnplacedRows.anyTask(draft, name, id)
+              UnplacedRows.anyTask(Archive.including(draft), name, id)
                   .orElseThrow(() -> EcsException.invalid("The referenced task was not found."))
                   .value();
           if (task.isPlaced()) {
@@ -69,7 +70,7 @@ record TaskCalls(ApiContext site) {
           return name;
         });
     return new One(
-        UnplacedRows.anyTask(site.store().latest(), cluster, id)
+        UnplacedRows.anyTask(Archive.including(site.store().latest()), cluster, id)
             .map(DescribedTask::of)
             .orElseThrow());
   }
@@ -79,7 +80,7 @@ record TaskCalls(ApiContext site) {
 
   Tasks describe(Describe asked, ApiRequest request) {
     List<String> wanted = ApiRequest.given(asked.tasks(), "tasks", DESCRIBED_MAX);
-    Catalog catalog = site.read(request);
+    Catalog catalog = Archive.including(site.read(request));
     String cluster = catalog.activeCluster(asked.cluster());
     Found<Versioned<Task>> found =
         Found.in(
@@ -120,7 +121,8 @@ record TaskCalls(ApiContext site) {
   Arns list(Listing asked, ApiRequest request) {
     TaskStatus desired =
         ApiRequest.constant(TaskStatus.class, asked.desiredStatus(), TaskStatus.RUNNING);
-    Catalog catalog = site.read(request);
+    Catalog live = site.read(request);
+    Catalog catalog = desired == TaskStatus.STOPPED ? Archive.including(live) : live;
     String cluster = catalog.activeCluster(asked.cluster());
     Stream<Task> listed =
         candidates(asked, desired, cluster, catalog)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A {@link TaskSelection} as a manager sends it to a client.
  *
  * @param tasks the first {@value #TASKS_MAX}
- * @param total how many tasks the name means
+ * @param total how many tasks the name means, of the archived ones only the newest
  */
 public record NamedTasks(
     TaskSelection.Kind kind, String cluster, String name, List<Task> tasks, int total) {

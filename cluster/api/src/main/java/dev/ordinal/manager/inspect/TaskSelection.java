@@ -1,6 +1,7 @@
 package dev.ordinal.manager.inspect;
 
 import com.google.common.base.Strings;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Cluster;
@@ -18,9 +19,14 @@ import org.jspecify.annotations.Nullable;
  * The tasks that a user means by a name.
  *
  * @param name of the service or job, or the whole ID of the task
- * @param tasks those that are to run first, and in each part the newest first
+ * @param tasks those that are to run first, and in each part the newest first. Only the newest
+ *     archived ones are among them
+ * @param hasMore whether the archive has older ones
  */
-public record TaskSelection(Kind kind, String cluster, String name, List<Task> tasks) {
+public record TaskSelection(
+    Kind kind, String cluster, String name, List<Task> tasks, boolean hasMore) {
+  private static final int ARCHIVED_MAX = 100;
+
   /** Shorter prefixes would turn a mistyped service name into a task. */
   private static final int PREFIX_MIN = 4;
 
@@ -100,33 +106,47 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
   private static Optional<TaskSelection> service(Catalog catalog, String cluster, String name) {
     return catalog
         .service(cluster, name)
-        .map(service ->
-            new TaskSelection(
-                Kind.SERVICE, cluster, name, group(catalog, cluster, service.group())));
+        .map(service -> group(catalog, Kind.SERVICE, cluster, name, service.group()));
   }
 
   private static Optional<TaskSelection> job(Catalog catalog, String cluster, String name) {
     // The tasks of a Compose project have the group task:NAME, and are shown like those of a job.
     return Stream.of("job:", "task:")
-        .map(kind -> group(catalog, cluster, kind + name))
-        .filter(tasks -> !tasks.isEmpty())
-        .findFirst()
-        .map(tasks -> new TaskSelection(Kind.JOB, cluster, name, tasks));
+        .map(kind -> group(catalog, Kind.JOB, cluster, name, kind + name))
+        .filter(found -> !found.tasks.isEmpty())
+        .findFirst();
   }
 
-  private static List<Task> group(Catalog catalog, String cluster, String group) {
-    return catalog.tasks(cluster, group).stream().sorted(LIVE_AND_NEW_FIRST).toList();
+  private static TaskSelection group(
+      Catalog catalog, Kind kind, String cluster, String name, String group) {
+    List<Task> archived =
+        Archive.newest(catalog, cluster, group, 0).limit(ARCHIVED_MAX + 1L).toList();
+    Stream<Task> all =
+        Stream.concat(
+            catalog.tasks(cluster, group).stream(), archived.stream().limit(ARCHIVED_MAX));
+    return new TaskSelection(
+        kind,
+        cluster,
+        name,
+        all.sorted(LIVE_AND_NEW_FIRST).toList(),
+        archived.size() > ARCHIVED_MAX);
+  }
+
+  /** Returns the archived tasks that {@link #tasks} lacks. */
+  Stream<Task> older(Catalog catalog) {
+    return hasMore
+        ? Archive.newest(catalog, cluster, tasks.getFirst().group(), 0).skip(ARCHIVED_MAX)
+        : Stream.empty();
   }
 
   private static Optional<TaskSelection> task(Catalog catalog, String cluster, String prefix) {
     if (prefix.length() < PREFIX_MIN) {
       return Optional.empty();
     }
+    // A listing shortens an ID as far as it is unique in memory, so memory goes first.
+    List<Task> recent = beginningWith(catalog, cluster, prefix);
     List<Task> found =
-        UnplacedRows.allFrom(catalog, cluster, prefix)
-            .takeWhile(task -> task.id().startsWith(prefix))
-            .limit(CANDIDATES_MAX)
-            .toList();
+        recent.isEmpty() ? beginningWith(Archive.including(catalog), cluster, prefix) : recent;
     if (found.size() > 1) {
       throw EcsException.invalid(
           "Several task IDs begin with '%s', such as %s. Give more of the ID.",
@@ -134,6 +154,13 @@ public record TaskSelection(Kind kind, String cluster, String name, List<Task> t
     }
     return found.stream()
         .findFirst()
-        .map(task -> new TaskSelection(Kind.TASK, cluster, task.id(), found));
+        .map(task -> new TaskSelection(Kind.TASK, cluster, task.id(), found, false));
+  }
+
+  private static List<Task> beginningWith(Catalog catalog, String cluster, String prefix) {
+    return UnplacedRows.allFrom(catalog, cluster, prefix)
+        .takeWhile(task -> task.id().startsWith(prefix))
+        .limit(CANDIDATES_MAX)
+        .toList();
   }
 }

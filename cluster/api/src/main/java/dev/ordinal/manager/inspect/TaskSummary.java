@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.Diagnosis;
@@ -104,8 +105,15 @@ public record TaskSummary(
             .toList();
     Set<String> ambiguous = ambiguousPrefixes(all);
     Function<Task, Diagnosis> diagnoses = inspector.diagnoses(cluster);
+    Stream<Task> older =
+        query.statuses() != null && !query.statuses().contains(Status.STOPPED)
+            ? Stream.empty()
+            : named
+                .map(some -> some.older(catalog))
+                .orElseGet(() -> Archive.newest(catalog, cluster, null, 0));
     return Summaries.of(
         matching,
+        older.filter(query::matches),
         query.limit(),
         inspector.now(),
         task -> of(task, ambiguous, diagnoses.apply(task)));

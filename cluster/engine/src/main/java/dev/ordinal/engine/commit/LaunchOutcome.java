@@ -5,6 +5,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.LaunchTally;
@@ -130,7 +131,7 @@ final class LaunchOutcome {
       return Conflict.ROOM;
     } else if (Keys.SHARING.has(key)) {
       return Conflict.OTHER;
-    } else if (Keys.TASKS.has(key)) {
+    } else if (Keys.TASKS.has(key) || key.startsWith(ArchiveKeys.ROOT)) {
       return Conflict.STARTED;
     } else if (Keys.AGENTS.has(key)) {
       return Conflict.AGENT;

@@ -7,6 +7,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterCounter;
@@ -14,6 +15,7 @@ import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.StoredTags;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Free;
@@ -42,6 +44,11 @@ record LaunchWrites(Catalog seen, Launch launch) {
     List<Task> places = launch.places();
     Group.Builder group =
         Group.builder().require(Guard.absent(Keys.TASKS.key(first.clusterName(), first.id())));
+    group.require(Guard.absent(ArchiveKeys.of(Keys.TASKS.key(first.clusterName(), first.id()))));
+    if (first.setup().request().clientToken() != null) {
+      group.require(
+          Guard.absent(ArchiveKeys.of(UnplacedRows.stoppedKey(first.clusterName(), first.id()))));
+    }
     if (places.size() == 1) {
       Key record = Keys.INSTANCES.key(first.clusterName(), first.instanceId());
       group.read(new Group.ReadKey(record, seen.view().order()));

@@ -1,7 +1,9 @@
 package dev.ordinal.engine.planning;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterators;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceScans;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
@@ -12,8 +14,10 @@ import dev.ordinal.scheduler.chain.Gang;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,15 +35,31 @@ public final class EmptyCluster {
   private record Request(Need need, Rules rules, int together) {}
 
   public EmptyCluster(Catalog seen, String cluster) {
-    List<InstanceState> states =
+    this(
         seen.instanceStatesFrom(cluster, "")
             .filter(state -> state.instance().isRegistered())
-            .toList();
+            .toList());
+  }
+
+  private EmptyCluster(List<InstanceState> states) {
     this.capacity =
         states.stream()
             .map(state -> Resources.of(state.instance()))
             .reduce(Resources.NONE, Resources::plus);
     this.instances = Suppliers.memoize(() -> states.stream().map(EmptyCluster::emptied).toList());
+  }
+
+  /** Answers like {@link #whyNot}, but reads the instances only until the tasks fit. */
+  public static Optional<WaitReason> probe(
+      Catalog seen, String cluster, Need need, Rules rules, int together) {
+    Iterator<InstanceState> rest = InstanceScans.records(seen, cluster).iterator();
+    List<InstanceState> read = new ArrayList<>();
+    Optional<WaitReason> why;
+    do {
+      Iterators.addAll(read, Iterators.limit(rest, read.size() + together));
+      why = new EmptyCluster(read).whyNot(need, rules, together);
+    } while (why.isPresent() && rest.hasNext());
+    return why;
   }
 
   public Resources capacity() {

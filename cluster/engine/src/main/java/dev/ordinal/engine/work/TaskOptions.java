@@ -4,6 +4,7 @@ import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskRequest;
@@ -44,6 +45,19 @@ public record TaskOptions(
   /** Returns the options of a task that has only tags. */
   public static TaskOptions tagged(List<Tag> tags) {
     return new TaskOptions(null, null, null, false, List.of(), List.of(), tags, null);
+  }
+
+  /** Returns the options of a scheduler's task that has waited since this time. */
+  public TaskOptions queuedAt(Moment time) {
+    return new TaskOptions(
+        launchType,
+        platformVersion,
+        capacityProviderName,
+        enableExecuteCommand,
+        subnets,
+        securityGroups,
+        tags,
+        new TaskRequest(null, null, null, null, time));
   }
 
   /**

@@ -4,12 +4,15 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.common.Internal;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /** A catalog of rows that do not come from the mirror, such as those of an earlier moment. */
 @Internal
 public class CatalogRows extends Catalog {
+  private static final int KEYS_IN_READ = 128;
+
   /** Reads {@code rows} without an index. It shares the parsed records of {@code related}. */
   public CatalogRows(ReadView rows, Catalog related) {
     super(rows, related.documents());
@@ -38,6 +41,12 @@ public class CatalogRows extends Catalog {
   /** Reads together, because each read may ask the store. */
   @Override
   Stream<Row> taskRows(String cluster, Stream<String> ids) {
-    return view().getAll(ids.map(id -> Keys.TASKS.key(cluster, id)).toList()).values().stream();
+    return taskRows(view(), cluster, ids);
+  }
+
+  static Stream<Row> taskRows(ReadView view, String cluster, Stream<String> ids) {
+    return ids.map(id -> Keys.TASKS.key(cluster, id))
+        .gather(Gatherers.windowFixed(KEYS_IN_READ))
+        .flatMap(keys -> view.getAll(keys).values().stream());
   }
 }

@@ -12,7 +12,6 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.ReadView;
-import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transacted;
@@ -38,9 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes the clusters in a store. Reads use a local copy that is kept up to date; every
- * change is an optimistic transaction.
+ * change is an optimistic transaction. The copy lacks the {@link Archive}.
  */
-public final class ClusterStore implements AutoCloseable {
+public final class ClusterStore implements Clusters, AutoCloseable {
   /** The lock of the manager that posts events to webhooks. */
   public static final Key DELIVERY = Keys.POSTER.key();
 
@@ -74,9 +73,9 @@ public final class ClusterStore implements AutoCloseable {
     this.client = client;
     this.closesMirror = true;
     this.closesClient = closesClient;
-    this.documents = new Documents(client.host().clock());
+    this.mirror = client.mirrorExcept(Keys.ROOT, ArchiveKeys.ROOT);
+    this.documents = new Documents(client.host().clock(), new ArchiveReader(client, mirror));
     this.tally = new LaunchTally(client.host().clock());
-    this.mirror = client.mirror(List.of(Keys.ROOT));
     this.index = new CatalogIndex(documents, mirror.view());
     this.taskUpdates = new TaskUpdates(this, client);
     this.listeners = new MirrorListeners(mirror, index);
@@ -156,6 +155,7 @@ public final class ClusterStore implements AutoCloseable {
    *
    * @throws EcsException if the store does not answer
    */
+  @Override
   public Catalog current() {
     return heard(mirror.awaitCurrent());
   }
@@ -248,6 +248,7 @@ public final class ClusterStore implements AutoCloseable {
    * The local copy, without asking the store. It includes all changes made through this object,
    * except those of {@link #launchAll} and {@link #taskUpdates}.
    */
+  @Override
   public Catalog latest() {
     return index.catalog();
   }
@@ -315,6 +316,7 @@ public final class ClusterStore implements AutoCloseable {
    *
    * @throws EcsException from {@code body}, or if the store does not accept the change
    */
+  @Override
   public <T> T change(Function<Draft, T> body) {
     Transacted<T> done;
     try {
@@ -328,16 +330,8 @@ public final class ClusterStore implements AutoCloseable {
     } catch (OrdinalException failure) {
       throw StoreErrors.failed(failure);
     }
-    return switch (done.outcome()) {
-      case Outcome.Committed committed -> {
-        Catalog _ = await(committed.order().value());
-        yield done.value();
-      }
-      case Outcome.Refused refused when isAtLimit(refused) ->
-          throw EcsException.client("The cluster has reached its limit.");
-      case Outcome.Invalid(String why) -> throw StoreErrors.refused(why);
-      case Outcome other -> throw StoreErrors.unavailable(other.toString());
-    };
+    Catalog _ = await(StoreErrors.requireCommitted(done.outcome()));
+    return done.value();
   }
 
   /** As {@link #change}, without a result. */
@@ -365,10 +359,6 @@ public final class ClusterStore implements AutoCloseable {
   /** Stores the progress of many tasks in few transactions. */
   public TaskUpdates taskUpdates() {
     return taskUpdates;
-  }
-
-  private static boolean isAtLimit(Outcome.Refused refused) {
-    return refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.BOUND);
   }
 
   /**
@@ -428,6 +418,7 @@ public final class ClusterStore implements AutoCloseable {
   }
 
   @Internal
+  @Override
   public OrdinalClient client() {
     return client;
   }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -62,13 +63,20 @@ public final class Documents {
   }
 
   private final InstantSource clock;
+  private final @Nullable ArchiveReader archive;
 
   Documents() {
-    this(InstantSource.system());
+    this(InstantSource.system(), null);
   }
 
-  Documents(InstantSource clock) {
+  Documents(InstantSource clock, @Nullable ArchiveReader archive) {
     this.clock = clock;
+    this.archive = archive;
+  }
+
+  /** Returns the archive of the store that the rows come from, if they come from one. */
+  Optional<ArchiveReader> archive() {
+    return Optional.ofNullable(archive);
   }
 
   /** The time for the records that are written now. */

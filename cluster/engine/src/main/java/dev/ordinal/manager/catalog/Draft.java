@@ -1,7 +1,6 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Counter;
-import dev.ordinal.client.Group;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lock;
 import dev.ordinal.client.Operation;
@@ -246,13 +245,12 @@ public final class Draft extends Catalog {
     for (T item : items) {
       GroupView trial = new GroupView(view);
       change.accept(new Draft(trial, documents(), scheduler), item);
-      Group changes = trial.group();
-      size = size.plus(TransactionSize.of(changes));
+
+      size = size.plus(TransactionSize.of(trial.group()));
       if (taken > 0 && !size.plus(size).isAllowed()) {
         break;
       }
-      changes.guards().forEach(view::require);
-      changes.alternatives().getFirst().operations().forEach(view::operation);
+      trial.writeTo(view);
       taken++;
     }
     return taken;

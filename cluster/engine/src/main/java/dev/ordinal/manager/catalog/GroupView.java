@@ -12,7 +12,9 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,6 +34,13 @@ public final class GroupView implements TransactionView {
 
   public Group group() {
     return group.build();
+  }
+
+  /** Passes its guards and operations on to a view that has recorded its reads. */
+  void writeTo(TransactionView view) {
+    Group changes = group();
+    changes.guards().forEach(view::require);
+    changes.alternatives().getFirst().operations().forEach(view::operation);
   }
 
   int operations() {
@@ -58,6 +67,12 @@ public final class GroupView implements TransactionView {
       group.read(key);
     }
     return source.get(key);
+  }
+
+  @Override
+  public Map<Key, Row> getAll(Collection<Key> wanted) {
+    wanted.stream().filter(keys::add).forEach(group::read);
+    return source.getAll(wanted);
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /** A catalog that answers from the indexes. */
-final class IndexedCatalog extends Catalog {
+class IndexedCatalog extends Catalog {
   private final TreePMap<String, ClusterIndex> clusters;
 
   IndexedCatalog(ReadView view, Documents documents, TreePMap<String, ClusterIndex> clusters) {

@@ -32,6 +32,9 @@ public enum Keys {
   SHARING,
   /** Counters of what the shares with a quota use. */
   USAGE,
+  /** Counters of what the {@link Archive} holds. */
+  ARCHIVE_SIZE,
+
   /** The last repair of a cluster's counters; keeps two repairs from making the same correction. */
   REPAIRS,
   INSTANCES,
@@ -113,7 +116,10 @@ public enum Keys {
 
   /** The same from the name {@code first} on, which can be any text. */
   KeyRange from(String first, String... names) {
-    KeyRange all = under(names);
+    return from(under(names), first);
+  }
+
+  static KeyRange from(KeyRange all, String first) {
     String start = first.length() > PART_LENGTH_MAX ? first.substring(0, PART_LENGTH_MAX) : first;
     byte[] key = (all.start().text() + start).getBytes(StandardCharsets.UTF_8);
     return new KeyRange(Key.of(key), all.end());

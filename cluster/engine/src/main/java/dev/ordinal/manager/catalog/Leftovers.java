@@ -1,8 +1,8 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.collect.Streams;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
-import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.scheduler.chain.Gpu;
@@ -12,21 +12,17 @@ import java.util.stream.Stream;
 
 /** Finds the rows that are no longer needed. */
 record Leftovers(Catalog seen) {
-  /** Tasks that stopped before {@code moment}, and instances that were deregistered before it. */
-  List<Key> endedBefore(Moment moment) {
+  List<EndedTask> tasksStoppedBefore(Moment moment) {
     return seen.clusters().stream()
-        .map(Cluster::clusterName)
-        .flatMap(cluster -> Stream.concat(tasks(cluster, moment), instances(cluster, moment)))
+        .flatMap(cluster -> EndedTask.in(seen, cluster.clusterName()))
+        .filter(task -> task.endMillis() < moment.millis())
         .toList();
   }
 
-  private Stream<Key> tasks(String cluster, Moment moment) {
-    Stream<Key> placed =
-        seen.taskGroups(cluster).values().stream()
-            .flatMap(group -> group.stopped().entrySet().stream())
-            .filter(task -> task.getValue() < moment.millis())
-            .map(task -> Keys.TASKS.key(cluster, task.getKey()));
-    return Stream.concat(placed, UnplacedRows.stoppedBefore(seen, cluster, moment));
+  List<Key> instancesDeregisteredBefore(Moment moment) {
+    return seen.clusters().stream()
+        .flatMap(cluster -> instances(cluster.clusterName(), moment))
+        .toList();
   }
 
   private Stream<Key> instances(String cluster, Moment moment) {
@@ -45,7 +41,7 @@ record Leftovers(Catalog seen) {
                 rows(Keys.TAGS).filter(this::lacksResource))
             .flatMap(Function.identity())
             .map(Row::key);
-    return Stream.concat(keys, WaitRecords.orphans(seen)).toList();
+    return Streams.concat(keys, WaitRecords.orphans(seen), ArchiveAware.orphans(seen)).toList();
   }
 
   private boolean lacksTask(Row row, String task) {

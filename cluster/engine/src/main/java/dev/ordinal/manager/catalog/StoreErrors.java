@@ -30,6 +30,21 @@ public final class StoreErrors {
         && NO_LEASE.matcher(String.valueOf(failure.getMessage())).find();
   }
 
+  /** Returns the order ID of a change, or throws why it has none. */
+  static long requireCommitted(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Committed committed -> committed.order().value();
+      case Outcome.Refused refused when isAtLimit(refused) ->
+          throw EcsException.client("The cluster has reached its limit.");
+      case Outcome.Invalid(String why) -> throw refused(why);
+      case Outcome other -> throw unavailable(other.toString());
+    };
+  }
+
+  private static boolean isAtLimit(Outcome.Refused refused) {
+    return refused.refusals().stream().anyMatch(each -> each.kind() == Refusal.Kind.BOUND);
+  }
+
   static EcsException failed(OrdinalException failure) {
     String why = String.valueOf(failure.getMessage());
     return failure.kind() == OrdinalException.Kind.REFUSED ? refused(why) : unavailable(why);

@@ -19,7 +19,7 @@ record Sweep(ClusterStore store, OrdinalClient client) {
 
   /** See {@link ClusterStore#forget}. */
   int forget(Moment moment) {
-    int all = 0;
+    int all = new ArchiveTrimmer(store).expire(Bundle.Kind.TASKS, moment);
     for (Cluster cluster : store.latest().clusters()) {
       all += forgetServices(cluster.clusterName(), moment);
       forgetUsage(cluster.clusterName());
@@ -73,8 +73,10 @@ record Sweep(ClusterStore store, OrdinalClient client) {
   }
 
   private int forgetEnded(Catalog seen, Moment moment) {
-    List<Key> old = new Leftovers(seen).endedBefore(moment);
-    delete(seen, old);
-    return old.size();
+    List<Key> instances = new Leftovers(seen).instancesDeregisteredBefore(moment);
+    delete(seen, instances);
+    List<EndedTask> tasks = new Leftovers(seen).tasksStoppedBefore(moment);
+    new TaskRemoval(DirectStore.beside(store)).delete(tasks);
+    return instances.size() + tasks.size();
   }
 }

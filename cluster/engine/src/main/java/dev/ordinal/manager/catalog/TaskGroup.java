@@ -19,11 +19,15 @@ import org.pcollections.TreePSet;
  * @param live those that have not stopped
  * @param stopped the others, with their end in milliseconds since 1970
  * @param preempted those of the stopped ones that were preempted
+ * @param failed those of them that may have failed
  */
 record TaskGroup(
-    TreePSet<String> live, TreePMap<String, Long> stopped, TreePSet<String> preempted) {
+    TreePSet<String> live,
+    TreePMap<String, Long> stopped,
+    TreePSet<String> preempted,
+    TreePSet<String> failed) {
   static final TaskGroup EMPTY =
-      new TaskGroup(TreePSet.empty(), TreePMap.empty(), TreePSet.empty());
+      new TaskGroup(TreePSet.empty(), TreePMap.empty(), TreePSet.empty(), TreePSet.empty());
 
   /** Sorts the rows of tasks into groups, by name. */
   static NavigableMap<String, TaskGroup> of(Stream<Row> tasks, Documents documents) {
@@ -46,12 +50,13 @@ record TaskGroup(
             stopped.plus(id, end == null ? 0 : end.millis()),
             Preemptor.in(task.stoppedReason()).isPresent()
                 ? preempted.plus(id)
-                : preempted.minus(id))
-        : new TaskGroup(live.plus(id), stopped.minus(id), preempted.minus(id));
+                : preempted.minus(id),
+            task.mayHaveFailed() ? failed.plus(id) : failed.minus(id))
+        : new TaskGroup(live.plus(id), stopped.minus(id), preempted.minus(id), failed.minus(id));
   }
 
   TaskGroup without(String id) {
-    return new TaskGroup(live.minus(id), stopped.minus(id), preempted.minus(id));
+    return new TaskGroup(live.minus(id), stopped.minus(id), preempted.minus(id), failed.minus(id));
   }
 
   boolean isEmpty() {

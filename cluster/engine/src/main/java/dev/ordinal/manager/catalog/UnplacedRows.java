@@ -6,7 +6,6 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
 import dev.ordinal.common.Internal;
-import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
@@ -28,8 +27,7 @@ import java.util.stream.Stream;
 public final class UnplacedRows {
   private static final Shelf<UnplacedTask> WAITING =
       new Shelf<>("provisioning", UnplacedTask.class);
-  private static final Shelf<UnplacedTask> STOPPED =
-      new Shelf<>("never-placed", UnplacedTask.class);
+  static final Shelf<UnplacedTask> STOPPED = new Shelf<>("never-placed", UnplacedTask.class);
   private static final KeyRange ALL_WAITING = WAITING.range();
   private static final KeyRange ALL_STOPPED = STOPPED.range();
 
@@ -147,12 +145,8 @@ public final class UnplacedRows {
     return ALL_WAITING.contains(key) || ALL_STOPPED.contains(key);
   }
 
-  /** Returns the keys of the tasks that stopped before {@code moment}. */
-  static Stream<Key> stoppedBefore(Catalog seen, String cluster, Moment moment) {
-    return seen.all(STOPPED.in(cluster)).stream()
-        .map(UnplacedTask::task)
-        .filter(task -> task.stoppedMillis() < moment.millis())
-        .map(task -> STOPPED.in(cluster).key(task.id()));
+  public static Key stoppedKey(String cluster, String id) {
+    return STOPPED.in(cluster).key(id);
   }
 
   private static Optional<Versioned<UnplacedTask>> read(
@@ -163,8 +157,7 @@ public final class UnplacedRows {
   }
 
   private static Stream<Task> from(Catalog seen, Shelf<UnplacedTask> shelf, String first) {
-    Stream<Row> rows =
-        seen.view().scan(shelf.range()).dropWhile(row -> Keys.last(row.key()).compareTo(first) < 0);
+    Stream<Row> rows = seen.view().scan(Keys.from(shelf.range(), first));
     return seen.documents()
         .readable(rows, UnplacedTask.class)
         .map(row -> row.value().task())

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.agents;
 
 import com.google.common.collect.Iterables;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -28,7 +29,8 @@ record TaskInventory(List<String> disowned, List<String> unknown) {
   /** Twice the time after which an agent removes its own stopped task. */
   private static final Duration REMOVAL_MAX = Duration.ofMinutes(2);
 
-  static TaskInventory of(AgentStatus status, AgentSession.Name name, Catalog seen, Moment now) {
+  static TaskInventory of(AgentStatus status, AgentSession.Name name, Catalog live, Moment now) {
+    Catalog seen = Archive.including(live);
     List<String> toStop =
         seen.instance(name.cluster(), name.instance())
             .map(each -> each.condition().toStop())

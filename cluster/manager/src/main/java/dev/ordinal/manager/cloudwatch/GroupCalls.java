@@ -95,8 +95,7 @@ record GroupCalls(LogGroups groups, long nowMillis) {
     String prefix = Objects.requireNonNullElse(request.logStreamNamePrefix(), "");
     String after = request.nextToken();
     List<Map.Entry<String, LogGroups.LogStream>> found =
-        groups.streams(group).stream()
-            .filter(stream -> stream.name().startsWith(prefix))
+        groups.streams(group, prefix, 0).stream()
             .map(stream -> Map.entry(key.apply(stream), stream))
             .filter(keyed -> after == null || order.compare(keyed.getKey(), after) > 0)
             .sorted(Map.Entry.comparingByKey(order))

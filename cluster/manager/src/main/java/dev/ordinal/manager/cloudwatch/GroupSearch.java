@@ -92,8 +92,8 @@ final class GroupSearch {
   Events run(LogGroups groups) throws InterruptedException {
     String group = groups.require(request.logGroupName(), request.logGroupIdentifier());
     List<LogGroups.LogStream> streams =
-        groups.streams(group).stream()
-            .filter(this::isAsked)
+        asked(groups, group)
+            .filter(stream -> stream.endMillis(Long.MAX_VALUE) >= times.from() - SKEW_MILLIS)
             .sorted(Comparator.comparingLong(LogGroups.LogStream::createdMillis))
             .toList();
     for (LogGroups.LogStream stream : streams) {
@@ -114,10 +114,12 @@ final class GroupSearch {
         horizon == null ? null : horizon.token());
   }
 
-  private boolean isAsked(LogGroups.LogStream stream) {
-    return stream.name().startsWith(Objects.requireNonNullElse(request.logStreamNamePrefix(), ""))
-        && (request.logStreamNames() == null || request.logStreamNames().contains(stream.name()))
-        && stream.endMillis(Long.MAX_VALUE) >= times.from() - SKEW_MILLIS;
+  private Stream<LogGroups.LogStream> asked(LogGroups groups, String group) {
+    List<String> names = request.logStreamNames();
+    String prefix = Objects.requireNonNullElse(request.logStreamNamePrefix(), "");
+    return names == null
+        ? groups.streams(group, prefix, times.from() - SKEW_MILLIS).stream()
+        : names.stream().distinct().flatMap(name -> groups.stream(group, name).stream());
   }
 
   private void search(LogGroups.LogStream stream) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.cloudwatch;
 import com.google.common.base.Suppliers;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 record LogGroups(Catalog catalog, Realm realm, Rights rights) {
   private static final Pattern ARN =
       Pattern.compile("arn:[^:]*:logs:[^:]*:[^:]*:log-group:([^:]+).*");
+
+  private static final Pattern TASK = Pattern.compile("/([^/]{1,255})$");
+  private static final int ARCHIVED_MAX = 10_000;
 
   /** The output of one container. */
   record LogStream(String name, ContainerRef container) {
@@ -96,25 +101,67 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
     return "arn:aws:logs:%s:%s:log-group:%s".formatted(realm.region(), realm.account(), group);
   }
 
-  /** The streams of a group in all readable clusters, by name. */
-  List<LogStream> streams(String group) {
+  /** Finds a stream. One whose name ends with the ID of its task takes no search. */
+  Optional<LogStream> stream(String group, String name) {
+    Predicate<LogStream> isWanted = stream -> stream.name().equals(name);
+    Optional<LogStream> direct = streams(group, named(name)).stream().filter(isWanted).findFirst();
+    return name.contains("/")
+        ? direct
+        : streams(group, tasks()).stream()
+            .filter(isWanted)
+            .findFirst()
+            .or(() -> streams(group, "", 0).stream().filter(isWanted).findFirst());
+  }
+
+  private Stream<Task> named(String stream) {
+    Matcher id = TASK.matcher(stream);
+    return id.find()
+        ? clusters()
+            .flatMap(cluster -> Archive.including(catalog).tasks(cluster, Stream.of(id.group(1))))
+        : Stream.empty();
+  }
+
+  /**
+   * Returns the streams of a group with this prefix in all readable clusters, by name. It searches
+   * only the newest archived tasks.
+   *
+   * @param sinceMillis streams that ended earlier may be left out
+   */
+  List<LogStream> streams(String group, String prefix, long sinceMillis) {
+    List<Task> named = named(prefix).toList();
+    Stream<Task> tasks =
+        named.isEmpty()
+            ? Stream.concat(
+                tasks(),
+                clusters()
+                    .flatMap(cluster ->
+                        Archive.newest(catalog, cluster, null, sinceMillis).limit(ARCHIVED_MAX)))
+            : named.stream();
+    return streams(group, tasks).stream()
+        .filter(stream -> stream.name().startsWith(prefix))
+        .toList();
+  }
+
+  private List<LogStream> streams(String group, Stream<Task> tasks) {
     Map<String, List<ContainerDefinition>> logging = new HashMap<>();
-    return tasks()
+    return tasks
         .flatMap(task ->
             logging
                 .computeIfAbsent(task.taskDefinitionArn(), arn -> containers(arn, group))
                 .stream()
-                .flatMap(definition -> stream(task, definition)))
+                .flatMap(definition -> streamOf(task, definition)))
         .sorted(Comparator.comparing(LogStream::name))
         .toList();
   }
 
   private Stream<Task> tasks() {
+    return clusters().flatMap(catalog::tasks).map(Versioned::value);
+  }
+
+  private Stream<String> clusters() {
     return catalog.clusters().stream()
         .map(Cluster::clusterName)
-        .filter(cluster -> rights.has(ClusterRight.READ_CLUSTER, cluster))
-        .flatMap(catalog::tasks)
-        .map(Versioned::value);
+        .filter(cluster -> rights.has(ClusterRight.READ_CLUSTER, cluster));
   }
 
   private List<ContainerDefinition> containers(String definition, String group) {
@@ -125,7 +172,7 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
   }
 
   /** As in ECS, it is PREFIX/CONTAINER/TASK. Without a prefix, it is the ID of the container. */
-  private static Stream<LogStream> stream(Task task, ContainerDefinition definition) {
+  private static Stream<LogStream> streamOf(Task task, ContainerDefinition definition) {
     Optional<String> prefix = option(definition, "awslogs-stream-prefix");
     return ContainerRef.of(task)
         .filter(container -> container.name().equals(definition.name()))

@@ -41,9 +41,7 @@ record StreamReading(LogGroups groups, AgentChannels agents) {
   Events get(Request request) throws InterruptedException {
     String group = groups.require(request.logGroupName(), request.logGroupIdentifier());
     ContainerRef container =
-        groups.streams(group).stream()
-            .filter(stream -> stream.name().equals(request.logStreamName()))
-            .findFirst()
+        groups.stream(group, request.logStreamName())
             .orElseThrow(() ->
                 new EcsException(
                     EcsException.Kind.RESOURCE_NOT_FOUND,

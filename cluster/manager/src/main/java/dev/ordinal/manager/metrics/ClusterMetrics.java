@@ -1,8 +1,11 @@
 package dev.ordinal.manager.metrics;
 
 import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -49,6 +52,14 @@ final class ClusterMetrics {
           "cluster_pending_tasks",
           seen.count(name, ClusterCounter.PENDING),
           "Tasks that are placed, and do not run yet.");
+      ofCluster.gauge(
+          "cluster_stopped_tasks",
+          EndedTask.in(seen, name).count(),
+          "Stopped tasks that are still in memory.");
+      ofCluster.gauge(
+          "cluster_archived_tasks",
+          Archive.size(seen, ArchiveKeys.taskCount(name)),
+          "Stopped tasks in the archive.");
       for (Service service : seen.services(name).filter(Service::isActive).toList()) {
         MetricPage ofService = ofCluster.with("service", service.serviceName());
         service(inspector, service, ofService);

@@ -1,10 +1,13 @@
 package dev.ordinal.manager.metrics;
 
 import dev.ordinal.manager.agents.AgentChannels;
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.Moment;
@@ -103,7 +106,15 @@ public final class ManagerMetrics {
     page.gauge(
         "manager_jobs",
         JobWaits.PROVIDER.map(each -> each.count(store.latest())).orElse(0L),
-        "Jobs in the store, including those that have ended.");
+        "Jobs in memory, including those that have ended and are not archived.");
+    page.gauge(
+        "manager_archive_bytes",
+        Archive.size(store.latest(), ArchiveKeys.BYTES),
+        "The size of the archive of ended tasks and jobs.");
+    page.gauge(
+        "manager_archive_limit_bytes",
+        ArchiveLimit.of(store.latest()).bytes(),
+        "The operator's bound on that size. The store's quota can lower it.");
     page.gauge(
         "manager_submissions",
         Submissions.count(store.latest()),

@@ -64,10 +64,10 @@ final class LogSession implements AutoCloseable {
     all.forEach(container -> known.add(identity(container)));
     if (all.isEmpty()) {
       out.notice("%s has no tasks yet.".formatted(selection.name()));
-    } else if (all.size() > CONTAINERS_MAX) {
+    } else if (all.size() > CONTAINERS_MAX || selection.hasMore()) {
       out.notice(
-          "This shows the %d running or newest of %d containers. Name a task to see another."
-              .formatted(CONTAINERS_MAX, all.size()));
+          "This shows the %d running or newest of %s containers. Name a task to see another."
+              .formatted(CONTAINERS_MAX, (selection.hasMore() ? "over " : "") + all.size()));
     }
     history(all.stream().limit(CONTAINERS_MAX).toList().reversed());
     if (query.follow()) {

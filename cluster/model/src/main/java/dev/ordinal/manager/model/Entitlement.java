@@ -34,7 +34,9 @@ public record Entitlement(int precedence, int priority, String share, String sch
   public static final Comparator<Entitlement> BY_RANK =
       Comparator.comparingInt(Entitlement::precedence).thenComparingInt(Entitlement::priority);
 
-  private static final String KIT_GROUP = "scheduler:";
+  /** The group of a user's scheduler begins with this text. */
+  public static final String KIT_GROUP = "scheduler:";
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,100}");
 
   public Entitlement {

@@ -2,9 +2,11 @@ package dev.ordinal.node.programs;
 
 import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.blox.Blox;
+import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.Console;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.history.ArchiveMigration;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.dns.DnsServer;
 import java.io.IOException;
@@ -35,6 +37,10 @@ public final class ControlPlane implements AutoCloseable {
    *     use
    */
   public ControlPlane(Manager.Settings settings, Optional<InetSocketAddress> bloxApi) {
+    try (OrdinalClient client =
+        OrdinalClient.builder(settings.store()).name("control-plane").build()) {
+      new ArchiveMigration(client, settings.stoppedKept()).run();
+    }
     this.store = ClusterStore.connectScheduler(settings.store(), "control-plane");
     try {
       this.manager = Manager.on(store, settings);

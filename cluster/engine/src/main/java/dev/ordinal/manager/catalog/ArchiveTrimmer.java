@@ -1,0 +1,72 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Row;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Moment;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Deletes the oldest bundles of the archive. */
+@Internal
+public record ArchiveTrimmer(Clusters store) {
+  private static final int BUNDLES_IN_STEP = 64;
+
+  /** Deletes what ended before {@code moment}, and returns the number of its records. */
+  public int expire(Bundle.Kind kind, Moment moment) {
+    if (Archive.size(store.latest(), ArchiveKeys.BYTES) == 0) {
+      return 0;
+    }
+    int records = 0;
+    KeyRange range = kind.before(moment.millis());
+    for (List<Row> old = first(range); !old.isEmpty(); old = first(range)) {
+      records += old.stream().flatMap(this::read).mapToInt(Bundle::records).sum();
+      Bundle.deleteAll(DirectStore.beside(store), old.stream().map(Row::key).toList());
+    }
+    return records;
+  }
+
+  /** Deletes the oldest tasks and jobs until the archive has at most this size. */
+  public void shrink(long bytesMax) {
+    for (List<Key> old = excess(bytesMax); !old.isEmpty(); old = excess(bytesMax)) {
+      Bundle.deleteAll(DirectStore.beside(store), old);
+    }
+  }
+
+  /** It reads the bundles before the size, so that two managers do not both free the excess. */
+  private List<Key> excess(long bytesMax) {
+    if (Archive.size(store.latest(), ArchiveKeys.BYTES) <= bytesMax) {
+      return List.of();
+    }
+    Iterator<Row> oldest = oldest(BUNDLES_IN_STEP).iterator();
+    long excess = Archive.size(store.current(), ArchiveKeys.BYTES) - bytesMax;
+    List<Key> keys = new ArrayList<>();
+    while (excess > 0 && oldest.hasNext()) {
+      Row row = oldest.next();
+      keys.add(row.key());
+      excess -= read(row).mapToLong(Bundle::bytes).sum();
+    }
+    return keys;
+  }
+
+  /** Returns up to {@code count} bundles of any kind, the oldest first. */
+  public List<Row> oldest(int count) {
+    return Stream.of(Bundle.Kind.values())
+        .flatMap(kind -> first(kind.before(Long.MAX_VALUE)).stream())
+        .sorted(Comparator.comparingLong(row -> Bundle.endMillis(row.key())))
+        .limit(count)
+        .toList();
+  }
+
+  private List<Row> first(KeyRange range) {
+    return store.client().snapshot().scan(range, BUNDLES_IN_STEP).limit(BUNDLES_IN_STEP).toList();
+  }
+
+  private Stream<Bundle> read(Row row) {
+    return DirectStore.beside(store).documents().tryReadPart(row, Bundle.class).stream();
+  }
+}

@@ -1,0 +1,124 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Value;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.usage.UsageLedger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes stopped tasks out of the task table, and adds them to the sums of use in the same
+ * transaction.
+ */
+@Internal
+public record TaskRemoval(DirectStore store) {
+  /** These three keep a transaction within its limits. */
+  private static final int TASKS_MAX = 400;
+
+  private static final int BYTES_MAX = 1 << 20;
+  private static final int SUMS_MAX = 500;
+
+  /** Moves the tasks and their tags to the archive. */
+  public void archive(List<EndedTask> tasks) {
+    remove(tasks, true);
+  }
+
+  public void delete(List<EndedTask> tasks) {
+    remove(tasks, false);
+  }
+
+  private void remove(List<EndedTask> tasks, boolean archives) {
+    Map<String, List<EndedTask>> byCluster =
+        tasks.stream()
+            .sorted(Comparator.comparingLong(EndedTask::endMillis))
+            .collect(Collectors.groupingBy(EndedTask::cluster, TreeMap::new, Collectors.toList()));
+    for (List<EndedTask> all : byCluster.values()) {
+      for (int done = 0; done < all.size(); ) {
+        List<EndedTask> some = all.subList(done, Math.min(all.size(), done + TASKS_MAX));
+        done += store.change(draft -> removeFirst(draft, some, archives));
+      }
+    }
+  }
+
+  /**
+   * Returns how many of the tasks it has dealt with. It skips those that are gone or have changed.
+   */
+  private static int removeFirst(Draft draft, List<EndedTask> tasks, boolean archives) {
+    Map<Key, Row> stored =
+        draft
+            .view()
+            .getAll(tasks.stream().flatMap(task -> Stream.of(task.key(), task.tagsKey())).toList());
+    UsageLedger usage = new UsageLedger(draft.documents().now(), UsageLedger.DAYS_MAX);
+    Map<Key, Value> moved = new LinkedHashMap<>();
+    List<EndedTask> removed = new ArrayList<>();
+    long bytes = 0;
+    int done = 0;
+    while (done < tasks.size() && bytes < BYTES_MAX && usage.sums().size() < SUMS_MAX) {
+      EndedTask task = tasks.get(done++);
+      Row row = stored.get(task.key());
+      if (row != null && count(draft, task, row, usage)) {
+        removed.add(task);
+        bytes +=
+            take(draft, row, moved)
+                + take(draft, task.isPlaced() ? stored.get(task.tagsKey()) : null, moved);
+      }
+    }
+    UsageRows.add(draft, tasks.getFirst().cluster(), usage);
+    if (archives && !removed.isEmpty()) {
+      bundle(draft, removed, moved);
+    }
+    return done;
+  }
+
+  /** Returns false, and counts nothing, if another task has got the ID meanwhile. */
+  private static boolean count(Draft draft, EndedTask expected, Row row, UsageLedger usage) {
+    Optional<Task> whole =
+        expected.isPlaced() ? draft.documents().tryRead(row, Task.class) : Optional.empty();
+    boolean isSame = EndedTask.of(draft, row).equals(Optional.of(expected));
+    if (isSame) {
+      whole.ifPresent(task -> UsageRows.count(draft, task, usage));
+    }
+    return isSame;
+  }
+
+  /** Deletes a row, notes it under its key in the archive, and returns its size. */
+  private static int take(Draft draft, @Nullable Row row, Map<Key, Value> moved) {
+    if (row == null || !(row.content() instanceof Value value)) {
+      return 0;
+    }
+    draft.writes().delete(row.key());
+    moved.put(ArchiveKeys.of(row.key()), value);
+    return value.size();
+  }
+
+  private static void bundle(Draft draft, List<EndedTask> tasks, Map<Key, Value> rows) {
+    EndedTask last = tasks.getLast();
+    String name = last.cluster() + "." + draft.order() + "." + last.id();
+    Map<Key, List<String>> index = new TreeMap<>();
+    for (EndedTask task : tasks.reversed().stream().filter(EndedTask::isPlaced).toList()) {
+      for (String group : Arrays.asList(null, task.group())) {
+        index
+            .computeIfAbsent(
+                ArchiveKeys.index(last.cluster(), group, last.endMillis(), name),
+                _ -> new ArrayList<>())
+            .add(task.id());
+      }
+    }
+    index.forEach((key, ids) -> rows.put(key, Documents.write(new ArchiveIndex.Ids(ids))));
+    Key counter = ArchiveKeys.taskCount(last.cluster());
+    Bundle.createCounters(draft, Stream.of(counter));
+    Bundle.write(draft, Bundle.Kind.TASKS.key(last.endMillis(), name), rows, counter, tasks.size());
+  }
+}

@@ -1,0 +1,52 @@
+package dev.ordinal.manager.history;
+
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.ArchiveAware;
+import dev.ordinal.manager.catalog.ArchiveKeys;
+import dev.ordinal.manager.catalog.ArchiveTrimmer;
+import dev.ordinal.manager.catalog.Bundle;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.EndedTask;
+import dev.ordinal.manager.catalog.TaskRemoval;
+import dev.ordinal.manager.catalog.UnplacedRows;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.workload.JobWorkloads;
+import java.time.Duration;
+import java.util.List;
+
+/** Moves stopped tasks to the archive, and keeps that within its bounds. Every manager runs one. */
+public record Archiver(ClusterStore store) {
+  /** The time between two calls of {@link #run}. */
+  public static final Duration PAUSE = Duration.ofSeconds(5);
+
+  /** Fewer tasks are not worth a transaction. */
+  private static final int TASKS_MIN = 100;
+
+  /** It trims first, because a full store takes nothing new. */
+  public void run() {
+    Catalog seen = store.latest();
+    Moment now = seen.documents().now();
+    if (Archive.size(seen, ArchiveKeys.BYTES) > 0) {
+      ArchiveTrimmer trimmer = new ArchiveTrimmer(store);
+      int _ =
+          trimmer.expire(Bundle.Kind.JOBS, new Moment(now.millis() - JobWorkloads.KEPT.toMillis()));
+      trimmer.shrink(ArchiveLimit.of(seen).effectiveBytes(store.client()));
+    }
+    RecentEnds recent = new RecentEnds(ArchiveAware.groups(seen), now);
+    List<EndedTask> old =
+        seen.clusters().stream()
+            .flatMap(cluster -> EndedTask.in(seen, cluster.clusterName()))
+            .flatMap(task -> recent.offer(task).stream())
+            .toList();
+    if (old.size() >= TASKS_MIN && isSupported(seen)) {
+      new TaskRemoval(DirectStore.beside(store)).archive(old);
+    }
+  }
+
+  /** Returns whether every manager reads the archive. It came in one release with waiting tasks. */
+  public static boolean isSupported(Catalog seen) {
+    return UnplacedRows.isSupported(seen);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.ordinal.manager;
+
+import com.google.common.collect.Maps;
+import com.google.common.collect.Streams;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.usage.UsageReport;
+import dev.ordinal.terminal.Table;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Formats a report of usage. All forms have the same columns. */
+record UsageText(UsageReport report, boolean isByDay) {
+  private static final int DECIMALS = 6;
+
+  private static final List<Column> COLUMNS =
+      List.of(
+          new Column("CPU h", "cpuHours", line -> line.hours().cpu()),
+          new Column("GiB h", "memoryGibHours", line -> line.hours().memory()),
+          new Column("GPU h", "gpuHours", line -> line.hours().gpu()),
+          new Column(
+              "mean wait s",
+              "meanWaitSeconds",
+              line -> line.waitSeconds() / Math.max(1, line.attempts())),
+          new Column("max wait s", "maxWaitSeconds", UsageReport.Line::waitSecondsMax),
+          new Column("lost CPU h", "lostCpuHours", line -> line.lostHours().cpu()),
+          new Column("lost GiB h", "lostMemoryGibHours", line -> line.lostHours().memory()),
+          new Column("lost GPU h", "lostGpuHours", line -> line.lostHours().gpu()));
+
+  private record Column(String heading, String field, ToDoubleFunction<UsageReport.Line> value) {}
+
+  String table() {
+    Table table = new Table(header(Column::heading).toArray(String[]::new));
+    rows(2).forEach(row -> table.row(row.toArray()));
+    return "%s%nsince %s 00:00 UTC".formatted(table.text(), report.since());
+  }
+
+  String json() {
+    List<String> fields = header(Column::field);
+    return Times.SECONDS
+        .mapper()
+        .writerWithDefaultPrettyPrinter()
+        .writeValueAsString(
+            rows(DECIMALS)
+                .map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field))))
+                .toList());
+  }
+
+  String csv() {
+    return Stream.<List<?>>concat(Stream.of(header(Column::field)), rows(DECIMALS))
+        .map(row -> row.stream().map(UsageText::cell).collect(Collectors.joining(",")))
+        .collect(Collectors.joining(System.lineSeparator()));
+  }
+
+  /** A spreadsheet would take a share such as {@code -A1} for a formula. */
+  private static String cell(Object value) {
+    String text = value.toString();
+    return text.matches("\\w[\\w.-]*") ? text : "\"'" + text.replace("\"", "\"\"") + "\"";
+  }
+
+  private List<String> header(Function<Column, String> name) {
+    return Stream.concat(
+            Stream.of("day", "share", "attempts").skip(isByDay ? 0 : 1), COLUMNS.stream().map(name))
+        .toList();
+  }
+
+  private Stream<List<Object>> rows(int decimals) {
+    return (isByDay ? report.days() : report.shares()).stream().map(line -> row(line, decimals));
+  }
+
+  private static List<Object> row(UsageReport.Line line, int decimals) {
+    return Streams.<Object>concat(
+            Stream.ofNullable(line.day()),
+            Stream.of(line.share(), line.attempts()),
+            COLUMNS.stream()
+                .map(column ->
+                    BigDecimal.valueOf(column.value.applyAsDouble(line))
+                        .setScale(decimals, RoundingMode.HALF_UP)))
+        .toList();
+  }
+}

@@ -1,0 +1,26 @@
+package dev.ordinal.manager.usage;
+
+import dev.ordinal.manager.share.Resources;
+
+/**
+ * Holds the sums of one share on one day. They are whole numbers, so they add up exactly in any
+ * order.
+ *
+ * @param attempts the tasks that got an instance on that day
+ * @param waitMillis how long they had waited for it
+ * @param allocated resources times milliseconds
+ * @param lost the part of it in attempts that a preemption or a machine has ended
+ */
+public record Usage(
+    long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost) {
+  public static final Usage NONE = new Usage(0, 0, 0, Resources.NONE, Resources.NONE);
+
+  public Usage plus(Usage other) {
+    return new Usage(
+        attempts + other.attempts,
+        waitMillis + other.waitMillis,
+        Math.max(waitMillisMax, other.waitMillisMax),
+        allocated.plus(other.allocated),
+        lost.plus(other.lost));
+  }
+}
