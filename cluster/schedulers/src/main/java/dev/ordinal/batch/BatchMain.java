@@ -1,5 +1,8 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Multisets;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
@@ -10,6 +13,7 @@ import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine;
@@ -33,6 +37,8 @@ import picocli.CommandLine.ScopeType;
       QueueVerb.class
     })
 public final class BatchMain {
+  private static final int CLEANED_AT_ONCE = 2_000;
+
   private BatchMain() {}
 
   public static void main(String[] arguments) {
@@ -66,11 +72,7 @@ public final class BatchMain {
       description = "Cancels the jobs of a cluster and stops their tasks.")
   int cancelAll(@Mixin JobFilter filter, @Mixin JobsAt at) {
     return at.with(jobs -> {
-      List<JobState> open =
-          filter
-              .select(jobs.store().current(), at.cluster())
-              .filter(each -> !each.job().isOver())
-              .toList();
+      List<JobState> open = filter.open(jobs.store().current(), at.cluster()).toList();
       jobs.cancelAll(open, new ProgressLines("cancelled"));
       System.out.printf("cancelled %s%n", Phrases.count(open.size(), "job"));
     });
@@ -83,13 +85,20 @@ public final class BatchMain {
               + " The scheduler does so after a day.")
   int clean(@Mixin JobFilter filter, @Mixin JobsAt at) {
     return at.with(jobs -> {
-      List<JobState> ended =
-          filter
-              .select(jobs.store().current(), at.cluster())
-              .filter(each -> each.job().isOver())
-              .toList();
-      jobs.forget(ended, new ProgressLines("deleted"));
-      System.out.printf("deleted %s%n", Phrases.count(ended.size(), "job"));
+      Catalog seen = jobs.store().current();
+      int all =
+          Multisets.filter(filter.count(seen, at.cluster()), JobFilter.ENDED::contains).size();
+      Iterator<JobState> ended =
+          filter.select(seen, at.cluster()).filter(each -> each.job().isOver()).iterator();
+      Jobs.Progress progress = new ProgressLines("deleted");
+      int done = 0;
+      while (ended.hasNext()) {
+        List<JobState> some = ImmutableList.copyOf(Iterators.limit(ended, CLEANED_AT_ONCE));
+        jobs.forget(some, Jobs.Progress.NONE);
+        done += some.size();
+        progress.reached(done, all);
+      }
+      System.out.printf("deleted %s%n", Phrases.count(done, "job"));
     });
   }
 
@@ -99,7 +108,7 @@ public final class BatchMain {
   int explain(
       @Mixin JobsAt at, @Parameters(paramLabel = "JOB", description = "Its name.") String name) {
     return at.with(jobs -> {
-      Catalog seen = jobs.store().current();
+      Catalog seen = jobs.mirrored(all -> all.store().current());
       JobState job = Jobs.known(seen, name);
       JobDiagnosis.warnings(seen, job.job().wish().cluster(), List.of(job))
           .forEach(System.err::println);

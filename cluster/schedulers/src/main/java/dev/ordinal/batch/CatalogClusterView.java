@@ -17,6 +17,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.usage.DecayedUsage;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
@@ -36,13 +37,16 @@ final class CatalogClusterView implements ClusterView {
   private final String cluster;
   private final EmptyCluster empty;
   private final Moment now;
+  private final PastUsage usage;
   private final Queue queue;
   private final PreemptionOptions.Scope scope;
   private final Reservations reservations;
   private final Backfill backfill;
   private final Set<String> holders = new TreeSet<>();
 
-  CatalogClusterView(Catalog seen, String cluster, EmptyCluster empty, Moment now) {
+  CatalogClusterView(
+      Catalog seen, String cluster, EmptyCluster empty, PastUsage usage, Moment now) {
+    this.usage = usage;
     this.seen = seen;
     this.cluster = cluster;
     this.empty = empty;
@@ -101,6 +105,11 @@ final class CatalogClusterView implements ClusterView {
   @Override
   public Resources all() {
     return empty.capacity();
+  }
+
+  @Override
+  public DecayedUsage pastUsage() {
+    return usage.of(seen, cluster, queue.halfLifeDays(), now);
   }
 
   @Override

@@ -37,7 +37,7 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     jobs.filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
     EmptyCluster empty = new EmptyCluster(seen, cluster);
-    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, now);
+    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, new PastUsage(), now);
     SequencedMap<String, Turn> turns = new LinkedHashMap<>();
     boolean isFirst = true;
     for (Turn turn :

@@ -4,7 +4,9 @@ import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceScans;
 import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.diagnosis.ClusterEvidence;
 import dev.ordinal.manager.diagnosis.Diagnosis;
@@ -39,7 +41,7 @@ public final class JobDiagnosis implements JobWaits {
 
   @Override
   public Optional<String> summary(Catalog catalog, String cluster, String name) {
-    return JobRows.find(catalog, name)
+    return JobRows.find(Archive.including(catalog), name)
         .filter(state -> state.job().wish().cluster().equals(cluster))
         .map(JobDiagnosis::progress);
   }
@@ -61,11 +63,11 @@ public final class JobDiagnosis implements JobWaits {
   /** Returns a warning for each of these jobs that has a task on an instance without an agent. */
   static List<String> warnings(Catalog catalog, String cluster, List<JobState> jobs) {
     Set<String> groups =
-        catalog.roster(cluster).unavailable().values().stream()
-            .filter(instance -> !instance.agentConnected())
-            .flatMap(instance -> instance.tasks().stream())
-            .map(Placed::group)
-            .collect(Collectors.toSet());
+        jobs.isEmpty()
+            ? Set.of()
+            : InstanceScans.tasksWithoutAgent(catalog, cluster)
+                .map(Placed::group)
+                .collect(Collectors.toSet());
     return jobs.stream()
         .map(JobState::job)
         .filter(job -> !job.isOver() && groups.contains(job.group()))

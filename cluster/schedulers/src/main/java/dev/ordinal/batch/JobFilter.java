@@ -1,17 +1,29 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import com.google.common.primitives.Ints;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Selects some jobs of a cluster: a picocli mixin. */
 final class JobFilter {
+  static final Set<JobState.Status> ENDED =
+      Sets.immutableEnumSet(EnumSet.range(JobState.Status.SUCCEEDED, JobState.Status.LATE));
+
   @Option(
       names = "--prefix",
       paramLabel = "TEXT",
@@ -32,12 +44,55 @@ final class JobFilter {
     return prefix != null || share != null || !states.isEmpty();
   }
 
-  /** By name. */
+  String prefix() {
+    return prefix == null ? "" : JobRequest.checkedName(prefix);
+  }
+
+  /** Returns the jobs by name, archived ones too. */
   Stream<JobState> select(Catalog seen, String cluster) {
+    return inStates(
+        heads(mayBeArchived() ? Archive.including(seen) : seen, cluster)
+            .flatMap(job -> JobRows.withSlices(seen, job).stream()));
+  }
+
+  /** Returns those that have not ended. */
+  Stream<JobState> open(Catalog seen, String cluster) {
+    return inStates(
+        heads(seen, cluster)
+            .filter(job -> !job.isOver())
+            .flatMap(job -> JobRows.withSlices(seen, job).stream()));
+  }
+
+  /** Counts the jobs in each state. Without a prefix or a share, it reads no archived job. */
+  Multiset<JobState.Status> count(Catalog seen, String cluster) {
+    Multiset<JobState.Status> counts = EnumMultiset.create(JobState.Status.class);
+    boolean usesCounters = prefix == null && share == null;
+    if (usesCounters && Archive.size(seen, ArchiveKeys.BYTES) > 0) {
+      ENDED.forEach(status ->
+          counts.add(status, Ints.saturatedCast(JobArchive.count(seen, cluster, status))));
+    }
+    heads(usesCounters || !mayBeArchived() ? seen : Archive.including(seen), cluster)
+        .flatMap(job ->
+            job.isOver() ? Stream.of(JobState.of(job)) : JobRows.withSlices(seen, job).stream())
+        .forEach(job -> counts.add(job.status()));
+    if (!states.isEmpty()) {
+      counts.retainAll(states);
+    }
+    return counts;
+  }
+
+  private boolean mayBeArchived() {
+    return states.isEmpty() || states.stream().anyMatch(ENDED::contains);
+  }
+
+  private Stream<JobState> inStates(Stream<JobState> jobs) {
+    return jobs.filter(each -> states.isEmpty() || states.contains(each.status()));
+  }
+
+  private Stream<Job> heads(Catalog seen, String cluster) {
     var _ = seen.cluster(cluster).orElseThrow(EcsException::clusterNotFound);
-    return JobRows.all(seen, prefix == null ? "" : JobRequest.checkedName(prefix))
-        .filter(each -> each.job().wish().cluster().equals(cluster))
-        .filter(each -> share == null || share.equals(each.job().wish().share()))
-        .filter(each -> states.isEmpty() || states.contains(each.status()));
+    return JobRows.heads(seen, prefix())
+        .filter(job -> job.wish().cluster().equals(cluster))
+        .filter(job -> share == null || share.equals(job.wish().share()));
   }
 }

@@ -3,8 +3,13 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.Keys;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +24,20 @@ public final class JobRows {
 
   /** The jobs of all clusters whose names begin with {@code prefix}, by name. */
   public static Stream<JobState> all(Catalog seen, String prefix) {
-    return Job.SHELF.names(seen, prefix).flatMap(name -> find(seen, name).stream());
+    return heads(seen, prefix).flatMap(job -> withSlices(seen, job).stream());
+  }
+
+  /** Returns only their own rows. */
+  static Stream<Job> heads(Catalog seen, String prefix) {
+    String start = Job.SHELF.range().start().text();
+    return seen.view()
+        .scan(KeyRange.prefix(start + prefix))
+        .flatMap(row -> head(seen, row.key().text().substring(start.length()), row).stream());
+  }
+
+  /** Reads these jobs in one request, so that a catalog without a mirror has them at hand. */
+  static void prefetch(Catalog seen, Stream<String> names) {
+    var _ = seen.view().getAll(names.map(Job.SHELF::key).toList());
   }
 
   /** Counts the jobs of all clusters, and parses none. */
@@ -29,28 +47,41 @@ public final class JobRows {
 
   /** A job with all its slices. */
   public static Optional<JobState> find(Catalog seen, String name) {
-    return head(seen, name)
-        .flatMap(
-            job -> Slice.SHELF.tolerating(seen, name + ".*", () -> Optional.of(state(seen, job))));
+    return head(seen, name).flatMap(job -> withSlices(seen, job));
   }
 
-  private static JobState state(Catalog seen, Job job) {
+  static Optional<JobState> withSlices(Catalog seen, Job job) {
+    if (!job.isLarge() || job.totals() != null) {
+      return Optional.of(JobState.of(job));
+    }
+    // The scan stands outside, because a store that fails is no malformed row.
+    List<String> rows = Slice.SHELF.names(seen, job.name() + ".").toList();
+    return Slice.SHELF.tolerating(
+        seen, job.name() + ".*", () -> Optional.of(state(seen, job, rows)));
+  }
+
+  private static JobState state(Catalog seen, Job job, List<String> rows) {
     JobState state = JobState.of(job);
-    if (job.isLarge()) {
-      for (String row : Slice.SHELF.names(seen, job.name() + ".").toList()) {
-        state = state.with(slice(seen, job, sliceIn(row).orElseThrow().index()));
-      }
+    for (String row : rows) {
+      state = state.with(slice(seen, job, sliceIn(row).orElseThrow().index()));
     }
     return state;
   }
 
   /** Only the job's own row. */
   static Optional<Job> head(Catalog seen, String name) {
+    return Job.SHELF
+        .tolerating(seen, name, () -> Optional.of(Job.SHELF.key(name)))
+        .flatMap(seen.view()::get)
+        .flatMap(row -> head(seen, name, row));
+  }
+
+  private static Optional<Job> head(Catalog seen, String name, Row row) {
     return Job.SHELF.tolerating(
         seen,
         name,
         () -> {
-          Optional<Job> job = seen.on(Job.SHELF, name);
+          Optional<Job> job = seen.documents().tryRead(row, Job.class);
           if (job.isPresent() && !job.get().name().equals(name)) {
             throw new IllegalArgumentException("the job in it is named " + job.get().name());
           }
@@ -99,6 +130,7 @@ public final class JobRows {
     if (job.isLarge() && !after.parts().equals(before.parts())) {
       draft.put(Slice.SHELF, row(after.id()), new Slice.Stored(after.parts()));
     }
+    prefetchTasks(draft, job.wish().cluster(), after.stopping());
     for (String task : after.stopping()) {
       draft.stop(
           job.wish().cluster(),
@@ -107,13 +139,18 @@ public final class JobRows {
     }
   }
 
+  private static void prefetchTasks(Draft draft, String cluster, List<String> ids) {
+    if (ids.size() > 1) {
+      var _ = draft.view().getAll(ids.stream().map(id -> Keys.TASKS.key(cluster, id)).toList());
+      var _ =
+          draft.view().getAll(draft.tasks(cluster, ids.stream()).map(Charges::placedKey).toList());
+    }
+  }
+
   static void delete(Draft draft, Job job) {
     draft.delete(Job.SHELF, job.name());
     if (job.isLarge()) {
-      Slice.SHELF
-          .names(draft, job.name() + ".")
-          .toList()
-          .forEach(row -> draft.delete(Slice.SHELF, row));
+      draft.writes().deleteRange(KeyRange.prefix(Slice.SHELF.key(job.name() + ".")));
     }
   }
 }

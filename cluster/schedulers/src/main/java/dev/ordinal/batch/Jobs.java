@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.Iterables;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
@@ -10,8 +11,11 @@ import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.Shape;
 import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Clusters;
+import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
@@ -19,17 +23,22 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.function.BiConsumer;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Submits, cancels and deletes the jobs in a store. */
-public record Jobs(ClusterStore store, InstantSource clock) {
-  /** Of one store. Every manager and scheduler keeps them in memory. */
+public record Jobs(Clusters store, InstantSource clock) {
+  /** Of one store, without the archived ones. Every manager and scheduler keeps them in memory. */
   static final int JOBS_MAX = 200_000;
 
   /**
@@ -51,7 +60,7 @@ public record Jobs(ClusterStore store, InstantSource clock) {
    *     has too many jobs
    */
   public Job submit(String name, JobRequest wish) {
-    requireRoom(store.current(), 1);
+    requireRoom(1);
     return store.change(draft -> {
       Job job = checked(draft, Job.submitted(name, wish, now(), 0));
       add(draft, job);
@@ -68,17 +77,17 @@ public record Jobs(ClusterStore store, InstantSource clock) {
    */
   public List<Job> prepare(SequencedMap<String, JobRequest> wishes) {
     Catalog seen = store.current();
-    requireRoom(
-        seen, wishes.keySet().stream().filter(name -> JobRows.head(seen, name).isEmpty()).count());
+    Map<String, JobRequest> stored = stored(Archive.including(seen), wishes.keySet());
+    requireRoom(wishes.size() - stored.size());
     Moment now = now();
     List<Job> jobs = new ArrayList<>();
     wishes.forEach((name, wish) -> {
       try {
         Job job = checked(seen, Job.submitted(name, wish, now, jobs.size()));
-        Optional<Job> known = JobRows.head(seen, name);
-        if (known.isEmpty()) {
+        JobRequest known = stored.get(name);
+        if (known == null) {
           jobs.add(job);
-        } else if (!known.get().wish().equals(job.wish())) {
+        } else if (!known.equals(job.wish())) {
           throw EcsException.client("A different job has this name already.");
         }
       } catch (EcsException | IllegalArgumentException invalid) {
@@ -90,9 +99,26 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     return jobs;
   }
 
+  private static Map<String, JobRequest> stored(Catalog seen, Set<String> names) {
+    Map<String, JobRequest> stored = new HashMap<>();
+    for (List<String> some : Iterables.partition(names, ROWS_MAX)) {
+      JobRows.prefetch(seen, some.stream());
+      some.forEach(name -> JobRows.head(seen, name).ifPresent(job -> stored.put(name, job.wish())));
+    }
+    return stored;
+  }
+
   /** Adds {@linkplain #prepare prepared} jobs to their queues, in several transactions. */
   public void submitAll(List<Job> jobs, Progress progress) {
-    inBatches(jobs, _ -> 1, Jobs::add, progress);
+    inBatches(
+        jobs,
+        _ -> 1,
+        batch ->
+            store.change(draft -> {
+              JobRows.prefetch(Archive.including(draft), batch.stream().map(Job::name));
+              return draft.changeSome(batch, Jobs::add);
+            }),
+        progress);
   }
 
   private static void add(Draft draft, Job job) {
@@ -101,18 +127,21 @@ public record Jobs(ClusterStore store, InstantSource clock) {
   }
 
   /** No transaction checks this, so that submissions do not conflict with each other. */
-  private static void requireRoom(Catalog seen, long more) {
-    long stored = JobRows.count(seen);
+  private void requireRoom(int more) {
+    long stored =
+        store instanceof ClusterStore
+            ? JobRows.count(store.current())
+            : store.client().snapshot().count(Job.SHELF.range());
     if (more > 0 && stored + more > JOBS_MAX) {
       throw EcsException.client(
           "A store holds at most %d jobs. It has %d, and cannot take %d more."
-              + " Delete those that have ended with 'ordinal batch clean'.",
+              + " Wait for some to end, or delete ended ones with 'ordinal batch clean'.",
           JOBS_MAX, stored, more);
     }
   }
 
   private static void requireNew(Catalog seen, String name) {
-    if (JobRows.head(seen, name).isPresent()) {
+    if (JobRows.head(Archive.including(seen), name).isPresent()) {
       throw EcsException.client("There is a job %s already.", name);
     }
   }
@@ -130,7 +159,9 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     // The last task has the longest overrides.
     TaskTemplate _ =
         JobItems.template(
-            new Candidate(JobState.of(job), Shape.of(job, definition)), wish.count() - 1);
+            new Candidate(JobState.of(job), Shape.of(job, definition)),
+            wish.count() - 1,
+            job.submittedAt());
     return Job.submitted(
         job.name(), wish.of(definition.taskDefinitionArn()), job.submittedAt(), job.position());
   }
@@ -140,7 +171,7 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     Catalog seen = store.current();
     JobState job = JobState.of(checked(seen, Job.submitted(name, wish, now(), 0)));
     requireNew(seen, name);
-    requireRoom(seen, 1);
+    requireRoom(1);
     return Forecast.of(
         seen, wish.cluster(), Stream.concat(JobRows.all(seen, ""), Stream.of(job)), now());
   }
@@ -151,7 +182,7 @@ public record Jobs(ClusterStore store, InstantSource clock) {
   }
 
   static JobState known(Catalog seen, String name) {
-    return JobRows.find(seen, JobRequest.checkedName(name))
+    return JobRows.find(Archive.including(seen), JobRequest.checkedName(name))
         .orElseThrow(() -> EcsException.client("There is no job %s.", name));
   }
 
@@ -167,22 +198,33 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     inBatches(
         jobs,
         _ -> 1,
-        (draft, each) ->
-            openSlice(draft, each.job())
-                .filter(first -> first.parts().stream().noneMatch(JobTask::isPresent))
-                .ifPresent(first -> JobRows.put(draft, first, first.ended(end))),
+        batch -> end(batch, end, first -> first.parts().stream().noneMatch(JobTask::isPresent)),
         progress);
     Catalog seen = store.latest();
-    List<Slice> running =
-        jobs.stream().flatMap(each -> openSlice(seen, each.job()).stream()).toList();
+    List<JobState> running = new ArrayList<>();
+    for (List<JobState> some : Iterables.partition(jobs, ROWS_MAX)) {
+      JobRows.prefetch(seen, some.stream().map(each -> each.job().name()));
+      some.stream().filter(each -> openSlice(seen, each.job()).isPresent()).forEach(running::add);
+    }
     inBatches(
         running,
-        each -> each.parts().size(),
-        (draft, each) ->
-            openSlice(draft, each.job())
-                .ifPresent(first -> JobRows.put(draft, first, first.ended(end))),
+        each -> each.slice(0).parts().size(),
+        batch -> end(batch, end, _ -> true),
         progress);
     stopRemains(jobs);
+  }
+
+  /** Ends the first of these jobs, if their first slice qualifies, and returns their number. */
+  private int end(List<JobState> jobs, End end, Predicate<Slice> qualifies) {
+    return store.change(draft -> {
+      JobRows.prefetch(draft, jobs.stream().map(each -> each.job().name()));
+      return draft.changeSome(
+          jobs,
+          (own, each) ->
+              openSlice(own, each.job())
+                  .filter(qualifies)
+                  .ifPresent(first -> JobRows.put(own, first, first.ended(end))));
+    });
   }
 
   /** The first slice of a job as it is now, unless the job has ended. */
@@ -203,33 +245,53 @@ public record Jobs(ClusterStore store, InstantSource clock) {
     inBatches(
         running,
         slice -> slice.parts().size(),
-        (draft, slice) -> {
-          if (JobRows.isUnchanged(draft, slice)) {
-            JobRows.put(draft, slice, slice.stopped());
-          }
-        },
+        batch -> store.change(draft -> draft.changeSome(batch, Jobs::stop)),
         Progress.NONE);
+  }
+
+  private static void stop(Draft draft, Slice slice) {
+    if (JobRows.isUnchanged(draft, slice)) {
+      JobRows.put(draft, slice, slice.stopped());
+    }
   }
 
   /** Deletes these finished jobs, so that their names can be used again. */
   public void forget(List<JobState> ended, Progress progress) {
-    stopRemains(ended);
-    inBatches(
-        ended,
-        each -> 1 + each.begun().size(),
-        (draft, each) ->
-            JobRows.head(draft, each.job().name())
-                .filter(job -> job.isOver() && job.equals(each.job()))
-                .ifPresent(job -> JobRows.delete(draft, job)),
+    remove(
+        ended.stream().filter(each -> each.job().isOver()).toList(),
+        JobArchive::deleteSome,
         progress);
   }
 
-  private <T> void inBatches(
-      List<T> items, ToIntFunction<T> rows, BiConsumer<Draft, T> change, Progress progress) {
+  /** Moves these finished jobs to the archive. */
+  void archive(List<JobState> ended) {
+    remove(ended, JobArchive::moveSome, Progress.NONE);
+  }
+
+  private void remove(
+      List<JobState> ended,
+      BiFunction<Draft, List<JobState>, Integer> removeSome,
+      Progress progress) {
+    if (ended.isEmpty()) {
+      return;
+    }
+    stopRemains(ended);
+    DirectStore direct = DirectStore.beside(store);
+    inBatches(
+        ended,
+        each -> each.job().sliceCount(),
+        batch -> direct.change(draft -> removeSome.apply(draft, batch)),
+        progress);
+    Catalog _ = store.current(); // A mirror has to include the change.
+  }
+
+  /** {@code commitSome} changes the first items of a batch, and returns their number. */
+  private static <T> void inBatches(
+      List<T> items, ToIntFunction<T> rows, ToIntFunction<List<T>> commitSome, Progress progress) {
     int done = 0;
     while (done < items.size()) {
       List<T> batch = firstBatch(items.subList(done, items.size()), rows);
-      done += store.change(draft -> draft.changeSome(batch, change));
+      done += commitSome.applyAsInt(batch);
       progress.reached(done, items.size());
     }
   }
@@ -270,5 +332,14 @@ public record Jobs(ClusterStore store, InstantSource clock) {
 
   Moment now() {
     return new Moment(clock.millis());
+  }
+
+  /**
+   * Returns what {@code read} finds on a mirror. A forecast needs one, as it plans the whole queue.
+   */
+  <T> T mirrored(Function<Jobs, T> read) {
+    try (ClusterStore mirror = new ClusterStore(store.client())) {
+      return read.apply(new Jobs(mirror, clock));
+    }
   }
 }

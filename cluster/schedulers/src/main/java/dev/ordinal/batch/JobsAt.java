@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
-import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.program.ClusterOptions;
 import java.time.InstantSource;
 import java.util.function.Consumer;
@@ -19,8 +20,8 @@ final class JobsAt extends ClusterOptions {
 
   /** The same for a call that chooses the exit code. */
   int exitCode(ToIntFunction<Jobs> call) {
-    try (ClusterStore clusters = ClusterStore.connect(addresses(), "ordinal")) {
-      return call.applyAsInt(new Jobs(clusters, InstantSource.system()));
+    try (OrdinalClient client = OrdinalClient.builder(addresses()).name("ordinal").build()) {
+      return call.applyAsInt(new Jobs(new DirectStore(client), InstantSource.system()));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
@@ -14,7 +16,6 @@ import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,12 +93,11 @@ final class Lines {
 
   /** How many jobs are in each state, such as {@code 3 jobs: 1 WAITING, 2 RUNNING}. */
   static String summary(Collection<JobState.Status> jobs) {
-    Map<JobState.Status, Integer> counts = new EnumMap<>(JobState.Status.class);
-    jobs.forEach(status -> counts.merge(status, 1, Integer::sum));
+    Multiset<JobState.Status> counts = EnumMultiset.create(jobs, JobState.Status.class);
     StringJoiner line =
         new StringJoiner(", ", Phrases.count(jobs.size(), "job") + ": ", "")
             .setEmptyValue("0 jobs");
-    counts.forEach((status, count) -> line.add(count + " " + status));
+    counts.forEachEntry((status, count) -> line.add(count + " " + status));
     return line.toString();
   }
 }

@@ -3,7 +3,10 @@ package dev.ordinal.batch;
 import com.google.common.base.Suppliers;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.manager.catalog.Catalog;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -29,25 +32,35 @@ final class ListVerb implements Callable<Integer> {
   public Integer call() {
     return at.with(jobs -> {
       Catalog seen = jobs.store().current();
-      List<JobState> found =
-          seen.cluster(at.cluster()).isEmpty()
-              ? List.of()
-              : filter.select(seen, at.cluster()).toList();
-      if (summary) {
-        System.out.println(Lines.summary(found.stream().map(JobState::status).toList()));
-        return;
+      if (seen.cluster(at.cluster()).isEmpty()) {
+        System.out.println(summary ? Lines.summary(List.of()) : Lines.HEAD);
+      } else if (summary) {
+        System.out.println(Lines.summary(filter.count(seen, at.cluster())));
+      } else {
+        list(jobs, seen);
       }
-      Supplier<Forecast> forecast =
-          Suppliers.memoize(() -> Forecast.of(seen, at.cluster(), jobs.now()));
-      System.out.println(Lines.HEAD);
-      // The output fails when a reader such as `head` has had enough.
-      for (int i = 0; i < found.size() && !System.out.checkError(); i++) {
-        Job job = found.get(i).job();
-        System.out.println(
-            Lines.of(
-                found.get(i), job.isOver() ? Optional.empty() : forecast.get().turn(job.name())));
-      }
-      JobDiagnosis.warnings(seen, at.cluster(), found).forEach(System.err::println);
     });
+  }
+
+  /** Only the reason of a waiting job needs the instances and their tasks. */
+  private void list(Jobs jobs, Catalog seen) {
+    Supplier<Forecast> forecast =
+        Suppliers.memoize(() ->
+            jobs.mirrored(all -> Forecast.of(all.store().current(), at.cluster(), all.now())));
+    Iterator<JobState> found = filter.select(seen, at.cluster()).iterator();
+    List<JobState> running = new ArrayList<>();
+    System.out.println(Lines.HEAD);
+    // The output fails when a reader such as `head` has had enough.
+    while (found.hasNext() && !System.out.checkError()) {
+      JobState state = found.next();
+      Job job = state.job();
+      boolean waits = !job.isOver() && state.count(JobTask.State.WAITING) > 0;
+      System.out.println(
+          Lines.of(state, waits ? forecast.get().turn(job.name()) : Optional.empty()));
+      if (!job.isOver() && state.present() > 0) {
+        running.add(state);
+      }
+    }
+    JobDiagnosis.warnings(seen, at.cluster(), running).forEach(System.err::println);
   }
 }

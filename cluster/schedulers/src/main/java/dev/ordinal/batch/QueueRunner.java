@@ -16,16 +16,20 @@ import dev.ordinal.engine.work.ItemTooLargeException;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.workload.JobWorkloads;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
@@ -43,6 +47,8 @@ final class QueueRunner {
   private final JobIndex index;
   private final Duty duty;
   private final JobPreemption preemption;
+  private final PastUsage usage = new PastUsage();
+  private long archivedAtMillis;
 
   /** Null after a change of the instances. */
   private @Nullable EmptyCluster empty;
@@ -81,14 +87,14 @@ final class QueueRunner {
     }
     Moment now = new Moment(engine.clock().millis());
     boolean hasReviewed = review(now);
-    boolean hasDeleted = expire(now);
+    boolean hasDeleted = expire(now) || archive(now);
     boolean hasStarted = !index.agenda().hasLate(now) && plan(now);
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
   }
 
   /** Returns whether a slice had to change. */
   private boolean review(Moment now) {
-    Catalog seen = store.latest();
+    Catalog seen = Archive.including(store.latest());
     Map<Slice.Id, WorkItem> changes = new LinkedHashMap<>();
     for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
       Candidate job = known(id.job());
@@ -119,12 +125,34 @@ final class QueueRunner {
 
   /** Returns whether there were old jobs to delete. */
   private boolean expire(Moment now) {
-    List<JobState> old =
-        index.agenda().expired(now, STARTS_MAX).stream()
-            .map(job -> known(job.name()).state())
-            .toList();
-    new Jobs(store, engine.clock()).forget(old, Jobs.Progress.NONE);
-    refresh(old.stream().map(each -> each.slice(0).id()).toList());
+    Moment end = new Moment(now.millis() - JobWorkloads.KEPT.toMillis());
+    return remove(
+        index.agenda().endedBy(end, STARTS_MAX),
+        (jobs, old) -> jobs.forget(old, Jobs.Progress.NONE));
+  }
+
+  /**
+   * Returns whether there were jobs to archive. They gather for a while, to share a transaction.
+   */
+  private boolean archive(Moment now) {
+    if (Math.abs(now.millis() - archivedAtMillis) < Archiver.PAUSE.toMillis()) {
+      return false;
+    }
+    archivedAtMillis = now.millis();
+    List<Job> old = index.agenda().toArchive(now, STARTS_MAX);
+    boolean hasMoved =
+        !old.isEmpty() && Archiver.isSupported(store.latest()) && remove(old, Jobs::archive);
+    if (hasMoved && old.size() == STARTS_MAX) {
+      archivedAtMillis = 0;
+    }
+    return hasMoved;
+  }
+
+  private boolean remove(List<Job> old, BiConsumer<Jobs, List<JobState>> removal) {
+    removal.accept(
+        new Jobs(store, engine.clock()),
+        old.stream().map(job -> known(job.name()).state()).toList());
+    refresh(old.stream().map(job -> new Slice.Id(job.name(), 0)).toList());
     return !old.isEmpty();
   }
 
@@ -140,7 +168,7 @@ final class QueueRunner {
       empty = new EmptyCluster(seen, cluster);
       index.backlog().reconsider(empty::instances);
     }
-    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, now);
+    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, usage, now);
     QueuePlanner.Pass pass =
         new QueuePlanner(view.queue(), index.backlog(), view, engine.chance()).plan(STARTS_MAX);
     preemption.begin(pass, index.backlog(), view);
@@ -193,7 +221,8 @@ final class QueueRunner {
           .forEach((id, numbers) -> {
             Map<Integer, String> places =
                 turn.places().subMap(numbers.getFirst(), numbers.getLast() + 1);
-            items.put(id, JobItems.item(job, job.state().slice(id.index()), places));
+            items.put(
+                id, JobItems.item(store.latest(), job, job.state().slice(id.index()), places));
           });
     }
     commit(items);

@@ -1,6 +1,8 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.usage.UsageLedger;
 import dev.ordinal.terminal.Within;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,6 +47,15 @@ final class QueueVerb implements Callable<Integer> {
           "How much of the cluster a share gets, compared with other shares, which have 1.")
   private SortedMap<String, Integer> weights = new TreeMap<>();
 
+  @Within(min = 0, max = UsageLedger.DAYS_MAX)
+  @Option(
+      names = "--half-life",
+      paramLabel = "DAYS",
+      description =
+          "Order the shares by their past use, which counts half after so many days."
+              + " Default: 0, only present use counts.")
+  private @Nullable Integer halfLifeDays;
+
   @Mixin private JobsAt at = new JobsAt();
 
   @Override
@@ -54,6 +65,9 @@ final class QueueVerb implements Callable<Integer> {
       System.out.printf(
           "backfill: %s%npatience: %d s%npreemption: %s%n",
           queue.backfill(), queue.patienceSeconds(), queue.preemption());
+      if (queue.halfLifeDays() > 0) {
+        System.out.printf("half-life: %s%n", Phrases.count(queue.halfLifeDays(), "day"));
+      }
       queue.weights().forEach((share, weight) -> System.out.printf("%s: %d%n", share, weight));
     });
   }
@@ -65,6 +79,7 @@ final class QueueVerb implements Callable<Integer> {
         backfill == null ? before.backfill() : backfill,
         patienceSeconds == null ? before.patienceSeconds() : patienceSeconds,
         preemption == null ? before.preemption() : preemption,
-        all);
+        all,
+        halfLifeDays == null ? before.halfLifeDays() : halfLifeDays);
   }
 }

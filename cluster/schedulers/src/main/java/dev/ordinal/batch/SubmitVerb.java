@@ -202,7 +202,7 @@ final class SubmitVerb implements Callable<Integer> {
             LimitTags.parse(timeLimit, lostAfter));
     return jobs.with(each -> {
       if (dryRun) {
-        Forecast forecast = each.tryOut(name, wish);
+        Forecast forecast = each.mirrored(all -> all.tryOut(name, wish));
         System.out.printf(
             "at order ID %d: %s%n", forecast.order(), Lines.of(forecast.turn(name).orElseThrow()));
       } else {
@@ -212,8 +212,8 @@ final class SubmitVerb implements Callable<Integer> {
         new Shapes()
             .candidate(seen, JobState.of(job))
             .flatMap(it ->
-                new EmptyCluster(seen, wish.cluster())
-                    .whyNot(it.need(), it.shape().rules(), it.together()))
+                EmptyCluster.probe(
+                    seen, wish.cluster(), it.need(), it.shape().rules(), it.together()))
             .ifPresent(why -> System.err.println(Printable.line(WaitWords.line(why))));
       }
     });

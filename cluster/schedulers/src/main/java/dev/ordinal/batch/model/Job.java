@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param position among the jobs that were submitted together, from 0
  * @param parts its tasks, by number from 0; empty if its {@linkplain Slice slices} have own rows
  * @param end null while the job waits or runs
+ * @param totals stand for the slices of a large job in the archive; otherwise null
  */
 public record Job(
     String name,
@@ -24,7 +25,11 @@ public record Job(
     Moment submittedAt,
     int position,
     List<JobTask> parts,
-    @Nullable End end) {
+    @Nullable End end,
+    @Nullable Totals totals) {
+  /** Counts the tasks that have succeeded, and the failed attempts. */
+  public record Totals(int succeeded, int failures) {}
+
   /** The place of jobs in the store. */
   public static final Shelf<Job> SHELF = new Shelf<>(JobWorkloads.SHELF, Job.class);
 
@@ -56,7 +61,7 @@ public record Job(
   /** Creates a new job; throws {@link IllegalArgumentException} if the name is not valid. */
   public static Job submitted(String name, JobRequest wish, Moment now, int position) {
     List<JobTask> parts = Collections.nCopies(partsInRow(wish), JobTask.NEW);
-    return new Job(JobRequest.checkedName(name), wish, now, position, parts, null);
+    return new Job(JobRequest.checkedName(name), wish, now, position, parts, null, null);
   }
 
   private static int partsInRow(JobRequest wish) {

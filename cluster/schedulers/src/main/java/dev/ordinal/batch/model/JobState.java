@@ -50,7 +50,10 @@ public final class JobState {
 
   /** The job as its own row shows it. Add the stored slices of a large one by {@link #with}. */
   public static JobState of(Job job) {
-    JobState fresh = new JobState(job, TreePMap.empty(), new BitSet(0), Counts.NONE);
+    Job.Totals totals = job.totals();
+    Counts counts =
+        totals == null ? Counts.NONE : new Counts(0, 0, totals.succeeded(), totals.failures(), 0);
+    JobState fresh = new JobState(job, TreePMap.empty(), new BitSet(0), counts);
     boolean hasBegun = Collections.frequency(job.parts(), JobTask.NEW) < job.parts().size();
     return hasBegun ? fresh.with(Slice.of(job, 0)) : fresh;
   }
@@ -67,6 +70,18 @@ public final class JobState {
 
   public Job job() {
     return job;
+  }
+
+  /** Returns the one row that the archive keeps of the job. */
+  public Job archived() {
+    return new Job(
+        job.name(),
+        job.wish(),
+        job.submittedAt(),
+        job.position(),
+        job.parts(),
+        job.end(),
+        job.isLarge() ? new Job.Totals(counts.succeeded, counts.failures) : null);
   }
 
   public Slice slice(int index) {

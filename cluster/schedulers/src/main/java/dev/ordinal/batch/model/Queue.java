@@ -1,6 +1,7 @@
 package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.usage.UsageLedger;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,12 +13,14 @@ import java.util.TreeMap;
  * @param patienceSeconds the age at which instances are reserved for a job that does not fit
  * @param preemption whether tasks of less important jobs are stopped for a job that does not fit
  * @param weights how much of the cluster each share gets, compared with others; 1 if missing
+ * @param halfLifeDays after which the past use of a share counts half; 0: only present use counts
  */
 public record Queue(
     boolean backfill,
     long patienceSeconds,
     boolean preemption,
-    SortedMap<String, Integer> weights) {
+    SortedMap<String, Integer> weights,
+    int halfLifeDays) {
   /** The place of queues in the store, by cluster. */
   public static final Shelf<Queue> SHELF = new Shelf<>("queues", Queue.class);
 
@@ -26,6 +29,11 @@ public record Queue(
 
   public Queue {
     weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
+    if (halfLifeDays < 0 || halfLifeDays > UsageLedger.DAYS_MAX) {
+      throw new IllegalArgumentException(
+          "the half-life must be 0 to %d days, not %d"
+              .formatted(UsageLedger.DAYS_MAX, halfLifeDays));
+    }
     if (patienceSeconds < 0) {
       throw new IllegalArgumentException("patience must be 0 s or more, not " + patienceSeconds);
     }
@@ -35,6 +43,15 @@ public record Queue(
             "the weight of share %s must be 1 or more, not %d".formatted(share, weight));
       }
     });
+  }
+
+  /** Creates the settings of a queue in which only present use counts. */
+  public Queue(
+      boolean backfill,
+      long patienceSeconds,
+      boolean preemption,
+      SortedMap<String, Integer> weights) {
+    this(backfill, patienceSeconds, preemption, weights, 0);
   }
 
   public int weight(String share) {

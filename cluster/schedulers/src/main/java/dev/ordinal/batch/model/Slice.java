@@ -157,7 +157,8 @@ public record Slice(Job job, int index, List<JobTask> parts) {
   private Slice with(List<JobTask> other, @Nullable End end) {
     List<JobTask> inRow = job.isLarge() ? List.of() : other;
     return new Slice(
-        new Job(job.name(), job.wish(), job.submittedAt(), job.position(), inRow, end),
+        new Job(
+            job.name(), job.wish(), job.submittedAt(), job.position(), inRow, end, job.totals()),
         index,
         other);
   }

@@ -8,6 +8,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,10 +21,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Knows which slices of a cluster's jobs need a review, and which jobs can be deleted. */
+/**
+ * Knows which slices of a cluster's jobs need a review, and which jobs can be archived or deleted.
+ */
 public final class Agenda {
-  /** How long finished jobs can be listed. */
-  private static final Duration KEPT = Duration.ofDays(1);
+  /** So many ended jobs stay in memory, if they have at most so many tasks. */
+  private static final int RECENT_JOBS = 1_000;
+
+  private static final int RECENT_TASKS = 10_000;
+
+  /** Whoever waits for a job mostly finds its end in the mirror. */
+  private static final Duration AGE_MIN = Duration.ofSeconds(10);
 
   private static final Comparator<Job> BY_TIME =
       Comparator.comparingLong(Agenda::dueMillis).thenComparing(Job::name);
@@ -42,6 +50,8 @@ public final class Agenda {
               .thenComparing(each -> each.slice.job())
               .thenComparingInt(each -> each.slice.index()));
 
+  private long endedTasks;
+
   private record Pause(long untilMillis, Slice.Id slice) {
     static Optional<Pause> of(Slice slice) {
       return slice.pauses().stream()
@@ -54,13 +64,13 @@ public final class Agenda {
 
   private static long dueMillis(Job job) {
     End end = job.end();
-    return end == null ? job.deadlineMillis() : end.at().millis() + KEPT.toMillis();
+    return end == null ? job.deadlineMillis() : end.at().millis();
   }
 
   public void add(JobState state) {
     Job job = state.job();
     if (job.isOver()) {
-      ended.add(job);
+      endedTasks += ended.add(job) ? job.wish().count() : 0;
     } else if (job.wish().deadlineSeconds() > 0) {
       deadlines.add(job);
     }
@@ -77,7 +87,7 @@ public final class Agenda {
   }
 
   public void remove(JobState state) {
-    ended.remove(state.job());
+    endedTasks -= ended.remove(state.job()) ? state.job().wish().count() : 0;
     deadlines.remove(state.job());
     state.begun().forEach(this::remove);
   }
@@ -121,9 +131,24 @@ public final class Agenda {
     return !until(deadlines, now, 1).isEmpty();
   }
 
-  /** At most {@code most} finished jobs that have been kept long enough. */
-  public List<Job> expired(Moment now, int most) {
-    return until(ended, now, most);
+  /** Returns at most {@code most} jobs that had ended by this time. */
+  public List<Job> endedBy(Moment time, int most) {
+    return until(ended, time, most);
+  }
+
+  /** Returns at most {@code most} ended jobs that should leave memory, the oldest first. */
+  public List<Job> toArchive(Moment now, int most) {
+    List<Job> old = new ArrayList<>();
+    long tasks = endedTasks;
+    for (Job job : ended) {
+      boolean areFew = ended.size() - old.size() <= RECENT_JOBS && tasks <= RECENT_TASKS;
+      if (areFew || old.size() == most || now.millis() - dueMillis(job) < AGE_MIN.toMillis()) {
+        break;
+      }
+      old.add(job);
+      tasks -= job.wish().count();
+    }
+    return old;
   }
 
   private static List<Job> until(NavigableSet<Job> jobs, Moment now, int most) {

@@ -3,6 +3,7 @@ package dev.ordinal.batch.plan;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.usage.DecayedUsage;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
 import java.util.List;
@@ -17,6 +18,9 @@ public interface ClusterView {
 
   /** Returns the total of all instances, free or not. */
   Resources all();
+
+  /** Returns what the shares have used, if the queue orders them by that. */
+  DecayedUsage pastUsage();
 
   /** Returns the names of the jobs that have a reservation. */
   Set<String> holders();

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which jobs of a cluster start tasks now. The highest precedence goes first, then the
- * highest priority, then the share that uses the least of the cluster for its weight, then the
- * oldest job. A gang starts all of its tasks in one turn or none; for other jobs each task is a
- * turn. The first jobs that do not fit may claim room.
+ * highest priority, then the share that uses, or has used, the least of the cluster for its weight,
+ * then the oldest job. A gang starts all of its tasks in one turn or none; for other jobs each task
+ * is a turn. The first jobs that do not fit may claim room.
  *
  * <p>An object makes one pass. It skips the jobs of which the {@link Backlog} knows that they do
  * not fit.
@@ -109,7 +109,10 @@ public final class QueuePlanner {
                     (ShareCursor each) -> each.current().job.entitlement(), Entitlement.BY_RANK)
                 .reversed()
                 .thenComparingDouble(each ->
-                    each.used().partOf(view.all()) / queue.weight(each.current().job.share()))
+                    view.pastUsage()
+                            .with(each.current().job.share(), each.used())
+                            .partOf(view.all())
+                        / queue.weight(each.current().job.share()))
                 .thenComparing(each -> each.current().job, Candidate.BY_AGE));
     backlog
         .shares()

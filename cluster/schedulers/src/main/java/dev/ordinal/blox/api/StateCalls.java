@@ -1,6 +1,7 @@
 package dev.ordinal.blox.api;
 
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;
@@ -59,7 +60,8 @@ record StateCalls(ApiContext site) {
 
   Item<TaskEntity> task(String cluster, String arn) {
     Optional<Versioned<Task>> task =
-        site.store().current().task(Call.clusterName(cluster), Realm.name(Realm.Kind.TASK, arn));
+        Archive.including(site.store().current())
+            .task(Call.clusterName(cluster), Realm.name(Realm.Kind.TASK, arn));
     return task.map(Item::of).orElseThrow(() -> ApiException.notFound("Task not found: %s", arn));
   }
 

@@ -4,6 +4,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.usage.DecayedUsage;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Fleet;
 import java.util.List;
@@ -74,5 +75,10 @@ record PlainClusterView(
   public Map<String, Integer> failures(String definition) {
     onSearch.run();
     return Map.of();
+  }
+
+  @Override
+  public DecayedUsage pastUsage() {
+    return DecayedUsage.NONE;
   }
 }
