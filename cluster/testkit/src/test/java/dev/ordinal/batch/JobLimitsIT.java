@@ -1,10 +1,16 @@
 package dev.ordinal.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.TaskBehavior;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,5 +110,41 @@ class JobLimitsIT {
 
   private List<JobState> all() {
     return JobRows.all(cluster.catalog(), "").toList();
+  }
+
+  @Test
+  void endedJobsLeaveMemoryAndKeepTheirNamesAndCounts() {
+    cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(5)));
+    JobRequest large = new JobRequest("default", "half", List.of(), 10_000, false, 0, "x", 0, 0);
+    jobs.submit("large", large);
+    cluster.advanceUntil(() -> jobs.job("large").count(JobTask.State.SUCCEEDED) == 4);
+    Jobs direct = new Jobs(new DirectStore(cluster.client()), cluster::now);
+    direct.cancel("large");
+    SequencedMap<String, JobRequest> file = new LinkedHashMap<>();
+    IntStream.range(0, 1_100)
+        .forEach(number ->
+            file.put(
+                "job-" + number,
+                new JobRequest("default", "huge", List.of(), 1, false, 0, "x", 0, 1)));
+    direct.submitAll(direct.prepare(file), Jobs.Progress.NONE);
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(all()).hasSize(1_000);
+    assertThat(cluster.catalog().all(Slice.SHELF)).isEmpty();
+    assertThat(direct.job("large").count(JobTask.State.SUCCEEDED)).isEqualTo(4);
+    assertThat(direct.prepare(file)).isEmpty();
+    assertThatThrownBy(() -> direct.submit("large", large)).hasMessageContaining("already");
+    assertThat(new JobFilter().select(direct.store().current(), "default")).hasSize(1_101);
+    assertThat(summary()).isEqualTo("1101 jobs: 1 CANCELLED, 1100 LATE");
+
+    direct.forget(List.of(direct.job("large")), Jobs.Progress.NONE);
+    submitGang("large", "huge", 1);
+    assertThat(summary()).isEqualTo("1101 jobs: 1 WAITING, 1100 LATE");
+    cluster.advance(Duration.ofDays(2));
+    assertThat(summary()).isEqualTo("1 job: 1 WAITING");
+  }
+
+  private String summary() {
+    return Lines.summary(new JobFilter().count(cluster.catalog(), "default"));
   }
 }

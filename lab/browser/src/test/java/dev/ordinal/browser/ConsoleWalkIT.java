@@ -205,7 +205,7 @@ class ConsoleWalkIT {
         .update(draft -> draft.stop("default", arn.substring(arn.lastIndexOf('/') + 1), reason));
 
     browser.open("/shares");
-    check("1,234", "family:web", MARKUP, "share research, precedence 500");
+    check("1,234", "family:web", MARKUP, "share research, precedence 500", "Past use", "Mean wait");
     browser.open("/shares?at=" + before, "No task was preempted");
     assertThat(browser.text()).doesNotContain("research");
   }

@@ -1,9 +1,11 @@
 package dev.ordinal.console.page;
 
+import com.google.common.primitives.Ints;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.console.access.Denied;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
+import dev.ordinal.console.view.ArchiveViews;
 import dev.ordinal.console.view.Comparison;
 import dev.ordinal.console.view.JobLine;
 import dev.ordinal.console.view.Paged;
@@ -11,11 +13,15 @@ import dev.ordinal.console.view.SearchText;
 import dev.ordinal.console.view.ServiceViews;
 import dev.ordinal.console.view.TaskDetail;
 import dev.ordinal.console.view.TaskIndex;
+import dev.ordinal.console.view.TaskLine;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.UsageRows;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.usage.UsageReport;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -70,7 +76,7 @@ record WorkPages(Sources sources) {
   TaskDetail task(PageRequest request) {
     String cluster = request.readableCluster();
     String id = request.required("id");
-    return TaskDetail.of(scene(request).catalog(), cluster, id)
+    return TaskDetail.of(Archive.including(scene(request).catalog()), cluster, id)
         .orElseThrow(() -> Denied.missing("task", id));
   }
 
@@ -84,7 +90,7 @@ record WorkPages(Sources sources) {
     String cluster = request.readableCluster();
     String name = request.required("name");
     Catalog catalog = scene(request).catalog();
-    return JobRows.find(catalog, name)
+    return JobRows.find(Archive.including(catalog), name)
         .filter(job -> job.job().wish().cluster().equals(cluster))
         .map(job -> JobLine.Detail.of(catalog, job))
         .orElseThrow(() -> Denied.missing("job", name));
@@ -93,6 +99,31 @@ record WorkPages(Sources sources) {
   ShareReport shares(PageRequest request) {
     String cluster = request.readableCluster();
     return scene(request).shares(cluster);
+  }
+
+  Paged<TaskLine> archivedTasks(PageRequest request) {
+    return archive(request).tasks(request.text("group"), request.offset());
+  }
+
+  Paged<JobLine> archivedJobs(PageRequest request) {
+    return archive(request).jobs(request.text("text"), request.offset());
+  }
+
+  private ArchiveViews archive(PageRequest request) {
+    String cluster = request.readableCluster();
+    return new ArchiveViews(scene(request).catalog(), cluster);
+  }
+
+  /** Shows the last days before the present. */
+  UsageReport usage(PageRequest request) {
+    String cluster = request.readableCluster();
+    Catalog seen = sources.clusters().latest().catalog();
+    return UsageReport.of(
+        UsageRows.read(
+            seen,
+            cluster,
+            seen.documents().now(),
+            Ints.saturatedCast(request.number("days").orElse(1))));
   }
 
   /** Only of the present. */

@@ -14,6 +14,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Timeline;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CatalogRows;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -45,7 +46,11 @@ public final class HistoryIndex<T> {
 
   private static final KeyRange INDEXED = KeyRange.prefix(Keys.ROOT);
   private static final List<Key> INDEXED_EDGES =
-      List.of(Keys.ROOT, Objects.requireNonNull(INDEXED.end()));
+      List.of(
+          Keys.ROOT,
+          ArchiveKeys.ROOT,
+          Objects.requireNonNull(KeyRange.prefix(ArchiveKeys.ROOT).end()),
+          Objects.requireNonNull(INDEXED.end()));
 
   private final OrdinalClient client;
   private final ClusterStore store;
@@ -210,7 +215,7 @@ public final class HistoryIndex<T> {
             .or(() -> firstKey(snapshot, new KeyRange(edge, range.end()), stored));
       }
     }
-    if (INDEXED.contains(range.start())) {
+    if (INDEXED.contains(range.start()) && !range.start().startsWith(ArchiveKeys.ROOT)) {
       HistoryId history = snapshot.history(); // It may ask the store, so it is outside the lock.
       long order = snapshot.order().value();
       synchronized (this) {

@@ -10,6 +10,7 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.StoreErrors;
 import java.time.Duration;
@@ -54,6 +55,17 @@ final class PastReads {
   static void records(
       OrdinalClient client, OrderId after, OrderId through, Consumer<JournalRecord> reader) {
     new JournalRange(after, through, List.of(Keys.ROOT))
-        .forEach(client, PATIENCE, (record, _) -> reader.accept(record));
+        .forEach(client, PATIENCE, (record, _) -> reader.accept(mirrored(record)));
+  }
+
+  private static JournalRecord mirrored(JournalRecord record) {
+    return new JournalRecord(
+        record.order(),
+        record.author(),
+        record.labels(),
+        record.changes().stream()
+            .filter(change -> !change.key().startsWith(ArchiveKeys.ROOT))
+            .toList(),
+        record.digest());
   }
 }

@@ -61,7 +61,7 @@ public record JobLine(
         .map(JobLine::of);
   }
 
-  private static JobLine of(JobState state) {
+  static JobLine of(JobState state) {
     Job job = state.job();
     return new JobLine(
         job.name(),

@@ -3,6 +3,7 @@ package dev.ordinal.console.view;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
  * One page of a long list.
@@ -12,6 +13,7 @@ import java.util.function.IntFunction;
  */
 public record Paged<T>(int total, int offset, int size, List<T> items) {
   private static final int SIZE = 25;
+  private static final int STREAMED_MAX = 10_000;
 
   /** The page that begins at {@code offset}; the last one if the list has become too short. */
   public static <T> Paged<T> of(List<T> all, long offset) {
@@ -28,6 +30,11 @@ public record Paged<T>(int total, int offset, int size, List<T> items) {
     int start = offset < total ? (int) offset : last;
     int end = Math.min(total, start + SIZE);
     return new Paged<>(total, start, SIZE, List.copyOf(first.apply(end).subList(start, end)));
+  }
+
+  /** Reads a stream of unknown length only through the next page, which is where the total ends. */
+  public static <T> Paged<T> ofFirst(Stream<T> all, long offset) {
+    return of(all.limit(Math.min(STREAMED_MAX, offset + 2 * SIZE)).toList(), offset);
   }
 
   <R> Paged<R> map(Function<T, R> shown) {

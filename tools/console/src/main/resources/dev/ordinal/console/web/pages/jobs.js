@@ -2,6 +2,7 @@ import { number, time } from '../core/format.js';
 import { h, prose, tags } from '../core/html.js';
 import { link } from '../core/route.js';
 import { useView } from '../core/view.js';
+import { Archived } from '../ui/archive.js';
 import { Diagnosis } from '../ui/diagnosis.js';
 import { Logs } from '../ui/logs.js';
 import { Heading, badge, bar, card, facts, search } from '../ui/parts.js';
@@ -39,6 +40,13 @@ export function JobsPage({ cluster, params, pulse }) {
     h(TimeBar, { params, pulse }),
     card({ flush: true }, loaded(view, (jobs) =>
       (jobs.total ? [table('Jobs', COLUMNS, jobs.items, (job) => job.name), pager(jobs)] : none))),
+    h(Archived, {
+      name: 'archived-jobs',
+      query: { cluster, at, text },
+      title: 'Archived jobs',
+      about: 'The search finds these by the beginning of their names.',
+      list: (jobs) => table('Archived jobs', COLUMNS, jobs, (job) => job.name),
+    }),
   ];
 }
 

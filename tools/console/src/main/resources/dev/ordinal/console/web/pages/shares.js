@@ -6,6 +6,7 @@ import { Heading, bar, card } from '../ui/parts.js';
 import { Empty, loaded, notice } from '../ui/states.js';
 import { table } from '../ui/table.js';
 import { TimeBar } from '../ui/time-bar.js';
+import { Usage } from '../ui/usage.js';
 
 const { a, div, span } = tags;
 
@@ -46,7 +47,7 @@ const preemptionCard = ({ preemption, preemptions }) =>
   card({ title: 'Latest preemptions', about: `Preemption across schedulers is ${preemption ? 'on' : 'off'}.`, flush: true },
     preemptions.length > 0
       ? table('Preemptions', PREEMPTIONS, preemptions, ({ task }) => task)
-      : h(Empty, { title: 'No task was preempted' }, 'A victim is listed as long as its stopped task is kept.'));
+      : h(Empty, { title: 'No task was preempted' }, 'A victim is listed until its stopped task is archived.'));
 
 export function SharesPage({ cluster, params, pulse }) {
   const view = useView('shares', { cluster, at: params.at });
@@ -62,5 +63,6 @@ export function SharesPage({ cluster, params, pulse }) {
         : card({ flush: true }, h(Empty, { title: 'No share has a task or a quota' }, 'Set one with `./ordinal cluster quota`.')),
       preemptionCard(report),
     ]),
+    !params.at && h(Usage, { cluster }),
   ];
 }

@@ -3,6 +3,7 @@ import { NONE, number, shortId, time, words } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change, link } from '../core/route.js';
 import { useView } from '../core/view.js';
+import { Archived } from './archive.js';
 import { badge, card, search, segments } from './parts.js';
 import { Empty, loaded } from './states.js';
 import { pager, table } from './table.js';
@@ -50,6 +51,13 @@ export function TaskList({ cluster, params, group }) {
   const none = text || state
     ? h(Empty, { title: 'No task matches' }, 'Clear the search, or choose another state.')
     : h(Empty, { title: 'No tasks' }, group ? 'None has been started.' : 'Start one with `aws ecs run-task`.');
-  return card({ title: group && 'Tasks', tools, flush: true }, loaded(view, ({ tasks }) =>
+  const recent = card({ title: group && 'Tasks', tools, flush: true }, loaded(view, ({ tasks }) =>
     (tasks.total ? [table('Tasks', columns(group, tasks.items), tasks.items, (task) => task.id), pager(tasks)] : none)));
+  return [recent, h(Archived, {
+    name: 'archived-tasks',
+    query: { cluster, at, group },
+    title: 'Archived tasks',
+    about: 'The search and the counts above leave these out.',
+    list: (tasks) => table('Archived tasks', columns(group, tasks), tasks, (task) => task.id),
+  })];
 }
