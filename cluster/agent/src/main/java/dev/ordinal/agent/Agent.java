@@ -1,6 +1,5 @@
 package dev.ordinal.agent;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
@@ -14,7 +13,6 @@ import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -30,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +42,6 @@ public final class Agent implements AutoCloseable {
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
   private static final Duration READY_PAUSE = Duration.ofMillis(50);
   private static final Duration MENDING_PAUSE = Duration.ofSeconds(5);
-  private static final Duration REMEMBERED = Duration.ofMinutes(1);
   private static final Duration TIDY_PAUSE = Duration.ofMinutes(1);
   private static final int ROUNDS_A_SWEEP = 10;
 
@@ -59,6 +57,8 @@ public final class Agent implements AutoCloseable {
   private final StatusReports status;
   private final TaskRun.Site site;
   private final Fencing fencing;
+  private final ReportSender reports;
+  private final EndedTasks ended;
 
   /** Completes when it is known whether this agent has the instance of the last one. */
   private final CompletableFuture<Boolean> isSuccessor = new CompletableFuture<>();
@@ -69,7 +69,7 @@ public final class Agent implements AutoCloseable {
   /** Serve the channels that managers open, by their kind. */
   private final Map<String, ChannelService> services = new ConcurrentHashMap<>();
 
-  /** By ARN. Ended tasks stay for a while; see {@link #run}. */
+  /** By ARN, until their end is reported. A task enters and leaves under this map's lock. */
   private final ConcurrentMap<String, TaskRun> tasks = new ConcurrentHashMap<>();
 
   private final ExecSessions commands = new ExecSessions(tasks);
@@ -98,7 +98,9 @@ public final class Agent implements AutoCloseable {
     this.runtime = runtime;
     this.identity = identity;
     this.registration = new InstanceRegistration(manager, machine, runtime, identity);
-    this.leftovers = new Leftovers(runtime, tasks::containsKey);
+    this.ended = new EndedTasks(host);
+    this.reports = new ReportSender(host, machine.cluster(), this::insist, this::spawn);
+    this.leftovers = new Leftovers(runtime, this::knows);
     this.status = new StatusReports(host, runtime, tasks, leftovers);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
@@ -135,6 +137,8 @@ public final class Agent implements AutoCloseable {
   /** Starts the agent, which works on its own threads. */
   public void start() {
     fencing.resume();
+    spawn(reports::run);
+    spawn(() -> ended.expire(arn -> spawn(() -> clean(() -> runtime.forget(arn)))));
     spawn(this::live);
   }
 
@@ -144,6 +148,8 @@ public final class Agent implements AutoCloseable {
         job.run();
       } catch (InterruptedException closed) {
         Thread.currentThread().interrupt();
+      } catch (RejectedExecutionException closed) {
+        LOG.atDebug().setCause(closed).log("the agent has ended");
       } catch (RuntimeException fault) {
         LOG.atError().setCause(fault).log("this agent cannot go on");
         refusal.complete(String.valueOf(fault.getMessage()));
@@ -350,11 +356,13 @@ public final class Agent implements AutoCloseable {
   /** Stops a task. One of the last agent is taken over for that, without a manager. */
   private void fence(PayloadMessage.OfTask outline) {
     Outbox.Reporter reporter =
-        report -> {
+        some -> {
           // A clone of the machine must not report the end of a task that runs on its original.
           host.await(isSuccessor);
           if (isSuccessor.join()) {
-            report(outline.arn(), report);
+            reports.send(outline.arn(), some);
+          } else {
+            var _ = some.get();
           }
         };
     begin(outline, reporter).ifPresent(TaskRun::checkFence);
@@ -369,27 +377,38 @@ public final class Agent implements AutoCloseable {
                 "a manager of version 0.2.0 or older sends tasks without their secrets, health"
                     + " checks, dependencies and lasting volumes; upgrade all managers");
       }
-      begin(task, report -> report(task.arn(), report))
+      begin(task, some -> reports.send(task.arn(), some))
           .flatMap(known -> known.sentAgain(task))
-          .ifPresent(last -> spawn(() -> report(task.arn(), last)));
+          .or(() -> ended.lastReport(task.arn()))
+          .ifPresent(last -> spawn(() -> reports.send(task.arn(), () -> List.of(last))));
     }
   }
 
-  /** Runs a task, or returns the run that it has already. */
+  private boolean knows(String arn) {
+    return tasks.containsKey(arn) || ended.lastReport(arn).isPresent();
+  }
+
+  /** Runs a task unless it has ended, or returns the run that it has already. */
   private Optional<TaskRun> begin(PayloadMessage.OfTask task, Outbox.Reporter reporter) {
-    TaskRun fresh = new TaskRun(site, task, runtime.sandbox(task), new Outbox(host, reporter));
-    TaskRun known = tasks.putIfAbsent(task.arn(), fresh);
+    Outbox outbox = new Outbox(host, reporter);
+    TaskRun fresh = new TaskRun(site, task, runtime.sandbox(task), outbox);
+    TaskRun known;
+    synchronized (tasks) {
+      if (ended.lastReport(task.arn()).isPresent()) {
+        return Optional.empty();
+      }
+      known = tasks.putIfAbsent(task.arn(), fresh);
+    }
     if (known == null || !known.ended().isDone()) {
       fencing.watch(task);
     }
     if (known == null) {
-      threads.execute(() -> run(task.arn(), fresh));
+      threads.execute(() -> run(task.arn(), fresh, outbox));
     }
     return Optional.ofNullable(known);
   }
 
-  /** Remembers an ended task for a while, as an outdated payload may still name it. */
-  private void run(String arn, TaskRun task) {
+  private void run(String arn, TaskRun task, Outbox outbox) {
     try {
       if (fencing.mayStart(arn)) {
         fencing.save();
@@ -398,21 +417,12 @@ public final class Agent implements AutoCloseable {
       fencing.forget(arn::equals);
       hasFreedRoom = true;
       reconnectIfShrinkable();
-      host.sleep(REMEMBERED);
-      tasks.remove(arn);
-      runtime.forget(arn);
+      synchronized (tasks) {
+        ended.add(arn, outbox.newest());
+        tasks.remove(arn);
+      }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
-    }
-  }
-
-  private record Report(String cluster, String task, @JsonUnwrapped TaskReport report) {}
-
-  private void report(String task, TaskReport report) throws InterruptedException {
-    try {
-      JsonNode _ = insist("SubmitTaskStateChange", new Report(machine.cluster(), task, report));
-    } catch (EcsException refused) {
-      LOG.atWarn().addKeyValue("task", task).setCause(refused).log("a report was refused");
     }
   }
 

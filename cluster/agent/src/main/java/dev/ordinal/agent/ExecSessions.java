@@ -44,7 +44,7 @@ final class ExecSessions implements ChannelService, AutoCloseable {
     ExecRequest request = ChannelRequest.read(body, ExecRequest.class);
     TaskRun task = tasks.get(request.task());
     if (task == null) {
-      throw new IOException("The agent does not know the task yet. Try again.");
+      throw new IOException("The task has ended, or its agent does not know it yet. Try again.");
     }
     if (!free.tryAcquire()) {
       throw new IOException(

@@ -5,8 +5,11 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,15 +27,17 @@ final class Outbox {
 
   private @Nullable TaskReport newest;
   private volatile boolean isMuted;
+  private volatile boolean hasTakenLast;
 
   Outbox(Host host, Reporter reporter) {
     this.host = host;
     this.reporter = reporter;
   }
 
-  /** Sends a report, and returns when a manager has acknowledged it. */
+  /** Sends reports, and returns when a manager has acknowledged them. */
   interface Reporter {
-    void report(TaskReport report) throws InterruptedException;
+    /** Calls {@code reports} once, as late as it can. */
+    void report(Supplier<List<TaskReport>> reports) throws InterruptedException;
   }
 
   synchronized void add(TaskReport report) {
@@ -74,15 +79,20 @@ final class Outbox {
 
   /** Sends the reports in order, through the one that says the task has stopped. */
   void deliver() throws InterruptedException {
-    TaskReport report;
-    do {
+    while (!hasTakenLast) {
       host.await(whenFilled());
-      report = take();
-      if (!isMuted) {
-        reporter.report(report);
+      if (isMuted) {
+        dropIfMuted();
+      } else {
+        reporter.report(this::take);
       }
-    } while (report.status() != TaskStatus.STOPPED);
+    }
     delivered.complete(true);
+  }
+
+  /** The newest report. There must be one. */
+  synchronized TaskReport newest() {
+    return Objects.requireNonNull(newest);
   }
 
   /** Waits until {@link #deliver} has finished. */
@@ -97,7 +107,16 @@ final class Outbox {
     return filled;
   }
 
-  private synchronized TaskReport take() {
-    return waiting.removeFirst();
+  private synchronized void dropIfMuted() {
+    if (isMuted) {
+      var _ = take();
+    }
+  }
+
+  private synchronized List<TaskReport> take() {
+    List<TaskReport> taken = List.copyOf(waiting);
+    waiting.clear();
+    hasTakenLast = taken.getLast().status() == TaskStatus.STOPPED;
+    return isMuted ? List.of() : taken;
   }
 }

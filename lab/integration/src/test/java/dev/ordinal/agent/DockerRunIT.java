@@ -97,7 +97,7 @@ class DockerRunIT {
                   _ -> Optional.empty()),
               task,
               where.sandbox(task),
-              new Outbox(Host.system(), reports::add));
+              new Outbox(Host.system(), some -> reports.addAll(some.get())));
       end =
           threads.submit(() -> {
             run.run();

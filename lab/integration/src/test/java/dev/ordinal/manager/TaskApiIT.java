@@ -79,6 +79,24 @@ class TaskApiIT {
   }
 
   @Test
+  void aBatchStoresTheReportsOfEachTaskInTheirOrder() {
+    String brief = ecs.run("{'taskDefinition': 'job'}");
+    String lasting = ecs.run("{'taskDefinition': 'job'}");
+    String batch =
+        """
+        {'reports': [{'task': '%1$s', 'status': 'RUNNING'}, {'task': 'gone', 'status': 'STOPPED'},
+                     {'task': '%2$s', 'status': 'RUNNING'}, {'task': '%1$s', 'status': 'STOPPED'}]}
+        """
+            .formatted(brief, lasting);
+
+    assertThat(ecs.call("SubmitTaskStateChanges", batch)).hasToString("{\"failed\":[]}");
+
+    assertThat(task(lasting).path("lastStatus").asString()).isEqualTo("RUNNING");
+    assertThat(task(brief).path("stopCode").asString()).isEqualTo("EssentialContainerExited");
+    assertThat(task(brief).has("startedAt")).isTrue();
+  }
+
+  @Test
   void aNewStoreHasLongArns() {
     JsonNode task = task(ecs.run("{'taskDefinition': 'job'}"));
     assertThat(instance.arn()).matches(ARN + "container-instance/default/[^/]+");

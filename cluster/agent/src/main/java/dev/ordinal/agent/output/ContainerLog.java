@@ -120,17 +120,18 @@ public final class ContainerLog {
   /** Adds a segment, or replaces the last one by its longer version. */
   private void put(Segment segment) {
     if (!segments.isEmpty() && segments.getLast().start() == segment.start()) {
-      count(-segments.removeLast().diskBytes());
+      count(segment.diskBytes() - segments.set(segments.size() - 1, segment).diskBytes());
+    } else {
+      segments.add(segment);
+      count(segment.diskBytes());
     }
-    segments.add(segment);
-    count(segment.diskBytes());
     end = segment.end();
     lastNanos = Math.max(lastNanos, segment.lastNanos());
   }
 
   private void count(long bytes) {
     diskBytes += bytes;
-    store.count(bytes);
+    store.count(this, bytes, segments.size());
   }
 
   /** Deletes the oldest segment, even if it is the only one. */

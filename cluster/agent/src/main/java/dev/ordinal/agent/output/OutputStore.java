@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,11 +22,15 @@ import org.slf4j.LoggerFactory;
 /** The output of all containers of an agent, in the folders {@code TASK/CONTAINER}. Thread-safe. */
 public final class OutputStore implements TaskOutput, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(OutputStore.class);
+  private static final int ROTATED_SEGMENTS = 3;
 
   private final Path folder;
   private final OutputLimits limits;
   private final AtomicLong diskBytes = new AtomicLong();
   private final Set<Thread> copiers = ConcurrentHashMap.newKeySet();
+
+  /** The logs with old files. A full store looks at them for each new task. */
+  private final Set<ContainerLog> rotated = ConcurrentHashMap.newKeySet();
 
   /** By task and container; null until the folder was read. */
   private @Nullable Map<String, Map<String, ContainerLog>> logs;
@@ -137,8 +142,13 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
     return limits;
   }
 
-  void count(long bytes) {
+  void count(ContainerLog log, long bytes, int segments) {
     diskBytes.addAndGet(bytes);
+    if (segments >= ROTATED_SEGMENTS) {
+      rotated.add(log);
+    } else {
+      rotated.remove(log);
+    }
   }
 
   /**
@@ -154,24 +164,28 @@ public final class OutputStore implements TaskOutput, AutoCloseable {
   }
 
   private synchronized boolean dropSome() {
-    Optional<ContainerLog.Usage> rotated = largest(3);
+    Optional<ContainerLog.Usage> flooding = largest(rotated.stream(), ROTATED_SEGMENTS);
     Optional<String> ended =
         logs().entrySet().stream()
             .filter(task -> !isWritten(task.getValue()))
             .map(Map.Entry::getKey)
             .findFirst();
-    if (rotated.isEmpty() && ended.isPresent()) {
+    if (flooding.isEmpty() && ended.isPresent()) {
       delete(ended.get());
       return true;
     }
-    Optional<ContainerLog.Usage> chosen = rotated.or(() -> largest(2)).or(() -> largest(1));
+    Optional<ContainerLog.Usage> chosen = flooding.or(() -> largest(2)).or(() -> largest(1));
     chosen.ifPresent(usage -> usage.log().dropOldest());
     return chosen.isPresent();
   }
 
   private Optional<ContainerLog.Usage> largest(int segmentsMin) {
-    return logs().values().stream()
-        .flatMap(containers -> containers.values().stream())
+    return largest(
+        logs().values().stream().flatMap(containers -> containers.values().stream()), segmentsMin);
+  }
+
+  private static Optional<ContainerLog.Usage> largest(Stream<ContainerLog> among, int segmentsMin) {
+    return among
         .map(ContainerLog::usage)
         .filter(usage -> usage.segments() >= segmentsMin)
         .max(Comparator.comparingLong(ContainerLog.Usage::diskBytes));

@@ -167,7 +167,8 @@ final class ProcessContainer implements RunningContainer {
   @Override
   public void stop(Duration timeout) throws InterruptedException {
     isStopped = true;
-    List<ProcessHandle> tree = main.family().tree(); // Without marks, only now can they be found.
+    List<ProcessHandle> tree =
+        main.family().connected(); // Without a tag, only now can they be found.
     boolean _ = main.family().parent().destroy();
     try {
       boolean _ = main.process().waitFor(timeout);

@@ -3,6 +3,7 @@ package dev.ordinal.agent.runtime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,28 +11,40 @@ import java.util.stream.Stream;
 /**
  * A process and its descendants.
  *
- * @param mark finds descendants that have lost their parent; see {@link ProcessMarks}
+ * @param tag finds descendants that have lost their parent
  */
-record ProcessFamily(ProcessHandle parent, Optional<String> mark) {
+record ProcessFamily(ProcessHandle parent, Optional<ProcessTag> tag) {
   /** The file in a container's folder that names its processes, for the next agent. */
   static final String FILE = "process";
 
-  /** The processes that are connected to the parent now. */
+  /** The parent and its descendants, while the parent runs. */
   List<ProcessHandle> tree() {
+    if (!parent.isAlive()) {
+      return List.of();
+    }
+    Stream<ProcessHandle> others =
+        tag.map(it -> it.processes().stream()).orElseGet(parent::descendants);
+    return Stream.concat(Stream.of(parent), others).distinct().toList();
+  }
+
+  /** A descendant may have dropped its tag, and the parent may not have taken it yet. */
+  void kill() {
+    connected().forEach(ProcessHandle::destroyForcibly);
+    tag.ifPresent(ProcessTag::kill);
+  }
+
+  /** The processes that are connected to the parent now. This searches the machine. */
+  List<ProcessHandle> connected() {
     return parent.isAlive()
         ? Stream.concat(Stream.of(parent), parent.descendants()).toList()
         : List.of();
   }
 
-  void kill() {
-    tree().forEach(ProcessHandle::destroyForcibly);
-    mark.ifPresent(ProcessMarks::kill);
-  }
-
-  /** Records the family in {@code folder}. */
+  /** Records the family in an empty file. Were it truncated, ext4 would flush it at once. */
   void note(Path folder) throws IOException {
-    Files.write(
-        folder.resolve(FILE), Stream.concat(Stream.of(name(parent)), mark.stream()).toList());
+    String text = name(parent) + tag.map(it -> "\n" + it.text()).orElse("") + "\n";
+    Files.writeString(
+        folder.resolve(FILE), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
   /** Kills what still runs of the family that an earlier agent recorded in {@code folder}. */
@@ -46,7 +59,10 @@ record ProcessFamily(ProcessHandle parent, Optional<String> mark) {
     ProcessHandle.of(Long.parseLong(name.substring(0, name.indexOf(' '))))
         .filter(process -> name(process).equals(name))
         .ifPresent(process -> new ProcessFamily(process, Optional.empty()).kill());
-    noted.stream().skip(1).filter(mark -> mark.matches("\\d{18}")).forEach(ProcessMarks::kill);
+    noted.stream()
+        .skip(1)
+        .flatMap(line -> ProcessTag.parse(line).stream())
+        .forEach(ProcessTag::kill);
   }
 
   /** Identifies a process by ID and start time, as IDs are reused. */

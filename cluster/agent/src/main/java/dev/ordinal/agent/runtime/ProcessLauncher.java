@@ -15,14 +15,15 @@ import tools.jackson.databind.JsonNode;
  * Starts the processes of one container: its command, its health checks and those of exec. They get
  * the container's user, limits, directory and variables, and a session of their own.
  *
- * <p>The programs {@code setsid}, {@code prlimit} and {@code setpriv} each set one thing and then
- * execute the next. So no shell reads a value, and the process keeps its ID and exit code.
+ * <p>The programs before the command, such as {@code prlimit} and {@code setpriv}, each set one
+ * thing and then execute the next. So no shell evaluates a value, and the process keeps its ID and
+ * exit code.
  */
 final class ProcessLauncher {
   /** The group may add files, but the sticky bit protects those of the agent. */
   private static final int SHARED_FOLDER_MODE = 0b1_111_111_000;
 
-  private final ProcessMarks marks;
+  private final ProcessTags tags;
   private final Path directory;
   private final Map<String, String> environment = new TreeMap<>();
   private final List<String> limits;
@@ -34,9 +35,9 @@ final class ProcessLauncher {
    * @throws StartFailed naming the field that cannot be obeyed
    */
   ProcessLauncher(
-      ContainerSettings settings, Path home, Map<String, String> added, ProcessMarks marks)
+      ContainerSettings settings, Path home, Map<String, String> added, ProcessTags tags)
       throws StartFailed, IOException, InterruptedException {
-    this.marks = marks;
+    this.tags = tags;
     environment.put("PATH", HostPrograms.PATH);
     environment.put("HOME", home.toAbsolutePath().toString());
     environment.putAll(settings.environment());
@@ -52,8 +53,8 @@ final class ProcessLauncher {
   }
 
   /** Creates a launcher without the settings of any task. */
-  ProcessLauncher(Path directory, ProcessMarks marks) {
-    this.marks = marks;
+  ProcessLauncher(Path directory, ProcessTags tags) {
+    this.tags = tags;
     this.directory = directory;
     this.limits = List.of();
     this.user = Optional.empty();
@@ -103,16 +104,24 @@ final class ProcessLauncher {
   /** Starts a process with an empty input. */
   Launched launch(List<String> command, ProcessBuilder.Redirect output)
       throws IOException, InterruptedException {
-    Optional<String> mark = marks.next();
-    ProcessBuilder builder = builder(command, mark, environment, List.of());
-    return start(builder.redirectOutput(output).redirectError(output), mark);
+    return start(tag -> {
+      ProcessBuilder builder =
+          builder(command, tag, environment, List.of())
+              .redirectOutput(output)
+              .redirectError(output);
+      // The command of a tag also runs a script without a line #!, which posix_spawn refuses.
+      return tag.isPresent() && PosixSpawn.isAvailable()
+          ? SpawnedProcess.start(builder)
+          : inNewSession(builder);
+    });
   }
 
   /** Starts a process with pipes for its input, output and errors. */
   Launched launchWithInput(List<String> command) throws IOException, InterruptedException {
-    Optional<String> mark = marks.next();
-    ProcessBuilder builder = builder(command, mark, environment, List.of());
-    return start(builder.redirectInput(ProcessBuilder.Redirect.PIPE), mark);
+    return start(tag ->
+        inNewSession(
+            builder(command, tag, environment, List.of())
+                .redirectInput(ProcessBuilder.Redirect.PIPE)));
   }
 
   /**
@@ -125,8 +134,7 @@ final class ProcessLauncher {
     variables.put("TERM", type);
     List<String> opener = new ArrayList<>(defaultSignals());
     opener.addAll(List.of("/bin/sh", "-c", "exec \"$@\" <>\"$0\" >&0 2>&0", device));
-    Optional<String> mark = marks.next();
-    return start(builder(command, mark, variables, opener), mark);
+    return start(tag -> inNewSession(builder(command, tag, variables, opener)));
   }
 
   /**
@@ -142,9 +150,24 @@ final class ProcessLauncher {
     }
   }
 
-  private static Launched start(ProcessBuilder builder, Optional<String> mark) throws IOException {
-    Process process = builder.start();
-    return new Launched(process, new ProcessFamily(process.toHandle(), mark));
+  private interface Starter {
+    Process start(Optional<ProcessTag> tag) throws IOException;
+  }
+
+  private Launched start(Starter starter) throws IOException, InterruptedException {
+    Optional<ProcessTag> tag = tags.next();
+    try {
+      Process process = starter.start(tag);
+      return new Launched(process, new ProcessFamily(process.toHandle(), tag));
+    } catch (IOException | RuntimeException e) {
+      tag.ifPresent(ProcessTag::kill);
+      throw e;
+    }
+  }
+
+  private static Process inNewSession(ProcessBuilder builder) throws IOException {
+    HostPrograms.find("setsid").ifPresent(builder.command()::addFirst);
+    return builder.start();
   }
 
   /**
@@ -152,7 +175,7 @@ final class ProcessLauncher {
    */
   private ProcessBuilder builder(
       List<String> command,
-      Optional<String> mark,
+      Optional<ProcessTag> tag,
       Map<String, String> variables,
       List<String> opener)
       throws IOException {
@@ -162,17 +185,19 @@ final class ProcessLauncher {
     String program =
         HostPrograms.find(command.getFirst(), path, directory)
             .orElseThrow(() -> new IOException(missing));
-    List<String> words = new ArrayList<>(HostPrograms.find("setsid").stream().toList());
-    words.addAll(opener);
-    if (mark.isPresent() || !limits.isEmpty()) {
+    List<String> words = new ArrayList<>(opener);
+    tag.map(ProcessTag::prefix).ifPresent(words::addAll);
+    if (!limits.isEmpty()) {
       words.add(HostPrograms.find("prlimit").orElseThrow());
-      mark.map(ProcessMarks::option).ifPresent(words::add);
       words.addAll(limits);
       words.add("--");
     }
     user.ifPresent(other -> words.addAll(other.prefix()));
     // A shell would drop the variables whose names it does not accept.
-    boolean isWrapped = user.isPresent() || !opener.isEmpty();
+    boolean isWrapped =
+        user.isPresent()
+            || !opener.isEmpty()
+            || tag.filter(it -> !it.keeps(variables.keySet())).isPresent();
     if (isWrapped) {
       words.addAll(ProcessUser.unwrap(variables.size(), program));
     }

@@ -41,7 +41,7 @@ public final class ProcessRuntime implements ContainerRuntime {
   private final Duration patience;
   private final OutputStore output;
   private final boolean hasGpus;
-  private final ProcessMarks marks = new ProcessMarks();
+  private final ProcessTags tags;
 
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
   private final ConcurrentMap<Path, ProcessFamily> running = new ConcurrentHashMap<>();
@@ -61,6 +61,16 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   /** The same for an instance that may offer GPUs, which other tasks must not see. */
   public ProcessRuntime(Path folder, Duration patience, OutputStore output, boolean hasGpus) {
+    this(folder, patience, output, hasGpus, ProcessTags::best);
+  }
+
+  ProcessRuntime(
+      Path folder,
+      Duration patience,
+      OutputStore output,
+      boolean hasGpus,
+      ProcessTags.Finder tagging) {
+    this.tags = new ProcessTags(tagging);
     this.hasGpus = hasGpus;
     this.output = output;
     this.folder = folder;
@@ -100,11 +110,11 @@ public final class ProcessRuntime implements ContainerRuntime {
     try {
       Path home = Files.createTempDirectory(Files.createDirectories(folder), "trial");
       try {
-        int code =
-            new ProcessLauncher(home, marks)
-                .launch(List.of("true"), ProcessBuilder.Redirect.DISCARD)
-                .process()
-                .waitFor();
+        ProcessLauncher.Launched trial =
+            new ProcessLauncher(home, tags)
+                .launch(List.of("true"), ProcessBuilder.Redirect.DISCARD);
+        int code = trial.process().waitFor();
+        trial.family().kill();
         return code == 0 ? Optional.empty() : Optional.of("true has exited with " + code);
       } finally {
         Files.delete(home);
@@ -124,8 +134,8 @@ public final class ProcessRuntime implements ContainerRuntime {
     return output;
   }
 
-  ProcessMarks marks() {
-    return marks;
+  ProcessTags tags() {
+    return tags;
   }
 
   Duration patience() {
@@ -160,7 +170,9 @@ public final class ProcessRuntime implements ContainerRuntime {
   }
 
   private void deleteIfOld(Path task, Instant now) {
-    if (task.toAbsolutePath().equals(output.folder())) {
+    // Nearly all folders are young, and cost only this look.
+    if (task.toFile().lastModified() >= now.minus(KEPT).toEpochMilli()
+        || task.toAbsolutePath().equals(output.folder())) {
       return;
     }
     try {
@@ -182,6 +194,6 @@ public final class ProcessRuntime implements ContainerRuntime {
   @Override
   public void close() {
     running.values().forEach(ProcessFamily::kill);
-    marks.close();
+    tags.close();
   }
 }

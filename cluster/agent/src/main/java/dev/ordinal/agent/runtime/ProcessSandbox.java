@@ -96,7 +96,7 @@ final class ProcessSandbox implements TaskSandbox {
       String id = ContainerSettings.id(task.arn());
       ProcessOutput.link(home, runtime.output().latest(id, container.name()));
       ProcessLauncher launcher =
-          new ProcessLauncher(settings, home, variables(settings), runtime.marks());
+          new ProcessLauncher(settings, home, variables(settings), runtime.tags());
       HostPorts.Given given = ports.check(bindings(settings));
       Launched main =
           launcher.launch(command.isEmpty() ? WAIT : command, ProcessBuilder.Redirect.PIPE);

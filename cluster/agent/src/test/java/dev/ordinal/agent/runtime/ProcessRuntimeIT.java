@@ -243,8 +243,54 @@ class ProcessRuntimeIT {
         .hasMessageNotContaining("hidden");
   }
 
+  private static ProcessRuntime tagging(Path folder, boolean byMarks) {
+    return new ProcessRuntime(
+        folder,
+        PATIENCE,
+        OutputStore.in(folder),
+        false,
+        byMarks ? ProcessMarks::find : ProcessTags::best);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PLAIN", "IFS", "PWD", "OLDPWD", "OPTIND", "PS1", "SHLVL", "ENV", "_"})
+  void noShellChangesOrAddsAVariable(String name) throws Exception {
+    assertThat(outputOf("{'environment': {'%s': '$(id) *'}}".formatted(name), "env"))
+        .hasSize(3)
+        .contains(name + "=$(id) *");
+  }
+
   @Test
-  void aDetachedChildEndsWithItsContainerAndNoOtherProcessDoes() throws Exception {
+  void itLeadsASessionAndHasNoFileOfTheAgent() throws Exception {
+    assumeUtilLinux();
+    String script = "ls /proc/$$/fd; test $(cut -d ' ' -f 6 /proc/$$/stat) = $$";
+
+    assertThat(outputOf("{}", "sh", "-c", script)).containsExactly("0", "1", "2");
+  }
+
+  @Test
+  void aCommandThatTheKernelRefusesFailsToStart() {
+    assertThatThrownBy(() -> start("{}", "true", "x".repeat(8 << 20)))
+        .isInstanceOf(StartFailed.class);
+    assertThatThrownBy(() -> start("{}", "true", "a\0b")).hasMessageContaining("null character");
+  }
+
+  @Test
+  void itsCgroupHoldsAChildThatChangesItsLimitsAndGoesWithIt() throws Exception {
+    assumeThat(ProcessCgroups.find()).as("skipped: needs a cgroup of its own").isPresent();
+
+    awaitEnd(outputOf("{}", "prlimit", "--locks=7", "sh", "-c", DETACH).getFirst());
+
+    Path group = Path.of(Files.readAllLines(folder.resolve("id/main/process")).getLast());
+    assertThat(group.getParent()).exists();
+    runtime.close();
+    await().until(() -> Files.notExists(group.getParent()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDetachedChildEndsWithItsContainerAndNoOtherProcessDoes(boolean byMarks) throws Exception {
+    runtime = tagging(folder, byMarks);
     assumeUtilLinux();
     RunningContainer other = start(runtime, task("other", "{}", container("{}")));
     awaitEnd(outputOf("{}", "sh", "-c", DETACH).getFirst());
@@ -258,17 +304,26 @@ class ProcessRuntimeIT {
 
     static void main(String[] arguments) throws Exception {
       var task = task("id", "{}", container("{}", "sh", "-c", DETACH + "sleep 600"));
-      var _ = start(new ProcessRuntime(Path.of(arguments[0]), PATIENCE), task).awaitExit(_ -> {});
+      var _ =
+          start(tagging(Path.of(arguments[0]), Boolean.getBoolean("marks")), task)
+              .awaitExit(_ -> {});
     }
   }
 
-  @Test
-  void aDetachedChildEndsWhenTheAgentIsKilled() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDetachedChildEndsWhenTheAgentIsKilled(boolean byMarks) throws Exception {
     assumeUtilLinux();
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classes = System.getProperty("java.class.path");
     Process agent =
-        new ProcessBuilder(java, "-cp", classes, Doomed.class.getName(), folder.toString())
+        new ProcessBuilder(
+                java,
+                "-Dmarks=" + byMarks,
+                "-cp",
+                classes,
+                Doomed.class.getName(),
+                folder.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     String child;
@@ -280,8 +335,10 @@ class ProcessRuntimeIT {
     awaitEnd(child);
   }
 
-  @Test
-  void theNextAgentKillsWhatIsLeft() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theNextAgentKillsWhatIsLeft(boolean byMarks) throws Exception {
+    runtime = tagging(folder, byMarks);
     assumeUtilLinux();
     var task = task("id", "{}", container("{}", "sh", "-c", DETACH + "sleep 600"));
     start(runtime, task);

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
@@ -13,8 +14,12 @@ import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** Stores what agents report, by the API or on their websockets. */
@@ -47,11 +52,38 @@ public record AgentReports(ApiContext site) {
   /** Applies a report. One about an unknown task, or a task of another agent, changes nothing. */
   void submit(Rights rights, @Nullable String cluster, String task, TaskReport report) {
     String name = Cluster.nameIn(cluster);
+    requireInstance(rights, name);
+    apply(rights, name, task, List.of(report));
+  }
+
+  /** Applies the reports of many tasks, which share commits. Returns the tasks that have failed. */
+  List<String> submitAll(
+      Rights rights, @Nullable String cluster, Map<String, List<TaskReport>> byTask) {
+    String name = Cluster.nameIn(cluster);
+    requireInstance(rights, name);
+    Host host = site.store().host();
+    Executor threads = job -> host.start("report", Thread.ofVirtual().factory(), job);
+    Map<String, CompletableFuture<Boolean>> stored = new LinkedHashMap<>();
+    byTask.forEach((task, reports) ->
+        stored.put(
+            task,
+            CompletableFuture.runAsync(() -> apply(rights, name, task, reports), threads)
+                .handle((_, failure) -> failure == null)));
+    return stored.entrySet().stream()
+        .filter(task -> !host.join(task.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void requireInstance(Rights rights, String name) {
     if (rights.isBoundIn(name)
         && AgentKeys.instanceOf(site.store().latest(), name, rights.identity()).isEmpty()
         && AgentKeys.instanceOf(site.store().current(), name, rights.identity()).isEmpty()) {
       throw AgentKeys.notBound(rights);
     }
+  }
+
+  private void apply(Rights rights, String name, String task, List<TaskReport> reports) {
     if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
       String id = Realm.name(Realm.Kind.TASK, task);
       site.store()
@@ -61,9 +93,17 @@ public record AgentReports(ApiContext site) {
               id,
               (known, seen) ->
                   AgentKeys.serves(rights, seen, name, known.instanceId())
-                      ? after(known, report, seen)
+                      ? afterAll(known, reports, seen)
                       : known.progress());
     }
+  }
+
+  private Task.Progress afterAll(Task before, List<TaskReport> reports, Catalog catalog) {
+    Task task = before;
+    for (TaskReport report : reports) {
+      task = task.with(after(task, report, catalog));
+    }
+    return task.progress();
   }
 
   private Task.Progress after(Task task, TaskReport report, Catalog catalog) {

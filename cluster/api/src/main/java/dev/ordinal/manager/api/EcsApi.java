@@ -17,6 +17,7 @@ import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.TaskRequests;
 import dev.ordinal.manager.fields.RequestCheck;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.protocol.ReportBatch;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -286,6 +287,11 @@ public final class EcsApi {
         ReportCalls.OfTask.class,
         agentOf(ReportCalls.OfTask::cluster),
         reports::submitTask);
+    addOwn(
+        ReportBatch.OPERATION,
+        ReportCalls.OfTasks.class,
+        agentOf(ReportCalls.OfTasks::cluster),
+        reports::submitTasks);
     add(
         "SubmitContainerStateChange",
         ReportCalls.OfOneContainer.class,

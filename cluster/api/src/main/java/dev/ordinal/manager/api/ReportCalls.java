@@ -4,11 +4,16 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.TaskTimes;
 import dev.ordinal.manager.protocol.AgentPaths;
+import dev.ordinal.manager.protocol.ReportBatch;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,21 +45,40 @@ record ReportCalls(ApiContext site) {
       @Nullable String status,
       @Nullable String reason,
       @Nullable List<OfContainer> containers,
-      @JsonUnwrapped TaskTimes times) {}
+      @JsonUnwrapped TaskTimes times) {
+    private TaskReport report() {
+      return new TaskReport(
+          known(status),
+          reason,
+          ApiRequest.orEmpty(containers).stream().map(OfContainer::report).toList(),
+          times);
+    }
+  }
 
   record Acknowledgment(String acknowledgment) {}
 
   Acknowledgment submitTask(OfTask asked, ApiRequest request) {
-    List<OfContainer> containers = ApiRequest.orEmpty(asked.containers());
     return submit(
-        request.rights(),
-        asked.cluster(),
-        ApiRequest.given(asked.task(), "task"),
-        new TaskReport(
-            known(asked.status()),
-            asked.reason(),
-            containers.stream().map(OfContainer::report).toList(),
-            asked.times()));
+        request.rights(), asked.cluster(), ApiRequest.given(asked.task(), "task"), asked.report());
+  }
+
+  /** A {@link ReportBatch}. */
+  record OfTasks(@Nullable String cluster, @Nullable List<OfTask> reports) {}
+
+  ReportBatch.Answer submitTasks(OfTasks asked, ApiRequest request) {
+    List<OfTask> reports = ApiRequest.orEmpty(asked.reports());
+    if (reports.size() > ReportBatch.REPORTS_MAX) {
+      throw EcsException.invalid(
+          "A call has at most %d reports, not %d.", ReportBatch.REPORTS_MAX, reports.size());
+    }
+    Map<String, List<TaskReport>> byTask = new LinkedHashMap<>();
+    for (OfTask each : reports) {
+      byTask
+          .computeIfAbsent(ApiRequest.given(each.task(), "task"), _ -> new ArrayList<>())
+          .add(each.report());
+    }
+    return new ReportBatch.Answer(
+        new AgentReports(site).submitAll(request.rights(), asked.cluster(), byTask));
   }
 
   record OfOneContainer(

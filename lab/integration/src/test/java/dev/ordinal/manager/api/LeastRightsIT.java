@@ -157,7 +157,7 @@ class LeastRightsIT {
     "nobody, ''",
     "shell, ''",
     "thief, DescribeContainerInstances DescribeTasks DiscoverPollEndpoint"
-        + " SubmitContainerStateChange SubmitTaskStateChange",
+        + " SubmitContainerStateChange SubmitTaskStateChange SubmitTaskStateChanges",
     "staging, DiscoverPollEndpoint ListAccountSettings ListClusters"
         + " ListTaskDefinitionFamilies ListTaskDefinitions"
   })
@@ -372,7 +372,9 @@ class LeastRightsIT {
     Map<String, JsonNode> answers = new TreeMap<>();
     for (String operation : operations()) {
       String end = operation.startsWith("Submit") ? ", 'status': 'STOPPED'}" : "}";
-      answers.put(operation, call(key, operation, body + end));
+      String batch =
+          operation.endsWith("Changes") ? ", 'reports': [{'task': '" + task + "'" + end + "]" : "";
+      answers.put(operation, call(key, operation, body + batch + end));
     }
     answers.values().removeIf(answer -> answer.path("__type").asString("").equals(DENIED));
     return answers;
