@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
@@ -14,12 +15,13 @@ import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Stores what agents report, by the API or on their websockets. */
@@ -53,7 +55,9 @@ public record AgentReports(ApiContext site) {
   void submit(Rights rights, @Nullable String cluster, String task, TaskReport report) {
     String name = Cluster.nameIn(cluster);
     requireInstance(rights, name);
-    apply(rights, name, task, List.of(report));
+    if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
+      site.store().taskUpdates().apply(name, id(task), change(rights, name, List.of(report)));
+    }
   }
 
   /** Applies the reports of many tasks, which share commits. Returns the tasks that have failed. */
@@ -62,17 +66,20 @@ public record AgentReports(ApiContext site) {
     String name = Cluster.nameIn(cluster);
     requireInstance(rights, name);
     Host host = site.store().host();
-    Executor threads = job -> host.start("report", Thread.ofVirtual().factory(), job);
-    Map<String, CompletableFuture<Boolean>> stored = new LinkedHashMap<>();
-    byTask.forEach((task, reports) ->
-        stored.put(
-            task,
-            CompletableFuture.runAsync(() -> apply(rights, name, task, reports), threads)
-                .handle((_, failure) -> failure == null)));
-    return stored.entrySet().stream()
-        .filter(task -> !host.join(task.getValue()))
-        .map(Map.Entry::getKey)
-        .toList();
+    Map<String, List<TaskReport>> byId = new LinkedHashMap<>();
+    Maps.filterKeys(byTask, task -> Realm.mayBeIn(name, Realm.Kind.TASK, task))
+        .forEach((task, reports) ->
+            byId.computeIfAbsent(id(task), _ -> new ArrayList<>()).addAll(reports));
+    Map<String, CompletableFuture<Void>> stored =
+        site.store()
+            .taskUpdates()
+            .applyAll(name, Maps.transformValues(byId, reports -> change(rights, name, reports)));
+    stored.values().removeIf(done -> host.join(done.handle((_, failure) -> failure == null)));
+    return byTask.keySet().stream().filter(task -> stored.containsKey(id(task))).toList();
+  }
+
+  private static String id(String task) {
+    return Realm.name(Realm.Kind.TASK, task);
   }
 
   private void requireInstance(Rights rights, String name) {
@@ -83,19 +90,12 @@ public record AgentReports(ApiContext site) {
     }
   }
 
-  private void apply(Rights rights, String name, String task, List<TaskReport> reports) {
-    if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
-      String id = Realm.name(Realm.Kind.TASK, task);
-      site.store()
-          .taskUpdates()
-          .apply(
-              name,
-              id,
-              (known, seen) ->
-                  AgentKeys.serves(rights, seen, name, known.instanceId())
-                      ? afterAll(known, reports, seen)
-                      : known.progress());
-    }
+  private BiFunction<Task, Catalog, Task.Progress> change(
+      Rights rights, String cluster, List<TaskReport> reports) {
+    return (known, seen) ->
+        AgentKeys.serves(rights, seen, cluster, known.instanceId())
+            ? afterAll(known, reports, seen)
+            : known.progress();
   }
 
   private Task.Progress afterAll(Task before, List<TaskReport> reports, Catalog catalog) {

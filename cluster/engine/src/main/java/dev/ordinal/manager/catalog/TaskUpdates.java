@@ -6,6 +6,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -81,19 +83,30 @@ public final class TaskUpdates {
    * @throws EcsException if the store does not accept the change
    */
   public void apply(String cluster, String task, BiFunction<Task, Catalog, Task.Progress> next) {
-    Update update = new Update(new Name(cluster, task), next);
+    try {
+      client.host().join(Objects.requireNonNull(applyAll(cluster, Map.of(task, next)).get(task)));
+    } catch (CompletionException failure) {
+      throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+    }
+  }
+
+  /** The same for many tasks, by ID, which share commits. The caller must wait for all futures. */
+  @Internal
+  public Map<String, CompletableFuture<Void>> applyAll(
+      String cluster, Map<String, BiFunction<Task, Catalog, Task.Progress>> changes) {
+    Map<String, CompletableFuture<Void>> done = new LinkedHashMap<>();
     synchronized (queues) {
-      queues.computeIfAbsent(update.task, _ -> new ArrayDeque<>(1)).add(update);
+      changes.forEach((task, next) -> {
+        Update update = new Update(new Name(cluster, task), next);
+        queues.computeIfAbsent(update.task, _ -> new ArrayDeque<>(1)).add(update);
+        done.put(task, update.done);
+      });
       if (!isRunning) {
         client.host().start("task-updates", Thread.ofVirtual().factory(), this::run);
         isRunning = true;
       }
     }
-    try {
-      client.host().join(update.done);
-    } catch (CompletionException failure) {
-      throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
-    }
+    return done;
   }
 
   /** The number of updates that have changed a task. */
