@@ -39,6 +39,10 @@ class ArchiveMigrationIT {
         OrdinalClient client = OrdinalClient.connect(first.storeAddresses())) {
       Row row = runOneTask(first, client);
       first.stopManager();
+      String old =
+          row.value()
+              .text()
+              .replaceAll("(?<=At\":)\\d+", Long.toString(System.currentTimeMillis() - 60_000));
       for (int from = 0; from < COPIES; from += 1_000) {
         Transaction.Builder copies = Transaction.blind();
         IntStream.range(from, from + 1_000)
@@ -46,7 +50,7 @@ class ArchiveMigrationIT {
             .forEach(id ->
                 copies.put(
                     Keys.TASKS.key("default", id),
-                    Value.of(row.value().text().replace(Keys.last(row.key()), id))));
+                    Value.of(old.replace(Keys.last(row.key()), id))));
         assertThat(client.commit(copies.build())).isInstanceOf(Outcome.Committed.class);
       }
       try (Manager second = first.another();
