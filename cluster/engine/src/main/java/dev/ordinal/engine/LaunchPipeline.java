@@ -67,6 +67,7 @@ public final class LaunchPipeline {
     final LaunchTransaction transaction;
     final List<Entry> entries = new ArrayList<>();
     final List<Entry> refused = new ArrayList<>();
+    final List<Task> placed = new ArrayList<>();
     int tasks;
 
     /** The store judged the transaction at this order ID. */
@@ -186,6 +187,7 @@ public final class LaunchPipeline {
       Entry entry = batch.entries.get(index);
       Optional<List<Task>> tasks = placed.get(index);
       if (tasks.isPresent()) {
+        batch.placed.addAll(tasks.get());
         output.ended(
             entry.number(),
             new ItemResult.Committed(entry.item(), entry.attempts(), tasks.get(), batch.judgedAt));
@@ -218,6 +220,7 @@ public final class LaunchPipeline {
     while (!inFlight.isEmpty() && inFlight.element().judgedAt <= assumed.seen().order()) {
       Batch batch = inFlight.remove();
       batch.transaction.launches().forEach(assumed::forget);
+      batch.placed.forEach(assumed::recordOwn);
       waiting.addAll(batch.refused);
     }
   }

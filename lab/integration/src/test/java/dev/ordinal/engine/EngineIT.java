@@ -406,6 +406,30 @@ class EngineIT {
     }
   }
 
+  @Test
+  void aSchedulerAvoidsTheInstancesThatARivalIsFilling() {
+    instances(40);
+    EngineSettings settings = settings(100, 1, EngineSettings.Detection.RESOURCE);
+    Stepped own = new Stepped(settings, List.of(WorkItem.of(task("first", 1))));
+    own.pipeline.plan();
+    Stepped rival = new Stepped(settings, anywhere("rival"));
+    run(List.of(rival), new Random(1));
+
+    own.pipeline.observe(store.current());
+    anywhere("own").forEach(own.pipeline::submit);
+    run(List.of(own), new Random(1));
+
+    assertThat(own.started().filter(task -> !task.id().equals("first")).map(Task::instanceId))
+        .hasSize(20)
+        .doesNotContainAnyElementsOf(places(rival.started()).values());
+  }
+
+  private List<WorkItem> anywhere(String prefix) {
+    return IntStream.range(0, 20)
+        .mapToObj(index -> WorkItem.of(new NewTask(task(prefix, 1).template(), prefix + index)))
+        .toList();
+  }
+
   private static Map<String, String> places(Stream<Task> tasks) {
     return tasks.collect(Collectors.toMap(Task::id, Task::instanceId));
   }

@@ -17,6 +17,7 @@ import dev.ordinal.scheduler.chain.Instance;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,6 +43,9 @@ public final class AssumedFleet {
 
   /** Holds the reservations that each planned item deletes, under its first launch. */
   private final IdentityHashMap<Launch, List<Reservation>> used = new IdentityHashMap<>();
+
+  /** Holds the IDs of the instances whose last new task is that of a rival. */
+  private final Set<String> contested = new HashSet<>();
 
   private Catalog seen;
   private Fleet stored;
@@ -150,7 +154,28 @@ public final class AssumedFleet {
     Set<String> changed = instancesOf(reservations.of(owner));
     changed.removeIf(id -> isAsIn(earlier, id));
     before.compare(stored, old -> changed.add(old.id()), now -> changed.add(now.id()));
-    changed.forEach(this::rebuild);
+    for (String id : changed) {
+      long expected = room(id);
+      rebuild(id);
+      if (room(id) < expected) {
+        contested.add(id);
+      }
+    }
+  }
+
+  /** Returns a number that shrinks with each task of the instance. */
+  private long room(String id) {
+    return fleet.instance(id).map(each -> each.free().cpu() + each.free().memory()).orElse(0L);
+  }
+
+  /** Returns whether a rival is filling the instance, and so may have launches in flight for it. */
+  boolean isContested(Instance instance) {
+    return contested.contains(instance.id());
+  }
+
+  /** Notes that this task, which the catalog shows, is not that of a rival. */
+  public void recordOwn(Task task) {
+    contested.remove(task.instanceId());
   }
 
   /** A mirror's catalogs share the objects that have not changed. */

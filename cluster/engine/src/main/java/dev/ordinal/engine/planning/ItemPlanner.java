@@ -153,7 +153,7 @@ public final class ItemPlanner {
           gang != null
               ? List.of(fleet.instance(fixed.get(launches.size())).orElseThrow())
               : places(
-                  new Planner(fleet, chance),
+                  new Planner(fleet, chance, assumed::isContested),
                   task,
                   failures.count(task.template().definition().taskDefinitionArn(), now),
                   hasReserved ? 1 : placesMax(item, task, attempts),

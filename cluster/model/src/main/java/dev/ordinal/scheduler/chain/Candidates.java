@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -15,21 +16,42 @@ import java.util.random.RandomGenerator;
  * Searches a fleet without a ranking.
  *
  * @param allowed whether the task fits on an instance and may go there
+ * @param contested whether a rival is filling an instance
  */
-record Candidates(Fleet fleet, Need need, Predicate<Instance> allowed, RandomGenerator chance) {
+record Candidates(
+    Fleet fleet,
+    Need need,
+    Predicate<Instance> allowed,
+    Predicate<Instance> contested,
+    RandomGenerator chance) {
   /** If a quarter of the instances fit, one search in 10,000 needs more draws. */
   static final int DRAWS_MAX = 32;
 
-  /** Every candidate is drawn with equal chance. Empty: there are few or none. */
+  private static final int SECOND_SAMPLE_FACTOR = 4;
+
+  /** Draws a candidate; a contested one only if it finds no other. Empty: there are few or none. */
   Optional<Instance> draw() {
     List<Instance> all = fleet.instances();
-    for (int draws = Math.min(DRAWS_MAX, all.size()); draws > 0; draws--) {
-      Instance instance = all.get(chance.nextInt(all.size()));
+    return draw(all::get, all.size(), Math.min(DRAWS_MAX, all.size()));
+  }
+
+  /** The same among {@code size} instances. */
+  Optional<Instance> draw(IntFunction<Instance> instances, int size, int drawsMax) {
+    Instance found = null;
+    for (int draws = 0; draws < drawsMax; draws++) {
+      Instance instance = instances.apply(chance.nextInt(size));
       if (allowed.test(instance)) {
-        return Optional.of(instance);
+        found = instance;
+        if (!contested.test(instance)) {
+          break;
+        }
       }
     }
-    return Optional.empty();
+    return Optional.ofNullable(found);
+  }
+
+  Candidates uncontested() {
+    return new Candidates(fleet, need, contested.negate().and(allowed), contested, chance);
   }
 
   Optional<Instance> first() {
@@ -41,12 +63,22 @@ record Candidates(Fleet fleet, Need need, Predicate<Instance> allowed, RandomGen
     return fullest(withRoom(), scale);
   }
 
-  /** The same among so many random candidates. */
+  /**
+   * The same among so many random candidates. A contested winner yields to that of a second sample,
+   * which is larger, because rivals have most of the full instances.
+   */
   Optional<Instance> fullestOf(int samples, Strategy.Scale scale) {
-    return fullest(sample(samples), scale);
+    Optional<Instance> winner =
+        fullest(new Candidates(fleet, need, allowed, _ -> false, chance).sample(samples), scale);
+    if (winner.filter(contested).isEmpty()) {
+      return winner;
+    }
+    List<Instance> others =
+        sample(SECOND_SAMPLE_FACTOR * samples).stream().filter(contested.negate()).toList();
+    return fullest(others, scale).or(() -> winner);
   }
 
-  /** Any candidate, each with equal chance. */
+  /** A random candidate. */
   Optional<Instance> any() {
     return sample(1).stream().findFirst();
   }

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The working memory of {@link Strategy.LeastFragmented}. One thread uses it at a time. It follows
@@ -35,6 +36,9 @@ public final class Packer {
 
   /** Learning empties the table, so it waits until one task in so many has changed. */
   private static final int RELEARN_SHARE = 2;
+
+  /** A task gives up so much worth, in thousandths of a GPU, to avoid a contested instance. */
+  private static final int DETOUR_MILLI_MAX = Gpu.WHOLE;
 
   private static final float UNKNOWN = Float.NaN;
   private static final float NO_FIT = Float.POSITIVE_INFINITY;
@@ -80,8 +84,23 @@ public final class Packer {
     follow(among.fleet());
     Dimensions task = Dimensions.of(among.need());
     float[] known = costsOf(task);
+    Slot best = cheapest(among, known, Float.MAX_VALUE);
+    if (best == null) {
+      return Optional.empty();
+    }
+    Optional<Instance> chosen = anyOf(best, task, among);
+    if (chosen.filter(among.contested()).isEmpty()) {
+      return chosen;
+    }
+    Candidates calm = among.uncontested();
+    Slot other = cheapest(calm, known, known[best.index] + DETOUR_MILLI_MAX);
+    return other == null ? chosen : anyOf(other, task, calm);
+  }
+
+  private @Nullable Slot cheapest(Candidates among, float[] known, float costMax) {
+    Dimensions task = Dimensions.of(among.need());
     Slot best = null;
-    float least = Float.MAX_VALUE;
+    float least = costMax;
     for (int index = 0; index < slots.size(); index++) {
       if (Float.isNaN(known[index])) {
         known[index] = cost(slots.get(index), task);
@@ -97,18 +116,14 @@ public final class Packer {
         least = known[index];
       }
     }
-    return best == null ? Optional.empty() : anyOf(best, task, among);
+    return best;
   }
 
   /** Rivals want the same vacancy, but need not take the same instance. */
   private static Optional<Instance> anyOf(Slot slot, Dimensions task, Candidates among) {
-    for (int draws = 0; draws < Candidates.DRAWS_MAX; draws++) {
-      Instance drawn = slot.instances.get(among.chance().nextInt(slot.instances.size()));
-      if (among.allowed().test(drawn)) {
-        return Optional.of(drawn);
-      }
-    }
-    return Optional.ofNullable(slot.instances.first(task, among.allowed()));
+    return among
+        .draw(slot.instances::get, slot.instances.size(), Candidates.DRAWS_MAX)
+        .or(() -> Optional.ofNullable(slot.instances.first(task, among.allowed())));
   }
 
   /** In whole thousandths, so that rounding errors do not decide between equal instances. */

@@ -41,6 +41,7 @@ public final class Planner {
   private static final List<Strategy> SPARING = List.of(new Strategy.SpareGpus());
 
   private final RandomGenerator chance;
+  private final Predicate<Instance> contested;
   private Fleet fleet;
 
   /** For what was placed last: most often the next task is of the same kind. */
@@ -60,13 +61,22 @@ public final class Planner {
 
   /** Takes constant time. */
   public Planner(Fleet fleet, RandomGenerator chance) {
+    this(fleet, chance, _ -> false);
+  }
+
+  /**
+   * Where a strategy leaves the choice to chance, this planner avoids {@code contested} instances.
+   */
+  @Internal
+  public Planner(Fleet fleet, RandomGenerator chance, Predicate<Instance> contested) {
+    this.contested = contested;
     this.fleet = fleet;
     this.chance = chance;
   }
 
   /** A copy. Neither sees what the other places from now on. */
   public Planner copy() {
-    Planner copy = new Planner(fleet, chance);
+    Planner copy = new Planner(fleet, chance, contested);
     copy.ranking = ranking;
     copy.packer = packer;
     return copy;
@@ -121,7 +131,10 @@ public final class Planner {
       if (Scoring.last(rules) instanceof Strategy.Packing packing) {
         Fleet tied = Fleet.of(best);
         return new Planner(tied, planner.chance)
-            .pack(packing, new Candidates(tied, NOTHING, _ -> true, planner.chance), 0);
+            .pack(
+                packing,
+                new Candidates(tied, NOTHING, _ -> true, planner.contested, planner.chance),
+                0);
       }
       return Optional.of(best.get(planner.chance.nextInt(best.size())));
     }
@@ -254,7 +267,7 @@ public final class Planner {
     Strategy last = Scoring.last(rules);
     List<Strategy> deciding = Scoring.deciding(rules);
     if (deciding.isEmpty()) {
-      Candidates all = new Candidates(fleet, need, allowed, chance);
+      Candidates all = new Candidates(fleet, need, allowed, contested, chance);
       if (last instanceof Strategy.Packing packing) {
         return pack(packing, all, rank);
       }
@@ -265,7 +278,8 @@ public final class Planner {
     } else if (deciding.equals(SPARING) && last instanceof Strategy.AnyOfThem) {
       boolean areAlike = need.gpus() > 0 || fleet.hasFreeGpusEverywhere();
       Predicate<Instance> isBest = each -> areAlike || each.free().gpuMilli() == 0;
-      Optional<Instance> drawn = new Candidates(fleet, need, isBest.and(allowed), chance).draw();
+      Optional<Instance> drawn =
+          new Candidates(fleet, need, isBest.and(allowed), contested, chance).draw();
       if (drawn.isPresent()) {
         return drawn;
       }
@@ -274,7 +288,7 @@ public final class Planner {
     Optional<Instance> best = ranked.best(Dimensions.of(need), wanted, chance);
     if (best.isPresent() && last instanceof Strategy.Packing packing) {
       Predicate<Instance> tied = allowed.and(ranked.tiedWith(best.get()));
-      return pack(packing, new Candidates(fleet, need, tied, chance), rank);
+      return pack(packing, new Candidates(fleet, need, tied, contested, chance), rank);
     }
     return best;
   }

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,26 @@ class PlannerTest {
     List<Instance> placed = place(instances, 9, rules(new SpreadOverAttribute(ZONE)));
     assertThat(placed.stream().map(instance -> instance.attribute(ZONE)).sorted())
         .containsExactly("a", "a", "a", "b", "b", "b", "c", "c", "c");
+  }
+
+  @Test
+  void aDrawAvoidsTheInstancesOfRivalsButFillsThemInTheEnd() {
+    Fleet fleet =
+        Fleet.of(
+            IntStream.range(0, 100)
+                .mapToObj(i -> instance("i" + i, 100, "ab".charAt(i % 2)))
+                .toList());
+    Predicate<Instance> contested = each -> "a".equals(each.attribute(ZONE));
+    Strategy sampling = new Strategy.FullestOf(8, new Strategy.Scale(100, 100, 1_000));
+    for (Rules rules : List.of(rules(), rules(sampling), rules(new Strategy.LeastFragmented()))) {
+      Planner planner = new Planner(fleet, new Random(1), contested);
+      List<Instance> placed =
+          IntStream.range(0, 100)
+              .mapToObj(_ -> planner.tryPlace(SMALL, rules, planner.choice(rules)).orElseThrow())
+              .toList();
+
+      assertThat(placed.subList(0, 20)).noneMatch(contested);
+    }
   }
 
   @Test
