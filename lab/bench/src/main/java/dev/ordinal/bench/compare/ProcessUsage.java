@@ -11,11 +11,10 @@ import java.util.List;
  * What a process has used since its start, as Linux counts it (proc(5)).
  *
  * @param cpuMicros of all its threads, in the kernel too; counted in steps of 10 ms
- * @param writtenBytes handed to the disk
  * @param residentBytes in memory now
  * @param residentBytesMax the most that was in memory at any time
  */
-record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes, long residentBytesMax) {
+record ProcessUsage(long cpuMicros, long residentBytes, long residentBytesMax) {
   /** USER_HZ, which Linux shows to programs whatever the kernel's own clock is. */
   private static final long MICROS_A_TICK = 10_000;
 
@@ -24,9 +23,8 @@ record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes, long 
     Path folder = Path.of("/proc", Long.toString(pid));
     try {
       return parse(
-          Files.readString(folder.resolve("stat")),
-          Files.readAllLines(folder.resolve("io")),
-          Files.readAllLines(folder.resolve("status")));
+          Files.readString(folder.resolve("stat")), Files.readAllLines(folder.resolve("status")));
+
     } catch (NoSuchFileException e) {
       throw new UncheckedIOException("a replica has ended (process %d)".formatted(pid), e);
     } catch (IOException e) {
@@ -34,15 +32,12 @@ record ProcessUsage(long cpuMicros, long writtenBytes, long residentBytes, long 
     }
   }
 
-  static ProcessUsage parse(String stat, List<String> io, List<String> status) {
+  static ProcessUsage parse(String stat, List<String> status) {
     // The second field is the program's name, in which anything can stand.
     String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     long ticks = Long.parseLong(afterName[11]) + Long.parseLong(afterName[12]);
     return new ProcessUsage(
-        ticks * MICROS_A_TICK,
-        number(io, "write_bytes:"),
-        number(status, "VmRSS:") << 10,
-        number(status, "VmHWM:") << 10);
+        ticks * MICROS_A_TICK, number(status, "VmRSS:") << 10, number(status, "VmHWM:") << 10);
   }
 
   /** The number behind {@code name}; 0 if the line is missing. */

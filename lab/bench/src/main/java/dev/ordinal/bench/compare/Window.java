@@ -1,6 +1,7 @@
 package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.load.RowLoad;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.List;
  * @param rate operations a second
  * @param clientCpuMicros for each operation, as all the next
  * @param serverCpuMicros the leader's first, then the others from the busiest down
- * @param writtenBytes by all replicas
+ * @param writtenBytes by the device of the temporary folder, which has the data of all replicas
  * @param residentBytes of each replica at the end, the leader's first
  */
 record Window(
@@ -33,12 +34,13 @@ record Window(
   record Latency(double p50, double p99) {}
 
   /** What client and servers had used at one moment. */
-  record Usage(long nanoTime, ProcessUsage client, List<ProcessUsage> servers) {
+  record Usage(long nanoTime, ProcessUsage client, List<ProcessUsage> servers, long writtenBytes) {
     static Usage now(List<Long> servers) {
       return new Usage(
           System.nanoTime(),
           ProcessUsage.of(ProcessHandle.current().pid()),
-          servers.stream().map(ProcessUsage::of).toList());
+          servers.stream().map(ProcessUsage::of).toList(),
+          DeviceWrites.of(Path.of(System.getProperty("java.io.tmpdir"))));
     }
   }
 
@@ -46,12 +48,11 @@ record Window(
     // A window without any operation shows what was used in all.
     double operations = Math.max(1, done.operations());
     List<Double> cpu = new ArrayList<>();
-    long written = 0;
+    long written = after.writtenBytes - before.writtenBytes;
     for (int i = 0; i < after.servers.size(); i++) {
       ProcessUsage from = before.servers.get(i);
       ProcessUsage to = after.servers.get(i);
       cpu.add((to.cpuMicros() - from.cpuMicros()) / operations);
-      written += to.writtenBytes() - from.writtenBytes();
     }
     cpu.subList(1, cpu.size()).sort(Comparator.reverseOrder());
     return new Window(

@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProcessUsageTest {
-  private static final List<String> IO = List.of("rchar: 7", "write_bytes: 4096", "wchar: 9");
+
   private static final List<String> STATUS =
       List.of("Name:\tx", "VmHWM:\t  3072 kB", "VmRSS:\t  2048 kB");
 
@@ -15,15 +15,15 @@ class ProcessUsageTest {
   void timeInTheProgramAndInTheKernelCountTogether() {
     String stat = "17 (etcd) S 1 17 17 0 -1 4194304 99 0 0 0 250 50 0 0 20 0 1 0 53539";
 
-    assertThat(ProcessUsage.parse(stat, IO, STATUS))
-        .isEqualTo(new ProcessUsage(3_000_000, 4_096, 2_048 << 10, 3_072 << 10));
+    assertThat(ProcessUsage.parse(stat, STATUS))
+        .isEqualTo(new ProcessUsage(3_000_000, 2_048 << 10, 3_072 << 10));
   }
 
   @Test
   void aNameMayHoldSpacesAndParentheses() {
     String stat = "17 (a) S 9 (b) S 1 17 17 0 -1 4194304 99 0 0 0 250 50 0 0 20 0 1 0 53539";
 
-    assertThat(ProcessUsage.parse(stat, IO, STATUS).cpuMicros()).isEqualTo(3_000_000);
+    assertThat(ProcessUsage.parse(stat, STATUS).cpuMicros()).isEqualTo(3_000_000);
   }
 
   @Test
