@@ -112,7 +112,8 @@ public final class ManagerCore implements AutoCloseable {
     repeat("publisher", REPAIR_PAUSE, this::republish);
     repeat("counters", REPAIR_PAUSE, this::maintainCounters);
     repeat("timers", Timers.PAUSE, new Timers(store)::tick);
-    repeat("archiver", Archiver.PAUSE, this::archive);
+    Archiver archiver = new Archiver(store);
+    repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {
@@ -152,9 +153,9 @@ public final class ManagerCore implements AutoCloseable {
     }
   }
 
-  private void archive() {
+  private void archive(Archiver archiver) {
     try {
-      new Archiver(store).run();
+      archiver.run();
     } catch (RuntimeException failure) {
       if (!closed.isDone()) {
         LOG.atWarn().setCause(failure).log("stopped tasks could not be archived; trying again");

@@ -5,7 +5,10 @@ import dev.ordinal.manager.model.EcsException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,8 +71,34 @@ record Page<T>(List<T> items, @Nullable String nextToken) {
       return new Page<>(items, null);
     }
     List<T> part = List.copyOf(items.subList(0, size));
-    byte[] last = key.apply(part.getLast()).getBytes(StandardCharsets.UTF_8);
-    return new Page<>(part, Base64.getUrlEncoder().withoutPadding().encodeToString(last));
+    return new Page<>(part, token(key.apply(part.getLast())));
+  }
+
+  /**
+   * Returns the requested part of those that are {@code wanted}, ascending. After {@code readMax}
+   * items the part ends, even if it is empty.
+   */
+  static <T> Page<T> searching(
+      Stream<T> all, Predicate<T> wanted, int readMax, Function<T, String> key, Asked asked) {
+    AtomicInteger read = new AtomicInteger();
+    AtomicReference<String> last = new AtomicReference<>("");
+    Page<T> page =
+        of(
+            all.takeWhile(_ -> read.incrementAndGet() <= readMax)
+                .peek(item -> last.set(key.apply(item)))
+                .filter(wanted),
+            key,
+            false,
+            asked);
+    return page.nextToken == null && read.get() > readMax
+        ? new Page<>(page.items, token(last.get()))
+        : page;
+  }
+
+  private static String token(String last) {
+    return Base64.getUrlEncoder()
+        .withoutPadding()
+        .encodeToString(last.getBytes(StandardCharsets.UTF_8));
   }
 
   private static boolean isAfter(String key, String last, boolean descending) {

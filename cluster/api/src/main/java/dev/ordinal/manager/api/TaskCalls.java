@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 record TaskCalls(ApiContext site) {
   private static final int DESCRIBED_MAX = 100;
   private static final int TEXT_MAX = 255;
+
+  /** One page reads so much of the archive, so that no client times out. */
+  private static final int SEARCHED_MAX = 100_000;
+
   private static final List<String> LAUNCH_TYPES =
       List.of("EC2", "FARGATE", "EXTERNAL", "MANAGED_INSTANCES");
 
@@ -124,11 +128,13 @@ record TaskCalls(ApiContext site) {
     Catalog live = site.read(request);
     Catalog catalog = desired == TaskStatus.STOPPED ? Archive.including(live) : live;
     String cluster = catalog.activeCluster(asked.cluster());
-    Stream<Task> listed =
-        candidates(asked, desired, cluster, catalog)
-            .filter(task -> task.progress().desiredStatus() == desired)
-            .filter(filter(asked, cluster, catalog));
-    Page<Task> page = Page.of(listed, Task::id, false, asked);
+    Page<Task> page =
+        Page.searching(
+            candidates(asked, desired, cluster, catalog),
+            filter(asked, cluster, catalog).and(task -> task.progress().desiredStatus() == desired),
+            Archive.isIncludedIn(catalog) ? SEARCHED_MAX : Integer.MAX_VALUE,
+            Task::id,
+            asked);
     return new Arns(page.items().stream().map(Task::taskArn).toList(), page.nextToken());
   }
 

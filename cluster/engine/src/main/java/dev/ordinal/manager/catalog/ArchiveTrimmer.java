@@ -2,7 +2,10 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
@@ -30,10 +33,33 @@ public record ArchiveTrimmer(Clusters store) {
     return records;
   }
 
-  /** Deletes the oldest tasks and jobs until the archive has at most this size. */
-  public void shrink(long bytesMax) {
+  /**
+   * Deletes the oldest records until the archive has at most this size. Returns whether it had
+   * more.
+   */
+  public boolean shrink(long bytesMax) {
+    boolean hasDeleted = false;
     for (List<Key> old = excess(bytesMax); !old.isEmpty(); old = excess(bytesMax)) {
       Bundle.deleteAll(DirectStore.beside(store), old);
+      hasDeleted = true;
+    }
+    return hasDeleted;
+  }
+
+  /** Deletes the counters if an operator has deleted the archive by hand. */
+  public void resetIfEmpty() {
+    Snapshot now = store.client().snapshot();
+    if (Stream.of(Bundle.Kind.values())
+        .allMatch(kind -> now.scan(kind.before(Long.MAX_VALUE), 1).findAny().isEmpty())) {
+      // A new bundle changes a counter, and so refuses this.
+      Outcome _ =
+          store
+              .client()
+              .commit(
+                  Transaction.reading(now)
+                      .read(ArchiveKeys.BYTES)
+                      .deleteRange(Keys.ARCHIVE_SIZE.under())
+                      .build());
     }
   }
 

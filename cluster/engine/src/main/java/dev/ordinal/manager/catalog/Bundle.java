@@ -66,7 +66,8 @@ public record Bundle(List<String> keys, String counter, int records, long bytes)
     Bundle bundle =
         new Bundle(rows.keySet().stream().map(Key::text).toList(), counter.text(), records, bytes);
     draft.writes().put(key, Documents.write(bundle));
-    bundle.count(draft, 1);
+    draft.writes().add(ArchiveKeys.BYTES, bytes);
+    draft.writes().add(counter, records);
   }
 
   /**
@@ -90,12 +91,13 @@ public record Bundle(List<String> keys, String counter, int records, long bytes)
         .map(Key::of)
         .filter(key -> key.startsWith(ArchiveKeys.ROOT))
         .forEach(draft.writes()::delete);
-    count(draft, -1);
+    subtract(draft, ArchiveKeys.BYTES, bytes);
+    subtract(draft, Key.of(counter), records);
   }
 
-  private void count(Draft draft, int sign) {
-    draft.writes().add(ArchiveKeys.BYTES, sign * bytes);
-    draft.writes().add(Key.of(counter), (long) sign * records);
+  /** A counter that was deleted by hand must not keep a bundle for ever. */
+  private static void subtract(Draft draft, Key counter, long amount) {
+    draft.view().get(counter).ifPresent(_ -> draft.writes().add(counter, -amount));
   }
 
   /** Deletes these bundles, in as many transactions as it takes. */

@@ -13,7 +13,15 @@ public final class StoreErrors {
   private static final Pattern NO_LEASE =
       Pattern.compile("LEASE_FULL|\\b(leases|leased-keys|lease-bytes)\\b");
 
+  private static final String FULL = "The store is full: ";
+
   private StoreErrors() {}
+
+  /** Returns whether a change has failed because it adds data to a full store. */
+  @Internal
+  public static boolean isFull(EcsException failure) {
+    return String.valueOf(failure.getMessage()).startsWith(FULL);
+  }
 
   /** Whether the store, or this identity's share of it, has no lease left. */
   @Internal
@@ -36,6 +44,8 @@ public final class StoreErrors {
       case Outcome.Committed committed -> committed.order().value();
       case Outcome.Refused refused when isAtLimit(refused) ->
           throw EcsException.client("The cluster has reached its limit.");
+      case Outcome.NotAccepted full when full.isStoreFull() ->
+          throw new EcsException(EcsException.Kind.SERVER, "%s%s", FULL, full.reason());
       case Outcome.Invalid(String why) -> throw refused(why);
       case Outcome other -> throw unavailable(other.toString());
     };

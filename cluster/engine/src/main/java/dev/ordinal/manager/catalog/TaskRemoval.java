@@ -4,6 +4,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.usage.UsageLedger;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes stopped tasks out of the task table, and adds them to the sums of use in the same
@@ -24,22 +27,41 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public record TaskRemoval(DirectStore store) {
+  private static final Logger LOG = LoggerFactory.getLogger(TaskRemoval.class);
+
   /** These three keep a transaction within its limits. */
   private static final int TASKS_MAX = 400;
 
   private static final int BYTES_MAX = 1 << 20;
   private static final int SUMS_MAX = 500;
 
+  private enum Mode {
+    ARCHIVE,
+    DELETE,
+    DELETE_UNCOUNTED
+  }
+
   /** Moves the tasks and their tags to the archive. */
   public void archive(List<EndedTask> tasks) {
-    remove(tasks, true);
+    remove(tasks, Mode.ARCHIVE);
   }
 
+  /** A full store takes no sums. The tasks must go all the same, because that is its way back. */
   public void delete(List<EndedTask> tasks) {
-    remove(tasks, false);
+    try {
+      remove(tasks, Mode.DELETE);
+    } catch (EcsException failure) {
+      if (!StoreErrors.isFull(failure)) {
+        throw failure;
+      }
+      LOG.atWarn()
+          .addKeyValue("tasks", tasks.size())
+          .log("the store is full; deleting expired tasks without adding them to the sums of use");
+      remove(tasks, Mode.DELETE_UNCOUNTED);
+    }
   }
 
-  private void remove(List<EndedTask> tasks, boolean archives) {
+  private void remove(List<EndedTask> tasks, Mode mode) {
     Map<String, List<EndedTask>> byCluster =
         tasks.stream()
             .sorted(Comparator.comparingLong(EndedTask::endMillis))
@@ -47,7 +69,7 @@ public record TaskRemoval(DirectStore store) {
     for (List<EndedTask> all : byCluster.values()) {
       for (int done = 0; done < all.size(); ) {
         List<EndedTask> some = all.subList(done, Math.min(all.size(), done + TASKS_MAX));
-        done += store.change(draft -> removeFirst(draft, some, archives));
+        done += store.change(draft -> removeFirst(draft, some, mode));
       }
     }
   }
@@ -55,11 +77,15 @@ public record TaskRemoval(DirectStore store) {
   /**
    * Returns how many of the tasks it has dealt with. It skips those that are gone or have changed.
    */
-  private static int removeFirst(Draft draft, List<EndedTask> tasks, boolean archives) {
+  private static int removeFirst(Draft draft, List<EndedTask> tasks, Mode mode) {
     Map<Key, Row> stored =
         draft
             .view()
-            .getAll(tasks.stream().flatMap(task -> Stream.of(task.key(), task.tagsKey())).toList());
+            .getAll(
+                tasks.stream()
+                    .flatMap(
+                        task -> Stream.of(task.key(), task.tagsKey(), ArchiveKeys.of(task.key())))
+                    .toList());
     UsageLedger usage = new UsageLedger(draft.documents().now(), UsageLedger.DAYS_MAX);
     Map<Key, Value> moved = new LinkedHashMap<>();
     List<EndedTask> removed = new ArrayList<>();
@@ -68,15 +94,20 @@ public record TaskRemoval(DirectStore store) {
     while (done < tasks.size() && bytes < BYTES_MAX && usage.sums().size() < SUMS_MAX) {
       EndedTask task = tasks.get(done++);
       Row row = stored.get(task.key());
-      if (row != null && count(draft, task, row, usage)) {
+      Row archived = stored.get(ArchiveKeys.of(task.key()));
+      if (row != null && archived != null && row.content().equals(archived.content())) {
+        draft.writes().delete(row.key()); // An import or a revert has brought it back.
+      } else if (row != null && count(draft, task, row, usage)) {
         removed.add(task);
         bytes +=
             take(draft, row, moved)
                 + take(draft, task.isPlaced() ? stored.get(task.tagsKey()) : null, moved);
       }
     }
-    UsageRows.add(draft, tasks.getFirst().cluster(), usage);
-    if (archives && !removed.isEmpty()) {
+    if (mode != Mode.DELETE_UNCOUNTED) {
+      UsageRows.add(draft, tasks.getFirst().cluster(), usage);
+    }
+    if (mode == Mode.ARCHIVE && !removed.isEmpty()) {
       bundle(draft, removed, moved);
     }
     return done;

@@ -10,6 +10,7 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.usage.Usage;
@@ -63,27 +64,27 @@ public final class UsageRows {
 
   /** A malformed task is logged, and does not count. */
   static void count(Catalog seen, Task task, UsageLedger ledger) {
+    // This read stands outside, because a store that fails is no malformed row.
+    Optional<TaskDefinition> definition = Charges.definition(seen, task);
     seen.documents()
         .unreadable()
-        .tolerating(task::taskArn, () -> Optional.of(size(seen, task)))
-        .ifPresent(size -> ledger.add(task, size, isLost(seen, task)));
+        .tolerating(task::taskArn, () -> Optional.of(size(seen, task, definition)))
+        .ifPresent(size -> ledger.add(task, size, isLost(task, definition)));
   }
 
-  private static Resources size(Catalog seen, Task task) {
+  private static Resources size(Catalog seen, Task task, Optional<TaskDefinition> definition) {
     if (task.gpuIds().isEmpty()) {
       return Charges.size(seen, task);
     }
     return Resources.of(
-        Charges.definition(seen, task)
-            .map(definition -> Needs.of(task, definition))
-            .orElseGet(() -> Charges.taken(seen, task)));
+        definition.map(found -> Needs.of(task, found)).orElseGet(() -> Charges.taken(seen, task)));
   }
 
   /** A service has served until its end, so it loses nothing. */
-  private static boolean isLost(Catalog seen, Task task) {
+  private static boolean isLost(Task task, Optional<TaskDefinition> definition) {
     return task.progress().isStopped()
         && task.entitlement().runsToEnd()
-        && AttemptEnd.of(task, _ -> Charges.definition(seen, task)).isInterruption();
+        && AttemptEnd.of(task, _ -> definition).isInterruption();
   }
 
   /** Adds to the stored sums. A new row also deletes the days before those of the ledger. */

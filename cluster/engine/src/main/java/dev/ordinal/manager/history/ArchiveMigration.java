@@ -12,11 +12,13 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.catalog.TaskRemoval;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class ArchiveMigration {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveMigration.class);
 
+  private static final int ATTEMPTS_MAX = 5;
   private static final int PAGE_ROWS = 4_000;
   private static final int PAGES_BETWEEN_REPORTS = 10;
 
@@ -46,22 +49,39 @@ public final class ArchiveMigration {
 
   /** A failure is only logged, because the manager may still have the memory to start. */
   public void run() {
+    for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
+      try {
+        tooMany().ifPresent(this::migrate);
+        return;
+      } catch (OrdinalException | EcsException failure) {
+        LOG.atWarn()
+            .addKeyValue("attempt", attempt)
+            .setCause(failure)
+            .log("stopped tasks could not be archived");
+      }
+    }
+  }
+
+  /**
+   * Returns the number of all tasks if too many have stopped. The start reports a missing store.
+   */
+  private Optional<Long> tooMany() {
     try {
       Snapshot now = client.snapshot();
-      long tasks = now.count(Keys.TASKS.under());
-      if (tasks > STOPPED_MAX && tasks - now.count(Keys.PLACED.under()) > STOPPED_MAX) {
-        migrate(tasks);
-      }
+      return Optional.of(now.count(Keys.TASKS.under()))
+          .filter(
+              tasks -> tasks > STOPPED_MAX && tasks - now.count(Keys.PLACED.under()) > STOPPED_MAX);
     } catch (OrdinalException unreachable) {
-      LOG.atDebug().setCause(unreachable).log("the store does not answer; the start reports that");
-    } catch (EcsException failure) {
-      LOG.atWarn().setCause(failure).log("stopped tasks could not be archived; loading the rest");
+      return Optional.empty();
     }
   }
 
   private void migrate(long tasks) {
     Catalog first = store.current();
     if (!Archiver.isSupported(first)) {
+      LOG.atWarn()
+          .addKeyValue("tasks", tasks)
+          .log("loading all stopped tasks, because a manager of 0.4.0 still runs; upgrade it");
       return;
     }
     Moment now = first.documents().now();
@@ -84,7 +104,7 @@ public final class ArchiveMigration {
               .flatMap(row -> EndedTask.of(first, row).flatMap(recent::offer).stream())
               .toList(),
           now.millis() - kept.toMillis());
-      new ArchiveTrimmer(store).shrink(bytesMax);
+      boolean _ = new ArchiveTrimmer(store).shrink(bytesMax);
       rest = new KeyRange(Key.of(rows.getLast().key().text() + "\0"), rest.end());
     }
   }
@@ -92,6 +112,13 @@ public final class ArchiveMigration {
   private void remove(List<EndedTask> tasks, long expiredUntil) {
     TaskRemoval removal = new TaskRemoval(store);
     removal.delete(tasks.stream().filter(task -> task.endMillis() < expiredUntil).toList());
-    removal.archive(tasks.stream().filter(task -> task.endMillis() >= expiredUntil).toList());
+    try {
+      removal.archive(tasks.stream().filter(task -> task.endMillis() >= expiredUntil).toList());
+    } catch (EcsException failure) {
+      if (!StoreErrors.isFull(failure)) {
+        throw failure;
+      }
+      LOG.atWarn().log("the store is too full to archive; lower --keep-stopped, or make room");
+    }
   }
 }

@@ -15,24 +15,33 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.workload.JobWorkloads;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Moves stopped tasks to the archive, and keeps that within its bounds. Every manager runs one. */
-public record Archiver(ClusterStore store) {
+public final class Archiver {
   /** The time between two calls of {@link #run}. */
   public static final Duration PAUSE = Duration.ofSeconds(5);
 
   /** Fewer tasks are not worth a transaction. */
   private static final int TASKS_MIN = 100;
 
+  private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
+  private static final Duration WARNING_PAUSE = Duration.ofHours(1);
+
+  private final ClusterStore store;
+  private long warnedAtMillis;
+
+  public Archiver(ClusterStore store) {
+    this.store = store;
+  }
+
   /** It trims first, because a full store takes nothing new. */
   public void run() {
     Catalog seen = store.latest();
     Moment now = seen.documents().now();
     if (Archive.size(seen, ArchiveKeys.BYTES) > 0) {
-      ArchiveTrimmer trimmer = new ArchiveTrimmer(store);
-      int _ =
-          trimmer.expire(Bundle.Kind.JOBS, new Moment(now.millis() - JobWorkloads.KEPT.toMillis()));
-      trimmer.shrink(ArchiveLimit.of(seen).effectiveBytes(store.client()));
+      trim(now, ArchiveLimit.of(seen).effectiveBytes(store.client()));
     }
     RecentEnds recent = new RecentEnds(ArchiveAware.groups(seen), now);
     List<EndedTask> old =
@@ -42,6 +51,19 @@ public record Archiver(ClusterStore store) {
             .toList();
     if (old.size() >= TASKS_MIN && isSupported(seen)) {
       new TaskRemoval(DirectStore.beside(store)).archive(old);
+    }
+  }
+
+  private void trim(Moment now, long bytesMax) {
+    ArchiveTrimmer trimmer = new ArchiveTrimmer(store);
+    trimmer.resetIfEmpty();
+    int _ =
+        trimmer.expire(Bundle.Kind.JOBS, new Moment(now.millis() - JobWorkloads.KEPT.toMillis()));
+    if (trimmer.shrink(bytesMax) && now.millis() - warnedAtMillis > WARNING_PAUSE.toMillis()) {
+      warnedAtMillis = now.millis();
+      LOG.atWarn()
+          .addKeyValue("limitBytes", bytesMax)
+          .log("the archive is full, and forgets ended work early; see 'ordinal cluster history'");
     }
   }
 

@@ -59,7 +59,8 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
   /** When the oldest definition that names each group was registered; 0: that is not known. */
   SortedMap<String, Long> creationMillis() {
     Supplier<Set<String>> inUse =
-        Suppliers.memoize(() -> tasks().map(Task::taskDefinitionArn).collect(Collectors.toSet()));
+        Suppliers.memoize(
+            () -> tasksSince(0).map(Task::taskDefinitionArn).collect(Collectors.toSet()));
     return catalog
         .definitions()
         .filter(each ->
@@ -129,14 +130,7 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
    */
   List<LogStream> streams(String group, String prefix, long sinceMillis) {
     List<Task> named = named(prefix).toList();
-    Stream<Task> tasks =
-        named.isEmpty()
-            ? Stream.concat(
-                tasks(),
-                clusters()
-                    .flatMap(cluster ->
-                        Archive.newest(catalog, cluster, null, sinceMillis).limit(ARCHIVED_MAX)))
-            : named.stream();
+    Stream<Task> tasks = named.isEmpty() ? tasksSince(sinceMillis) : named.stream();
     return streams(group, tasks).stream()
         .filter(stream -> stream.name().startsWith(prefix))
         .toList();
@@ -152,6 +146,14 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
                 .flatMap(definition -> streamOf(task, definition)))
         .sorted(Comparator.comparing(LogStream::name))
         .toList();
+  }
+
+  private Stream<Task> tasksSince(long millis) {
+    return Stream.concat(
+        tasks(),
+        clusters()
+            .flatMap(
+                cluster -> Archive.newest(catalog, cluster, null, millis).limit(ARCHIVED_MAX)));
   }
 
   private Stream<Task> tasks() {

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Transaction;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.EndedTask;
+import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.TaskRemoval;
 import dev.ordinal.manager.catalog.UsageRows;
 import dev.ordinal.manager.inspect.Inspector;
@@ -269,5 +272,29 @@ class ArchiveIT {
         .snapshot()
         .scan(KeyRange.prefix(ArchiveKeys.ROOT))
         .map(row -> row.key().text());
+  }
+
+  @Test
+  void aTaskThatAnImportBringsBackCountsOnce() {
+    cluster.jobs().submit("one", JobSpec.of("short", 1));
+    finish("one");
+    Row row = cluster.catalog().view().scan(Keys.TASKS.under()).findAny().orElseThrow();
+    archiveAll();
+    cluster.store().update(draft -> draft.writes().put(row.key(), row.value()));
+    assertThat(cluster.tasks()).hasSize(1);
+    archiveAll();
+    assertThat(usage().attempts()).isOne();
+  }
+
+  @Test
+  void theCountersFollowADeletionByHand() {
+    cluster.jobs().submit("one", JobSpec.of("short", 1));
+    finish("one");
+    archiveAll();
+    cluster
+        .client()
+        .commit(Transaction.blind().deleteRange(KeyRange.prefix(ArchiveKeys.ROOT)).build());
+    cluster.advance(Duration.ofSeconds(10));
+    assertThat(Archive.size(cluster.catalog(), ArchiveKeys.BYTES)).isZero();
   }
 }

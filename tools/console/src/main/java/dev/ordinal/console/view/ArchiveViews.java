@@ -7,6 +7,7 @@ import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.ArchiveIndex;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Keys;
 import java.util.stream.Stream;
 
 /**
@@ -28,10 +29,13 @@ public record ArchiveViews(Catalog catalog, String cluster) {
   /** Returns the jobs whose names begin with {@code prefix}, by name. */
   public Paged<JobLine> jobs(String prefix, long offset) {
     Catalog all = Archive.including(catalog);
+    boolean hasAny =
+        catalog
+            .view()
+            .scan(Keys.ARCHIVE_SIZE.under("jobs", cluster))
+            .anyMatch(row -> row.counter().value() > 0);
     Stream<JobState> jobs =
-        Archive.isIncludedIn(all) && prefix.matches("[\\w-]{0,255}")
-            ? JobRows.all(all, prefix)
-            : Stream.empty();
+        hasAny && prefix.matches("[\\w-]{0,255}") ? JobRows.all(all, prefix) : Stream.empty();
     return Paged.ofFirst(
             jobs.filter(each ->
                 each.job().wish().cluster().equals(cluster)
