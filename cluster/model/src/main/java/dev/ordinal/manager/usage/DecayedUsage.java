@@ -1,7 +1,8 @@
 package dev.ordinal.manager.usage;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.share.Resources;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -9,8 +10,8 @@ import java.util.TreeMap;
  *
  * @param minutes resources times minutes, by share
  */
-public record DecayedUsage(Map<String, Resources> minutes) {
-  public static final DecayedUsage NONE = new DecayedUsage(Map.of());
+public record DecayedUsage(SortedMap<String, Resources> minutes) {
+  public static final DecayedUsage NONE = new DecayedUsage(new TreeMap<>());
 
   /** Older use has a thousandth of its weight. */
   private static final int HALF_LIVES = 10;
@@ -24,7 +25,7 @@ public record DecayedUsage(Map<String, Resources> minutes) {
   private static final double MINUTE_MILLIS = 60_000;
 
   public DecayedUsage {
-    minutes = Map.copyOf(minutes);
+    minutes = ImmutableSortedMap.copyOfSorted(minutes);
   }
 
   /** Returns how many days matter for a half-life. */
@@ -35,7 +36,7 @@ public record DecayedUsage(Map<String, Resources> minutes) {
   /** The use of a day begins to decay when that day ends. */
   public static DecayedUsage of(UsageLedger ledger, int halfLifeDays) {
     double today = (double) ledger.now().millis() / UsageLedger.DAY_MILLIS;
-    Map<String, Resources> minutes = new TreeMap<>();
+    SortedMap<String, Resources> minutes = new TreeMap<>();
     ledger
         .sums()
         .forEach((cell, usage) -> {
