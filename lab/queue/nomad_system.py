@@ -15,6 +15,8 @@ UNUSED_OFFSET = 50
 
 class Nomad:
     def __init__(self, processes: Processes, first_port: int, schedulers: int) -> None:
+        self._pool = ""
+        self._placed_before = 0
         for number in range(3):
             file = processes.folder / f"server-{number}.json"
             settings = configuration(first_port + number, first_port, schedulers)
@@ -23,6 +25,11 @@ class Nomad:
         leader = processes.until(lambda: http(first_port, "/v1/status/leader"))
         self._port = int(leader.split(":")[1]) - RPC_OFFSET
         processes.until(lambda: http(self._port, "/.well-known/jwks.json")["keys"])
+
+    def begin_round(self, name: str) -> None:
+        self._pool = name
+        self._placed_before += self.placed()
+        http(self._port, "/v1/node/pools", {"Name": name})
 
     def add_node(self, node: Size) -> None:
         core = {"ID": 0, "Grade": True, "BaseSpeed": node.cpu}
@@ -33,7 +40,7 @@ class Nomad:
             "Name": node.name,
             "Datacenter": "dc1",
             "Status": "ready",
-            "NodePool": "default",
+            "NodePool": self._pool,
             "Attributes": {"kernel.name": "linux", "nomad.version": "1.11.3"},
             "Drivers": {"exec": {"Detected": True, "Healthy": True}},
             "ReservedResources": {},
@@ -59,7 +66,8 @@ class Nomad:
         resources = {"CPU": job.cpu, "MemoryMB": job.memory}
         task = {"Name": "t", "Driver": "exec", "Config": {"command": "true"}, "Resources": resources}
         groups = [{"Name": "g", "Tasks": [task]}]
-        http(self._port, "/v1/jobs", {"Job": {"ID": job.name, "Type": "batch", "TaskGroups": groups}})
+        record = {"ID": job.name, "Type": "batch", "NodePool": self._pool, "TaskGroups": groups}
+        http(self._port, "/v1/jobs", {"Job": record})
 
     def schedule(self) -> None:
         self._pause(False)
@@ -73,7 +81,7 @@ class Nomad:
             return int(reply.headers["X-Nomad-Index"])
 
     def placed(self) -> int:
-        return len(http(self._port, "/v1/allocations?task_states=false"))
+        return len(http(self._port, "/v1/allocations?task_states=false")) - self._placed_before
 
 
 def configuration(port: int, first_port: int, schedulers: int) -> dict[str, object]:

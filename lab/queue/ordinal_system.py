@@ -24,6 +24,8 @@ class Ordinal:
     def __init__(self, processes: Processes, first_port: int, schedulers: int, nodes: int) -> None:
         self._processes = processes
         self._schedulers = schedulers
+        self._cluster = ""
+        self._is_scheduling = False
         self._port = first_port + 30
         self._store = "--addresses=" + ",".join(f"127.0.0.1:{first_port + number}" for number in range(3))
         etcd_port = first_port + 20
@@ -35,7 +37,6 @@ class Ordinal:
         ports = range(self._port, self._port + 1 + nodes // agents_max)
         for port in ports:
             self._start_manager(port)
-        processes.until(lambda: self._call("CreateCluster"))
         self._agents = itertools.cycle([Agents(port) for port in ports])
 
     def _start_manager(self, port: int) -> None:
@@ -50,28 +51,48 @@ class Ordinal:
         }
         return http(self._port, "/", body, headers)
 
+    def begin_round(self, name: str) -> None:
+        self._cluster = name
+        self._processes.until(lambda: self._call("CreateCluster", clusterName=name))
+
+    def _where(self) -> list[str]:
+        return [self._store, f"--cluster={self._cluster}"]
+
     def add_node(self, node: Size) -> None:
         amounts = {"CPU": node.cpu, "MEMORY": node.memory}
         resources = [{"name": name, "type": "INTEGER", "integerValue": amount} for name, amount in amounts.items()]
-        answer = self._call("RegisterContainerInstance", totalResources=resources)
-        next(self._agents).connect(answer["containerInstance"]["containerInstanceArn"])
+        answer = self._call("RegisterContainerInstance", cluster=self._cluster, totalResources=resources)
+        next(self._agents).connect(self._cluster, answer["containerInstance"]["containerInstanceArn"])
 
     def submit(self, jobs: list[Size]) -> None:
         container = {"name": "t", "image": "x", "memory": 10}
         self._call("RegisterTaskDefinition", family="pod", containerDefinitions=[container])
         lines = "\n".join(json.dumps(job._asdict() | {"definition": "pod"}) for job in jobs)
-        command = [str(self._processes.program), "batch", "submit-file", "-", self._store]
-        subprocess.run(command, input=lines.encode(), stdout=sys.stderr, check=True)
+        if self._is_scheduling:
+            self._processes.run("cluster", "pause", "jobs", *self._where())
+        self._processes.run("batch", "submit-file", "-", *self._where(), given=lines)
 
     def schedule(self) -> None:
+        if self._is_scheduling:
+            self._resume()
+            return
+        self._is_scheduling = True
         for number in range(self._schedulers):
             self._processes.start(f"scheduler-{number}", "batch", "run", self._store)
+
+    def _resume(self) -> None:
+        """The command prints a line after its commit. Jobs are placed while it exits, so this does not wait."""
+        command = [str(self._processes.program), "cluster", "resume", "jobs", *self._where()]
+        process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        assert process.stdout
+        sys.stderr.write(process.stdout.readline())
+        threading.Thread(target=process.communicate, daemon=True).start()
 
     def progress(self) -> int:
         return self.placed()
 
     def placed(self) -> int:
-        return int(self._call("DescribeClusters")["clusters"][0]["pendingTasksCount"])
+        return int(self._call("DescribeClusters", clusters=[self._cluster])["clusters"][0]["pendingTasksCount"])
 
 
 class Agents:
@@ -82,10 +103,10 @@ class Agents:
         self._links = selectors.DefaultSelector()
         threading.Thread(target=self._listen, daemon=True).start()
 
-    def connect(self, arn: str) -> None:
+    def connect(self, cluster: str, arn: str) -> None:
         link = socket.create_connection(("127.0.0.1", self._port))
         request = [
-            f"GET /acs/ws?clusterArn=default&containerInstanceArn={arn} HTTP/1.1",
+            f"GET /acs/ws?clusterArn={cluster}&containerInstanceArn={arn} HTTP/1.1",
             f"Host: 127.0.0.1:{self._port}",
             "Upgrade: websocket",
             "Connection: Upgrade",

@@ -3,34 +3,28 @@
 
 import argparse
 import csv
-import json
 import resource
-import signal
 import socket
-import subprocess
 import sys
-import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 from ordinal_system import Ordinal
-from rig import Processes, Size, System, for_each
+from rig import Processes, Size, System, for_each, positive, print_rounds
 
 PORTS = 300
-POLL_SECONDS = 0.2
+POLL_SECONDS = 0.1
 
 # A run ends when nothing was placed for so long.
 FIRST_SECONDS_MAX = 60
 QUIET_SECONDS = 15
 
+# An earlier round must finish, or its jobs would delay the next.
+WARM_UP_SECONDS_MAX = 3600
+
 # Nomad accepts no smaller task.
 CPU_MIN, MEMORY_MIN = 1, 10
-
-
-def positive(text: str) -> int:
-    if int(text) < 1:
-        raise argparse.ArgumentTypeError(f"must be 1 or more, not {text}")
-    return int(text)
 
 
 def parse_options() -> argparse.Namespace:
@@ -42,11 +36,12 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--every", type=positive, default=1, metavar="N", help="take every Nth node and pod")
     parser.add_argument("--times", type=positive, default=1, metavar="N", help="repeat both lists N times")
     parser.add_argument(
-        "--limit", type=positive, default=600, metavar="SECONDS", help="stop scheduling after this time"
+        "--limit", type=positive, default=600, metavar="SECONDS", help="stop the last round after this time"
     )
     parser.add_argument(
         "--schedulers", type=positive, default=1, metavar="N", help="copies of `batch run`, or workers on each server"
     )
+    parser.add_argument("--rounds", type=positive, default=3, metavar="N", help="the first is cold")
     parser.add_argument("--port", type=positive, default=24000, help=f"the first of {PORTS} free ports on 127.0.0.1")
     return parser.parse_args()
 
@@ -77,9 +72,9 @@ def start_system(options: argparse.Namespace, processes: Processes, nodes: int) 
 def time_placements(system: System, processes: Processes, limit_seconds: int) -> dict[str, object]:
     before = after = processes.usage()
     seen = system.progress()
-    begun = last = time.monotonic()
     first = None
     system.schedule()
+    begun = last = time.monotonic()
     while time.monotonic() < min(last + (QUIET_SECONDS if first else FIRST_SECONDS_MAX), begun + limit_seconds):
         processes.require_running()
         if (progress := system.progress()) != seen:
@@ -102,34 +97,28 @@ def time_placements(system: System, processes: Processes, limit_seconds: int) ->
     }
 
 
-def measure(options: argparse.Namespace, processes: Processes) -> dict[str, object]:
+def measure(options: argparse.Namespace, processes: Processes) -> Iterator[dict[str, object]]:
     nodes = read_sizes(options.nodes, "sn", options)
     jobs = read_sizes(options.pods, "name", options)
-    system = start_system(options, processes, len(nodes))
+    system = start_system(options, processes, options.rounds * len(nodes))
     empty_mib = processes.usage().mib
-    print(f"registering {len(nodes)} nodes", file=sys.stderr)
-    for_each(system.add_node, nodes)
-    print(f"submitting {len(jobs)} jobs", file=sys.stderr)
-    system.submit(jobs)
-    print("scheduling", file=sys.stderr)
     work = {"system": options.system, "schedulers": options.schedulers, "nodes": len(nodes), "jobs": len(jobs)}
-    return work | time_placements(system, processes, options.limit) | {"empty_mib": empty_mib}
+    for number in range(1, options.rounds + 1):
+        system.begin_round(f"round-{number}")
+        print(f"registering {len(nodes)} nodes", file=sys.stderr)
+        for_each(system.add_node, nodes)
+        print(f"submitting {len(jobs)} jobs", file=sys.stderr)
+        system.submit([job._replace(name=f"{job.name}-{number}") for job in jobs])
+        print("scheduling", file=sys.stderr)
+        limit = options.limit if number == options.rounds else WARM_UP_SECONDS_MAX
+        yield work | {"round": number} | time_placements(system, processes, limit) | {"empty_mib": empty_mib}
 
 
 def main() -> None:
     options = parse_options()
-    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
     files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
-    with tempfile.TemporaryDirectory(prefix="queue-place-") as folder:
-        processes = Processes(options.program.absolute(), Path(folder))
-        try:
-            print(json.dumps(measure(options, processes)))
-        except (OSError, ValueError, ImportError, subprocess.CalledProcessError) as failure:
-            processes.print_logs()
-            sys.exit(f"queue-place.py: {failure}")
-        finally:
-            processes.stop()
+    print_rounds(options.program, lambda processes: measure(options, processes))
 
 
 if __name__ == "__main__":

@@ -1,9 +1,12 @@
-"""What the measurements of both systems share: the work, the processes, and HTTP on loopback."""
+"""What the measurements of all systems share: the work, the processes, and HTTP on loopback."""
 
+import argparse
 import json
 import os
+import signal
 import subprocess
 import sys
+import tempfile
 import time
 import urllib.request
 from collections.abc import Callable, Iterable
@@ -13,6 +16,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 T = TypeVar("T")
+COMMAND_SECONDS_MAX = 1800
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
@@ -27,17 +31,22 @@ class Size(NamedTuple):
 class System(Protocol):
     """A scheduler with its store."""
 
+    def begin_round(self, name: str) -> None:
+        """The next nodes and jobs have nothing to do with those before."""
+
     def add_node(self, node: Size) -> None: ...
 
     def submit(self, jobs: list[Size]) -> None:
         """Queues the jobs, and places none."""
 
-    def schedule(self) -> None: ...
+    def schedule(self) -> None:
+        """Returns as soon as scheduling may begin."""
 
     def progress(self) -> int:
         """A number that grows with placements, and is cheap to ask for."""
 
-    def placed(self) -> int: ...
+    def placed(self) -> int:
+        """The jobs of this round that have a node."""
 
 
 class Usage(NamedTuple):
@@ -58,6 +67,11 @@ class Processes:
     def start(self, name: str, *arguments: str) -> None:
         with (self.folder / f"{name}.log").open("w") as log:
             self._started[name] = subprocess.Popen([self.program, *arguments], cwd=self.folder, stdout=log, stderr=log)
+
+    def run(self, *arguments: str, given: str = "") -> str:
+        """Runs a command to its end, and returns its output."""
+        command = [str(self.program), *arguments]
+        return subprocess.check_output(command, cwd=self.folder, input=given, text=True, timeout=COMMAND_SECONDS_MAX)
 
     def require_running(self) -> None:
         for name, process in self._started.items():
@@ -99,6 +113,27 @@ class Processes:
                 process.wait()
 
 
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError(f"must be 1 or more, not {text}")
+    return int(text)
+
+
+def print_rounds(program: Path, measure: Callable[[Processes], Iterable[dict[str, object]]]) -> None:
+    """Prints a line of JSON for each round, and leaves no process or file behind."""
+    signal.signal(signal.SIGTERM, lambda number, _: sys.exit(128 + number))
+    with tempfile.TemporaryDirectory(prefix="queue-") as folder:
+        processes = Processes(program.absolute(), Path(folder))
+        try:
+            for result in measure(processes):
+                print(json.dumps(result), flush=True)
+        except (OSError, ValueError, ImportError, subprocess.SubprocessError) as failure:
+            processes.print_logs()
+            sys.exit(f"{Path(sys.argv[0]).name}: {failure}")
+        finally:
+            processes.stop()
+
+
 def family(pid: int) -> list[int]:
     """A process and all its descendants."""
     pids = [pid]
@@ -114,7 +149,7 @@ def http(port: int, path: str, body: object = None, headers: dict[str, str] | No
     data = None if body is None else json.dumps(body).encode()
     request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", data, headers or {})
     with OPENER.open(request, timeout=120) as reply:
-        return json.load(reply)
+        return json.loads(reply.read() or "null")
 
 
 def for_each(action: Callable[[T], object], items: Iterable[T]) -> None:
