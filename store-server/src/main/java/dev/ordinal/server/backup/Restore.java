@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Makes the data directories of a new store from a backup. It builds the state once, and copies it
@@ -98,9 +99,15 @@ public final class Restore implements BackupSink {
 
   /** Completes the directories. Servers can start on them when this returns. */
   public RestoredStore finish() {
+    return finish(
+        Formatting.founderIdentity(plan.cluster(), folders.firstKey(), plan.members()).historyId());
+  }
+
+  /** The same with a chosen history, such as a successor of the saved one. */
+  public RestoredStore finish(UUID history) {
     StateLoader state = replay.completeRows();
     Profile profile = profile();
-    StateOwner owner = Formatting.owner(identity(folders.firstKey()));
+    StateOwner owner = Formatting.owner(identity(folders.firstKey(), history));
     Head head = FirstHead.of(plan, profile, owner.history(), replay);
     List<LeaseImage> leases = replay.leases();
     requireRoom(profile, leases);
@@ -113,7 +120,7 @@ public final class Restore implements BackupSink {
     replay.close();
     LogPoint base = new LogPoint(FirstHead.SLOT, EntryHash.of(head.slot().entryHash().bytes()));
     folders.forEach((node, folder) -> {
-      folder.format(identity(node), plan.members(), profile, base);
+      folder.format(identity(node, history), plan.members(), profile, base);
       stepDone.run();
     });
     finished = true;
@@ -137,8 +144,8 @@ public final class Restore implements BackupSink {
     }
   }
 
-  private Identity identity(int node) {
-    return Formatting.founderIdentity(plan.cluster(), node, plan.members());
+  private Identity identity(int node, UUID history) {
+    return Identity.founder(plan.cluster(), history, node, plan.members().nodes());
   }
 
   private Profile profile() {

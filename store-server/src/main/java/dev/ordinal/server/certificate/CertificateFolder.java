@@ -54,20 +54,36 @@ public final class CertificateFolder {
       return existing(dir);
     }
     try {
-      CertificateAuthority created = CertificateAuthority.create(AUTHORITY_VALIDITY);
+      Authority created = newAuthority();
       Files.createDirectories(dir);
-      Folders.replaceSecret(key, pem(created.key()));
-      Folders.replace(certificate, pem(created.certificate()));
-      return new CertificateFolder(dir, created, List.of(created.certificate()));
-    } catch (IOException | GeneralSecurityException e) {
+      Folders.replaceSecret(key, created.key());
+      Folders.replace(certificate, created.certificate());
+      return existing(dir);
+    } catch (IOException e) {
       throw failure(dir, e);
     }
   }
 
   /** As {@link #open}, but it never makes an authority. */
   public static CertificateFolder existing(Path dir) {
-    Pem certificates = Pem.read(dir.resolve(AUTHORITY));
-    Pem key = Pem.read(dir.resolve(AUTHORITY_KEY));
+    return signedBy(dir, Pem.read(dir.resolve(AUTHORITY)), Pem.read(dir.resolve(AUTHORITY_KEY)));
+  }
+
+  /** The texts of the two files of an authority. */
+  public record Authority(String certificate, String key) {}
+
+  /** Makes an authority, and saves nothing. */
+  public static Authority newAuthority() {
+    try {
+      CertificateAuthority created = CertificateAuthority.create(AUTHORITY_VALIDITY);
+      return new Authority(pem(created.certificate()), pem(created.key()));
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException("could not make an authority", e);
+    }
+  }
+
+  /** The folder {@code dir}, with that authority among {@code certificates} which has this key. */
+  public static CertificateFolder signedBy(Path dir, Pem certificates, Pem key) {
     X509Certificate own = certificates.certificateOf(key);
     // Certificates of version 1 have no extensions.
     if (own.getVersion() > 1 && own.getBasicConstraints() < 0) {

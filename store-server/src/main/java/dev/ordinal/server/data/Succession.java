@@ -20,7 +20,7 @@ public final class Succession {
   private Succession() {}
 
   /** Returns a new ID for a history that replaces {@code former}. */
-  static UUID after(UUID former) {
+  public static UUID after(UUID former) {
     long random = UUID.randomUUID().getMostSignificantBits() & ~VERSION_MASK;
     return new UUID(random | (VERSION << VERSION_SHIFT), former.getLeastSignificantBits() + 1);
   }

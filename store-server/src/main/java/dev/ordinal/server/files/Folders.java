@@ -8,10 +8,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -85,9 +88,20 @@ public final class Folders {
   public static void replaceSecret(Path file, String text) throws IOException {
     Path draft = Files.createTempFile(file.toAbsolutePath().getParent(), "new-", "");
     try {
+      keepOwner(file, draft);
       replace(file, text.getBytes(StandardCharsets.UTF_8), draft);
     } finally {
       Files.deleteIfExists(draft);
+    }
+  }
+
+  /** A file that root renews must stay readable for its service. */
+  private static void keepOwner(Path file, Path draft) throws IOException {
+    try {
+      Files.getFileAttributeView(draft, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+          .setOwner(Files.getOwner(file));
+    } catch (FileSystemException _) {
+      // The file is new, or this user cannot give files away.
     }
   }
 

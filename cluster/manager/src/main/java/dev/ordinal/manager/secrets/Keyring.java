@@ -74,9 +74,7 @@ public final class Keyring {
    * @throws FileAlreadyExistsException if the file exists; it is unchanged
    */
   public static Keyring create(Path file) throws IOException {
-    byte[] line =
-        (Base64.getEncoder().encodeToString(random(KEY_BYTES)) + "\n")
-            .getBytes(StandardCharsets.US_ASCII);
+    byte[] line = (newKey() + "\n").getBytes(StandardCharsets.US_ASCII);
     try (SeekableByteChannel out =
         Files.newByteChannel(
             file,
@@ -86,6 +84,11 @@ public final class Keyring {
       out.write(ByteBuffer.wrap(line));
     }
     return read(file);
+  }
+
+  /** Returns a new key, as a line of a key file. */
+  public static String newKey() {
+    return Base64.getEncoder().encodeToString(random(KEY_BYTES));
   }
 
   /** The ID of the key that encrypts. An ID reveals nothing of its key. */

@@ -10,6 +10,7 @@ import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -68,6 +69,14 @@ public record SecretStore(OrdinalClient client) {
   /** All secrets, ascending by name. */
   public Stream<Stored> list() {
     return client.snapshot().scan(ALL).map(SecretStore::stored);
+  }
+
+  /** The names of the secrets that do not use the primary key. */
+  public List<String> outdated(Keyring keys) {
+    return list()
+        .filter(each -> !each.keyId().equals(Optional.of(keys.primaryId())))
+        .map(Stored::name)
+        .toList();
   }
 
   private static Stored stored(Row row) {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,7 +104,7 @@ public final class SecretVerbs {
       Keyring keys = key.keys(store);
       try (OrdinalClient client = connect(store)) {
         SecretStore secrets = new SecretStore(client);
-        for (String name : outdated(secrets, keys)) {
+        for (String name : secrets.outdated(keys)) {
           try {
             secrets.rekey(name, keys);
             out().printf("encrypted %s anew%n", Printable.of(name));
@@ -114,7 +113,7 @@ public final class SecretVerbs {
           }
         }
         // Somebody may have put a secret with the old key meanwhile.
-        List<String> left = outdated(secrets, keys);
+        List<String> left = secrets.outdated(keys);
         if (!left.isEmpty()) {
           throw new UnusableSecretException(
               "%d secrets do not use key %s, such as '%s'; keep the old key, and repeat this",
@@ -123,14 +122,6 @@ public final class SecretVerbs {
         out().printf("all secrets use key %s%n", keys.primaryId());
         return 0;
       }
-    }
-
-    private static List<String> outdated(SecretStore secrets, Keyring keys) {
-      return secrets
-          .list()
-          .filter(each -> !each.keyId().equals(Optional.of(keys.primaryId())))
-          .map(SecretStore.Stored::name)
-          .toList();
     }
   }
 }

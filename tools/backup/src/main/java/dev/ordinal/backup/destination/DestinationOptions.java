@@ -3,6 +3,7 @@ package dev.ordinal.backup.destination;
 import dev.ordinal.backup.error.BackupException.Kind;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -57,8 +58,24 @@ public class DestinationOptions {
     return new FolderDestination(Path.of(address));
   }
 
+  /** Resolves the defaults and reads the credentials, so that another machine can open it. */
+  public PortableDestination portable(String address) {
+    destination(address).close();
+    if (!address.startsWith(S3Destination.SCHEME)) {
+      return new PortableDestination(
+          Path.of(address).toAbsolutePath().normalize().toString(), Optional.empty());
+    }
+    return new PortableDestination(
+        address.replaceFirst("/+$", ""),
+        Optional.of(
+            new PortableDestination.S3(
+                endpoint(address),
+                region(),
+                role ? Optional.empty() : Optional.of(S3Credentials.lasting(credentials)))));
+  }
+
   /** Whether one of the options for S3 was given. */
-  protected final boolean isS3Given() {
+  public final boolean isS3Given() {
     return endpoint != null || region != null || credentials != null || role;
   }
 

@@ -39,6 +39,20 @@ final class S3Credentials {
     return file == null ? ofEnvironment() : () -> read(file);
   }
 
+  /** The key in {@code file} or in the environment, which must not expire. */
+  static PortableDestination.AccessKey lasting(@Nullable Path file) {
+    AwsCredentials found = of(file, false).resolveCredentials();
+    if (found instanceof AwsSessionCredentials) {
+      throw Kind.INVALID.of(
+          "credentials with a session token expire; give lasting ones, or --s3-role");
+    }
+    return new PortableDestination.AccessKey(found.accessKeyId(), found.secretAccessKey());
+  }
+
+  static AwsCredentialsProvider of(PortableDestination.AccessKey key) {
+    return () -> AwsBasicCredentials.create(key.id(), key.secret());
+  }
+
   private static AwsCredentialsProvider ofEnvironment() {
     try {
       AwsCredentials found = EnvironmentVariableCredentialsProvider.create().resolveCredentials();

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.util.HexFormat;
 import javax.crypto.Cipher;
 import javax.crypto.KDF;
@@ -48,7 +49,19 @@ public final class BackupKey {
       throw Kind.INVALID.of(
           "%s is no key: a key has 64 hexadecimal digits, as 'openssl rand -hex 32' prints", file);
     }
-    return new BackupKey(HexFormat.of().parseHex(text));
+    return of(text);
+  }
+
+  /** The key that {@link #random} has returned. */
+  public static BackupKey of(String digits) {
+    return new BackupKey(HexFormat.of().parseHex(digits));
+  }
+
+  /** Returns a new key, as a key file has it. */
+  public static String random() {
+    byte[] bytes = new byte[KEY_BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
   }
 
   /** AES-256-GCM for the piece with this salt. */

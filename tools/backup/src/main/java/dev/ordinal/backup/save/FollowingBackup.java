@@ -103,6 +103,11 @@ public final class FollowingBackup {
     isStopped = true;
   }
 
+  /** Lets the store drop what it keeps for this backup, because no run will follow. */
+  public void release() {
+    store.release(holdName());
+  }
+
   private void takeOver() throws InterruptedException {
     try {
       claim.take();
