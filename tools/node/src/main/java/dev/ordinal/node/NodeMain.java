@@ -1,16 +1,20 @@
 package dev.ordinal.node;
 
+import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.node.verb.AddressVerb;
+import dev.ordinal.node.verb.BackupVerbs;
 import dev.ordinal.node.verb.InitVerb;
 import dev.ordinal.node.verb.JoinVerb;
 import dev.ordinal.node.verb.LeaveVerb;
 import dev.ordinal.node.verb.ListVerb;
 import dev.ordinal.node.verb.PrepareStopVerb;
 import dev.ordinal.node.verb.ProfileVerbs;
+import dev.ordinal.node.verb.ReconnectVerb;
 import dev.ordinal.node.verb.RecoverVerb;
 import dev.ordinal.node.verb.RemoveVerb;
+import dev.ordinal.node.verb.RotateVerb;
 import dev.ordinal.node.verb.TokenVerbs;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
@@ -34,6 +38,9 @@ import picocli.CommandLine.Command;
       RemoveVerb.class,
       AddressVerb.class,
       RecoverVerb.class,
+      BackupVerbs.class,
+      ReconnectVerb.class,
+      RotateVerb.class,
       ServiceVerbs.Status.class,
       ServiceVerbs.Start.class,
       PrepareStopVerb.class,
@@ -54,6 +61,7 @@ public final class NodeMain {
   private static OptionalInt exitCode(Exception failure) {
     return switch (failure) {
       case UncheckedIOException _, NotCommittedException _ -> OptionalInt.of(1);
+      case BackupException backup -> OptionalInt.of(backup.kind().exitCode());
       default -> new PlainErrors().exitCode(failure);
     };
   }

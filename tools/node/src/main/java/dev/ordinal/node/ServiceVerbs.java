@@ -3,7 +3,9 @@ package dev.ordinal.node;
 import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
+import dev.ordinal.node.backup.BackupState;
 import dev.ordinal.node.enrol.ServerCredentials;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
@@ -124,6 +126,10 @@ final class ServiceVerbs {
               files.log(process),
               state));
       out().println(table.text().stripTrailing());
+      BackupState.of(folder).ifPresent(backup -> out().println(backup.text(Instant.now())));
+      if (folder.bundle().saved().flatMap(KeyBundle::rotation).isPresent()) {
+        out().println("keys: a rotation is under way; 'ordinal node rotate' finishes it");
+      }
       return states.values().stream().allMatch(READY::equals) ? 0 : 1;
     }
 

@@ -45,7 +45,7 @@ public final class Enrolment implements AutoCloseable {
     this.client = new JoinClient(folder);
     this.duties =
         settings.role() == Role.SERVER
-            ? Optional.of(new ServerDuties(new ServerAccess(folder)))
+            ? Optional.of(new ServerDuties(new ServerAccess(folder), client, removal::complete))
             : Optional.empty();
     // After a recovery, the access of the duties has just replaced the list.
     this.servers = folder.servers();
@@ -71,6 +71,11 @@ public final class Enrolment implements AutoCloseable {
     successors.ifPresent(watch -> CompletableFuture.anyOf(watch.asked(), removal).join());
     duties.ifPresent(server -> CompletableFuture.anyOf(server.member(), removal).join());
     return !removal.isDone();
+  }
+
+  /** Waits until the agent can register. On a server, the manager must run. */
+  public void awaitOwnName() {
+    duties.ifPresent(server -> CompletableFuture.anyOf(server.ownsName(), removal).join());
   }
 
   /** What fails now. A server needs no answer from the join ports of the others. */

@@ -5,9 +5,12 @@ import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.folder.PrivateFiles;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
 import java.io.IOException;
 import java.net.URI;
@@ -15,6 +18,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,8 +57,12 @@ public final class JoinClient implements AutoCloseable {
 
   /** It trusts only the authority in {@code folder}. */
   public JoinClient(NodeFolder folder) {
+    this(folder, folder.authority());
+  }
+
+  JoinClient(NodeFolder folder, Path authority) {
     this.folder = folder;
-    this.http = trusting(folder.authority());
+    this.http = trusting(authority);
   }
 
   static HttpClient trusting(Path authority) {
@@ -99,12 +107,73 @@ public final class JoinClient implements AutoCloseable {
   /** Asks one of {@code servers} for all of them; empty: this machine was removed. */
   Optional<List<Endpoints>> servers(List<String> servers, String ownName)
       throws InterruptedException {
-    Messages.Servers answer =
-        call(servers, Messages.SERVERS, caller(ownName), Messages.Servers.class);
+    Messages.Servers answer = checkIn(servers, ownName);
     if (!answer.known() && answer.removedAt().isEmpty()) {
       throw Machines.unlisted(ownName);
     }
     return answer.known() ? Optional.of(answer.servers()) : Optional.empty();
+  }
+
+  /** A worker gets new credentials here. A server follows the store for them. */
+  private Messages.Servers checkIn(List<String> servers, String ownName)
+      throws InterruptedException {
+    boolean isWorker = !Files.exists(folder.clusterKey());
+    Messages.Servers answer;
+    try {
+      answer = call(servers, Messages.SERVERS, caller(ownName), Messages.Servers.class);
+    } catch (EcsException refusal) {
+      if (!isWorker || refusal.isOfTheService()) {
+        throw refusal;
+      }
+      // It may have missed a rotation of the cluster's key.
+      refresh(servers, ownName);
+      return call(servers, Messages.SERVERS, caller(ownName), Messages.Servers.class);
+    }
+    if (isWorker && answer.keysDue().orElse(false)) {
+      refresh(servers, ownName);
+    }
+    return answer;
+  }
+
+  private void refresh(List<String> servers, String ownName) throws InterruptedException {
+    Messages.Credentials given = credentials(servers, ownName);
+    PrivateFiles.write(folder.authority(), given.authority());
+    folder.saveAgentKey(MachineIdentity.AGENT.of(ownName), given.agentSecret());
+    var _ =
+        call(
+            servers,
+            Messages.CONFIRM,
+            new Messages.Confirm(holder(ownName), given.revision()),
+            Messages.Progress.class);
+  }
+
+  Messages.Credentials credentials(List<String> servers, String ownName)
+      throws InterruptedException {
+    return call(servers, Messages.CREDENTIALS, holder(ownName), Messages.Credentials.class);
+  }
+
+  void offer(Endpoints server, KeyBundle bundle, boolean isFirst) throws InterruptedException {
+    var _ =
+        call(
+            addresses(List.of(server)),
+            Messages.OFFER,
+            new Messages.Offer(holder(folder.settings().name()), bundle, isFirst),
+            Messages.Progress.class);
+  }
+
+  /** Returns whether that server has answered. */
+  boolean tell(Endpoints former, Messages.Successor successor) throws InterruptedException {
+    try {
+      return call(
+              addresses(List.of(former)), Messages.SUCCESSOR, successor, Messages.Progress.class)
+          .done();
+    } catch (EcsException failure) {
+      return !failure.isOfTheService();
+    }
+  }
+
+  private Messages.Holder holder(String name) {
+    return new Messages.Holder(name, PrivateFiles.read(folder.machineKey()));
   }
 
   void announce(List<Endpoints> servers, String ownName, String host, String version)

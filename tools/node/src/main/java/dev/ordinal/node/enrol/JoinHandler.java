@@ -19,6 +19,8 @@ import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
@@ -28,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Serves one connection to the join port. */
 final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
-  private static final HttpLimits LIMITS = HttpLimits.of(8_192, 8 << 20);
+  private static final HttpLimits LIMITS = HttpLimits.of(32_768, 8 << 20);
   private static final JsonMapper JSON =
       JsonMapper.builder()
           .enable(
@@ -44,9 +46,10 @@ final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     this.workers = workers;
   }
 
-  static HttpListener listen(ServerAccess server) {
+  static HttpListener listen(
+      ServerAccess server, Supplier<String> metrics, Consumer<String> onReplaced) {
     TlsCredentials credentials = new TlsCredentials(TlsSettings.of(server.folder().certificate()));
-    JoinService service = new JoinService(server);
+    JoinService service = new JoinService(server, metrics, onReplaced);
     return HttpListener.start(
         server.settings().socket(Port.JOIN),
         new HttpTls(new Encryption(credentials, false))::guard,
@@ -77,6 +80,11 @@ final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
                 HttpResponseStatus.OK, "application/x-pem-file", service.authority());
         case Messages.JOIN -> json(service.join(parse(body, Messages.Join.class)));
         case Messages.SERVERS -> json(service.servers(parse(body, Messages.Caller.class)));
+        case Messages.CREDENTIALS -> json(service.credentials(parse(body, Messages.Holder.class)));
+        case Messages.CONFIRM -> json(service.confirm(parse(body, Messages.Confirm.class)));
+        case Messages.OFFER -> json(service.offer(parse(body, Messages.Offer.class)));
+        case Messages.SUCCESSOR -> json(service.successor(parse(body, Messages.Successor.class)));
+        case Messages.METRICS -> HttpListener.metrics(service.metrics());
         case Messages.HISTORY -> json(service.history());
         case Messages.ANNOUNCE -> json(service.announce(parse(body, Messages.Announce.class)));
         case Messages.REMOVE -> json(service.remove(parse(body, Messages.Remove.class)));

@@ -5,21 +5,27 @@ import dev.ordinal.client.MemberList;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.PrivateFiles;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.ClusterKey;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.KeyRevisions;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Tokens;
 import dev.ordinal.node.registry.Tombstone;
 import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.server.data.StoreLineage;
+import dev.ordinal.server.data.Succession;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +37,23 @@ final class JoinService {
   private static final Duration CLOCK_ERROR_MAX = Duration.ofMinutes(5);
 
   private final ServerAccess server;
+  private final Supplier<String> metrics;
+  private final Consumer<String> onReplaced;
 
   /** Anybody can cause a refusal, and must not fill the disk with them. */
   private final RateLimiter refusalsLogged = RateLimiter.create(1);
 
-  JoinService(ServerAccess server) {
+  /**
+   * {@code onReplaced} gets a sentence for the user when the cluster goes on without this server.
+   */
+  JoinService(ServerAccess server, Supplier<String> metrics, Consumer<String> onReplaced) {
     this.server = server;
+    this.metrics = metrics;
+    this.onReplaced = onReplaced;
+  }
+
+  String metrics() {
+    return metrics.get();
   }
 
   String authority() {
@@ -62,8 +79,9 @@ final class JoinService {
     }
     Machine machine =
         server
-            .machines()
-            .add(
+            .tokens()
+            .admit(
+                JoinToken.parse(request.token()),
                 new Machine(
                     request.name(),
                     Machine.idOf(request.machineKey()),
@@ -73,6 +91,7 @@ final class JoinService {
                     isServer ? afterAllMembers() : 0,
                     isServer));
     server.grants().grant(machine);
+    var _ = server.keys().current();
     AUDIT
         .atInfo()
         .addKeyValue("machine", machine.name())
@@ -121,19 +140,25 @@ final class JoinService {
         machine.replica(),
         PrivateFiles.read(folder.authorityKey()),
         PrivateFiles.read(folder.clusterKey()),
-        PrivateFiles.read(folder.secretKey()));
+        PrivateFiles.read(folder.secretKey()),
+        folder.bundle().saved());
   }
 
   /** The read is linearizable, so a lagging server never tells a machine that it was removed. */
   Messages.Servers servers(Messages.Caller caller) {
     ReadView view = server.client().snapshot();
     if (identify(view, caller).isPresent()) {
-      return new Messages.Servers(true, serving(view), Optional.empty());
+      return new Messages.Servers(
+          true,
+          serving(view),
+          Optional.empty(),
+          Optional.of(KeyRevisions.lags(view, caller.name())));
     }
     Tombstone removed =
         Tombstone.find(view, server.key(), caller.name(), caller.secret())
             .orElseThrow(() -> Machines.unlisted(caller.name()));
-    return new Messages.Servers(false, List.of(), Optional.of(removed.removedAt()));
+    return new Messages.Servers(
+        false, List.of(), Optional.of(removed.removedAt()), Optional.empty());
   }
 
   private List<Endpoints> serving(ReadView view) {
@@ -180,6 +205,51 @@ final class JoinService {
           .log("removed a machine");
     }
     return progress;
+  }
+
+  Messages.Credentials credentials(Messages.Holder holder) {
+    Machine machine = recognise(holder);
+    KeyBundle keys = server.keys().current();
+    return new Messages.Credentials(
+        keys.revision(),
+        keys.authorities(),
+        ClusterKey.of(keys).agentSecret(machine.role(), machine.name(), machine.id()),
+        Optional.of(keys).filter(_ -> machine.role() == Role.SERVER));
+  }
+
+  Messages.Progress confirm(Messages.Confirm request) {
+    Machine machine = recognise(request.holder());
+    KeyBundle keys = server.keys().current();
+    boolean isCurrent = keys.revision() == request.revision();
+    if (isCurrent) {
+      new KeyRevisions(server.client()).confirm(machine.name(), keys);
+    }
+    return new Messages.Progress(isCurrent, "");
+  }
+
+  Messages.Progress offer(Messages.Offer request) {
+    if (recognise(request.holder()).role() != Role.SERVER) {
+      throw EcsException.client("only a server of the cluster may change its keys");
+    }
+    server.keys().accept(request.bundle(), request.first());
+    return new Messages.Progress(true, "");
+  }
+
+  Messages.Progress successor(Messages.Successor news) {
+    if (!server.key().hasVouched(news.history(), news.host(), news.proof())) {
+      throw EcsException.client("only a server of the cluster may name its successor");
+    }
+    if (Succession.replaces(news.history(), server.history())) {
+      onReplaced.accept(SuccessorWatch.replaced(news.host(), server.settings()));
+    }
+    return new Messages.Progress(true, "");
+  }
+
+  private Machine recognise(Messages.Holder holder) {
+    NodeSettings.requireName(holder.name());
+    return Machines.named(server.client().snapshot(), holder.name())
+        .filter(known -> known.id().equals(Machine.idOf(holder.machineKey())))
+        .orElseThrow(() -> Machines.unlisted(holder.name()));
   }
 
   private Optional<Machine> identify(ReadView view, Messages.Caller caller) {

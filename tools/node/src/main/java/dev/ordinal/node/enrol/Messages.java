@@ -2,6 +2,7 @@ package dev.ordinal.node.enrol;
 
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.server.data.StoreLineage;
 import java.time.Duration;
@@ -21,6 +22,12 @@ public final class Messages {
   static final String ANNOUNCE = "/v1/announce";
   static final String REMOVE = "/v1/remove";
 
+  static final String CREDENTIALS = "/v1/credentials";
+  static final String CONFIRM = "/v1/confirm";
+  static final String OFFER = "/v1/offer";
+  static final String SUCCESSOR = "/v1/successor";
+  static final String METRICS = "/metrics";
+
   private Messages() {}
 
   /** A request to join; {@code now} is the time on the caller's clock. */
@@ -39,16 +46,45 @@ public final class Messages {
 
   /** The place of a new server in the store, and the texts of the cluster's key files. */
   record ForServer(
-      StoreLineage store, int replica, String authorityKey, String clusterKey, String secretKey) {}
+      StoreLineage store,
+      int replica,
+      String authorityKey,
+      String clusterKey,
+      String secretKey,
+      Optional<KeyBundle> bundle) {}
+
+  /** A machine, which proves itself by its own key. No key of the cluster reveals that. */
+  record Holder(String name, String machineKey) {}
+
+  /** A machine's part of a revision of the keys. Only a server gets the {@code bundle}. */
+  record Credentials(
+      long revision, String authority, String agentSecret, Optional<KeyBundle> bundle) {}
+
+  /** Says that a machine has installed this revision. */
+  record Confirm(Holder holder, long revision) {}
+
+  /**
+   * A proposal for the next keys. The {@code first} server saves it in the backup, and the others
+   * must find it there.
+   */
+  record Offer(Holder holder, KeyBundle bundle, boolean first) {}
+
+  /** Tells a former server that its cluster goes on at {@code host}. */
+  record Successor(UUID history, String host, String proof) {}
 
   /** A machine, which proves itself by the secret of its agent. */
   record Caller(String name, String secret) {}
 
   /**
    * The present servers; none if the caller is not {@code known}. A machine of 0.4.0 then stops,
-   * and a later one only with {@code removedAt}.
+   * and a later one only with {@code removedAt}. {@code keysDue} tells it to fetch its {@link
+   * Credentials}.
    */
-  record Servers(boolean known, List<Endpoints> servers, Optional<Instant> removedAt) {}
+  record Servers(
+      boolean known,
+      List<Endpoints> servers,
+      Optional<Instant> removedAt,
+      Optional<Boolean> keysDue) {}
 
   /** What a machine says of itself at its start, and when its address changes. */
   record Announce(Caller caller, String host, String version) {}

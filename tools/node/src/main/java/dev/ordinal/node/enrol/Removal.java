@@ -3,6 +3,7 @@ package dev.ordinal.node.enrol;
 import dev.ordinal.client.MemberChange;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.Administrators;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
@@ -35,7 +36,7 @@ record Removal(ServerAccess server, Machine machine) {
       return new Messages.Progress(false, "waiting until the workers know the other servers");
     }
     // Without its right, the agent cannot register again.
-    server.grants().revoke(MachineIdentity.AGENT.of(machine.name()));
+    server.grants().revoke(MachineIdentity.AGENT.of(machine.name())::equals);
     if (instance.isPresent()) {
       server.instances().deregister(instance.get());
     }
@@ -43,8 +44,9 @@ record Removal(ServerAccess server, Machine machine) {
       var _ = server.client().membership().change(memberChange());
       server
           .grants()
-          .revoke(
-              MachineIdentity.SERVER.of(machine.name()), MachineIdentity.ADMIN.of(machine.name()));
+          .revoke(identity ->
+              identity.equals(MachineIdentity.SERVER.of(machine.name()))
+                  || Administrators.isOf(machine.name(), identity));
     }
     server.machines().remove(machine, Instant.now());
     return new Messages.Progress(

@@ -11,11 +11,11 @@ import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.ClusterKey;
 import dev.ordinal.node.registry.Grants;
-import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Tokens;
 import dev.ordinal.server.data.StoreLineage;
 import dev.ordinal.server.data.Succession;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,7 +32,8 @@ public final class ServerAccess implements AutoCloseable {
   private final ServerCredentials credentials;
   private final UUID history;
   private final OrdinalClient client;
-  private final Supplier<Instances> instances = Suppliers.memoize(this::connectManagers);
+  private final Supplier<HttpClient> http;
+  private final ServerKeys keys = new ServerKeys(this);
 
   /**
    * Renews the certificates first, if they are due. After a recovery, it forgets the other servers.
@@ -44,6 +45,7 @@ public final class ServerAccess implements AutoCloseable {
       throw new IllegalArgumentException(
           "%s is a worker; run this on a server".formatted(settings.name()));
     }
+    this.http = Suppliers.memoize(() -> JoinClient.trusting(folder.authority()));
     this.credentials = new ServerCredentials(folder, settings);
     credentials.renew(Instant.now());
     this.history = StoreLineage.of(folder.replica()).history();
@@ -59,15 +61,13 @@ public final class ServerAccess implements AutoCloseable {
             .build();
   }
 
-  private Instances connectManagers() {
+  Instances instances() {
     Signer signer =
         new Signer(
-            MachineIdentity.ADMIN.of(settings.name()),
-            credentials.adminSecret(),
-            settings.realm().region());
+            credentials.adminIdentity(), credentials.adminSecret(), settings.realm().region());
     return new Instances(
         new ManagerClient(
-                JoinClient.trusting(folder.authority()),
+                http.get(),
                 () -> folder.servers().stream().map(each -> each.url(Port.MANAGER)).toList(),
                 Optional.of(signer))
             .within(PATIENCE));
@@ -110,8 +110,8 @@ public final class ServerAccess implements AutoCloseable {
     return new Grants(client);
   }
 
-  Instances instances() {
-    return instances.get();
+  ServerKeys keys() {
+    return keys;
   }
 
   @Override

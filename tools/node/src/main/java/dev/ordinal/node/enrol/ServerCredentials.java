@@ -2,6 +2,7 @@ package dev.ordinal.node.enrol;
 
 import dev.ordinal.client.tls.Pem;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.PrivateFiles;
@@ -25,32 +26,36 @@ import java.util.List;
 public final class ServerCredentials {
   private final NodeFolder folder;
   private final NodeSettings settings;
-  private final ClusterKey key;
+
   private final String machineId;
 
   public ServerCredentials(NodeFolder folder, NodeSettings settings) {
     this.folder = folder;
     this.settings = settings;
-    this.key = ClusterKey.of(folder);
+
     this.machineId = Machine.idOf(PrivateFiles.read(folder.machineKey()));
   }
 
   ClusterKey key() {
-    return key;
+    return ClusterKey.of(folder);
   }
 
   String machineId() {
     return machineId;
   }
 
+  String adminIdentity() {
+    return folder.adminIdentity().orElse(MachineIdentity.ADMIN.of(settings.name()));
+  }
+
   String adminSecret() {
-    return key.adminSecret(settings.name(), machineId);
+    return key().adminSecret(adminIdentity(), machineId);
   }
 
   /** Renews what is due. Throws if no certificate of the authority can be valid {@code now}. */
   public void makeValid(Instant now) {
     renew(now);
-    var authority = Pem.read(folder.authority()).certificates().getFirst();
+    var authority = Pem.read(folder.authority()).certificates().getLast();
     Instant start = authority.getNotBefore().toInstant();
     Instant end = authority.getNotAfter().toInstant();
     if (now.isBefore(start) || now.isAfter(end)) {
@@ -60,20 +65,31 @@ public final class ServerCredentials {
     }
   }
 
-  /** Replaces each certificate, and its key, that has other names or half of its life left. */
-  void renew(Instant now) {
+  /**
+   * Replaces each certificate, and its key, that has other names or authorities, or half of its
+   * life left.
+   */
+  synchronized void renew(Instant now) {
+    KeyBundle keys = folder.bundle().read();
     String name = settings.name();
     List<String> hosts =
         new ArrayList<>(List.of(MachineIdentity.SERVER.of(name), settings.endpoints().host()));
     hosts.addAll(settings.networking().tlsNames());
-    if (isDue(now, folder.certificate()) || !isCertifiedFor(hosts)) {
-      issue(new CertificateSubject.Node(hosts), settings.certificateLife(), folder.certificate());
+    if (isDue(now, folder.certificate(), hosts.getFirst(), keys) || !isCertifiedFor(hosts)) {
+      issue(
+          keys,
+          keys.inUse(),
+          new CertificateSubject.Node(hosts),
+          settings.certificateLife(),
+          folder.certificate());
       folder.markCertifiedFor(hosts);
     }
     Path admin = new ProfileFolder(folder.admin()).certificate();
-    if (isDue(now, admin)) {
+    if (isDue(now, admin, adminIdentity(), keys)) {
       issue(
-          new CertificateSubject.Client(MachineIdentity.ADMIN.of(name)),
+          keys,
+          keys.inUse(),
+          new CertificateSubject.Client(adminIdentity()),
           settings.certificateLife(),
           admin);
     }
@@ -94,10 +110,19 @@ public final class ServerCredentials {
     }
   }
 
-  private boolean isDue(Instant now, Path file) {
+  private boolean isDue(Instant now, Path file, String name, KeyBundle keys) {
     try {
-      var own = Pem.read(file).certificates().getFirst();
-      return now.isBefore(own.getNotBefore().toInstant())
+      var all = Pem.read(file).certificates();
+      var own = all.getFirst();
+      var signer =
+          new Pem(folder.authority(), keys.inUse().authority().certificate())
+              .certificates()
+              .getFirst();
+      return !own.getSubjectX500Principal().getName().equals("CN=" + name)
+          || !own.getIssuerX500Principal().equals(signer.getSubjectX500Principal())
+          || !all.subList(1, all.size())
+              .equals(new Pem(folder.authority(), keys.authorities()).certificates())
+          || now.isBefore(own.getNotBefore().toInstant())
           || now.plus(settings.certificateLife().dividedBy(2))
               .isAfter(own.getNotAfter().toInstant());
     } catch (IllegalArgumentException missingOrDamaged) {
@@ -105,23 +130,34 @@ public final class ServerCredentials {
     }
   }
 
-  private void issue(CertificateSubject subject, Duration life, Path file) {
+  private void issue(
+      KeyBundle keys, KeyBundle.Keys signer, CertificateSubject subject, Duration life, Path file) {
     PrivateFiles.createFolder(file.resolveSibling(""));
-    var _ = CertificateFolder.existing(folder.keys()).issue(subject, life, file);
+    var _ =
+        CertificateFolder.signedBy(
+                folder.keys(),
+                new Pem(folder.authority(), keys.authorities()),
+                new Pem(folder.authorityKey(), signer.authority().key()))
+            .issue(subject, life, file);
   }
 
   /** Brings the administrator's profile up to date with the list of servers. */
   void writeAdminProfile() {
-    new ProfileFolder(folder.admin())
-        .write(folder, settings, MachineIdentity.ADMIN.of(settings.name()), adminSecret());
+    new ProfileFolder(folder.admin()).write(folder, settings, adminIdentity(), adminSecret());
   }
 
-  /** Writes a certificate, the access key and the settings of {@code profile}. */
+  /**
+   * Writes a certificate, the access key and the settings of {@code profile}. They outlast a
+   * rotation that is under way.
+   */
   public void writeProfile(Profiles.Entry profile, ProfileFolder target) {
+    KeyBundle keys = folder.bundle().read();
     issue(
+        keys,
+        keys.newest(),
         new CertificateSubject.Client(profile.name()),
         Duration.between(Instant.now(), profile.expiry()),
         target.certificate());
-    target.write(folder, settings, profile.name(), key.secretOf(profile));
+    target.write(folder, settings, profile.name(), key().secretOf(profile));
   }
 }

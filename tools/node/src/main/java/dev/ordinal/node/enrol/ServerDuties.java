@@ -9,13 +9,19 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.catalog.SnapshotCatalog;
+import dev.ordinal.node.backup.BackupDuty;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.PrivateFiles;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.Administrators;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
+import dev.ordinal.node.registry.Profiles;
+import dev.ordinal.server.data.Succession;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -23,11 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Makes a server a member of the store, keeps its files current, and serves its join port. */
 final class ServerDuties implements AutoCloseable {
   private static final Duration SOON = Duration.ofMillis(500);
   private static final Duration LEARNER_PAUSE = Duration.ofSeconds(5);
+  private static final Duration NOTICE_PAUSE = Duration.ofSeconds(2);
   private static final Duration PAUSE = Duration.ofMinutes(1);
   private static final int RENEWAL_CHECKS_A_LIFE = 10;
 
@@ -39,19 +47,53 @@ final class ServerDuties implements AutoCloseable {
   private final Routine membership = new Routine("confirm this server's membership", this::advance);
   private final Routine files = new Routine("update the access keys", this::follow);
 
+  private final CompletableFuture<Boolean> ownsName = new CompletableFuture<>();
+  private final Routine notices = new Routine("tell the former servers", this::tellFormerServers);
+  private final Routine backups;
+  private final BackupDuty backup;
+  private final SuccessorNotice notice;
+  private final JoinClient others;
+
   /** The order ID of the view that the files show. */
   private long written;
 
-  ServerDuties(ServerAccess server) {
+  ServerDuties(ServerAccess server, JoinClient others, Consumer<String> onReplaced) {
     this.server = server;
-    this.listener = JoinHandler.listen(server);
+    this.others = others;
+    this.notice = new SuccessorNotice(server, others);
+    this.backup = new BackupDuty(server.folder(), server.client(), server.history());
+    this.backups = new Routine("keep the backup", backup::advance);
     this.mirror = server.client().mirror(List.of(Key.of(MachineRows.PREFIX)));
+    this.listener = JoinHandler.listen(server, this::metrics, onReplaced);
     var _ =
         mirror.listen(_ -> {
           files.wake();
           membership.wake();
         });
     List.of(renewal, membership, files).forEach(Routine::start);
+    var _ = member.thenRun(backups::start);
+    if (Succession.isRecovered(server.history())) {
+      notices.start();
+    }
+  }
+
+  private Optional<ReadView> seen() {
+    return mirror.awaitLoaded().isDone() ? Optional.of(mirror.view()) : Optional.empty();
+  }
+
+  private String metrics() {
+    return NodeMetrics.text(
+        server.folder(), seen().map(Profiles::all).orElse(List.of()), Instant.now());
+  }
+
+  private Duration tellFormerServers() {
+    seen().ifPresent(notice::tellAll);
+    return NOTICE_PAUSE;
+  }
+
+  /** Completes when no instance of a restored backup is bound to the key of this server's agent. */
+  CompletableFuture<Boolean> ownsName() {
+    return ownsName;
   }
 
   /** Completes when the replica has caught up, and the access keys are written. */
@@ -65,8 +107,7 @@ final class ServerDuties implements AutoCloseable {
   }
 
   Map<String, String> adminKey() {
-    return Map.of(
-        MachineIdentity.ADMIN.of(server.settings().name()), server.credentials().adminSecret());
+    return Map.of(server.credentials().adminIdentity(), server.credentials().adminSecret());
   }
 
   private Duration renew() {
@@ -83,13 +124,19 @@ final class ServerDuties implements AutoCloseable {
     if (!Machines.isFounded(view)
         && nodes.equals(List.of(Machines.FOUNDER))
         && Machines.replicas(view).isEmpty()) {
-      found();
+      server.grants().grant(asFirst(true));
+      var _ = server.machines().add(asFirst(true));
       return Duration.ZERO;
     }
-    Machine own =
+    Optional<Machine> listed =
         Machines.named(view, server.settings().name())
-            .filter(known -> known.id().equals(server.credentials().machineId()))
-            .orElseThrow(() -> Machines.unlisted(server.settings().name()));
+            .filter(known -> known.id().equals(server.credentials().machineId()));
+    if (listed.isEmpty() && isRestoring(view)) {
+      server.grants().grant(asFirst(false));
+      server.machines().adopt(asFirst(false), Instant.now());
+      return Duration.ZERO;
+    }
+    Machine own = listed.orElseThrow(() -> Machines.unlisted(server.settings().name()));
     Optional<MemberList.Member> replica =
         members.stream().filter(each -> each.node() == own.replica()).findAny();
     if (own.joining() && replica.isEmpty()) {
@@ -98,14 +145,18 @@ final class ServerDuties implements AutoCloseable {
       return Duration.ZERO;
     } else if (own.joining() && replica.filter(Voters::isReady).isEmpty()) {
       return SOON;
+    } else if (Administrators.isInherited(view, own.name())) {
+      var _ = new Administrators(server.client()).replace(own.name());
+      return Duration.ZERO;
     }
     if (!member.isDone()) {
-      write(view);
+      var _ = write(view);
       member.complete(true);
     }
     if (own.joining()) {
       finishJoining(own);
     }
+    claimName(view, own);
     if (Machines.predate(view, server.history())) {
       removeLostServers(view, nodes);
       return SOON;
@@ -129,19 +180,32 @@ final class ServerDuties implements AutoCloseable {
     }
   }
 
-  private void found() {
+  private boolean isRestoring(ReadView view) {
+    return server.folder().hasRestored(server.history())
+        && Machines.predate(view, server.history());
+  }
+
+  /** Deregisters the instance of a machine that had this name in the backup. */
+  private void claimName(Snapshot view, Machine own) throws InterruptedException {
+    if (!ownsName.isDone() && isRestoring(view)) {
+      Optional<Instances.Instance> lost = Instances.of(new SnapshotCatalog(view), own);
+      if (lost.isPresent()) {
+        server.instances().deregister(lost.get());
+      }
+    }
+    ownsName.complete(true);
+  }
+
+  private Machine asFirst(boolean isJoining) {
     NodeSettings settings = server.settings();
-    Machine first =
-        new Machine(
-            settings.name(),
-            server.credentials().machineId(),
-            Role.SERVER,
-            settings.endpoints(),
-            settings.cluster(),
-            Machines.FOUNDER,
-            true);
-    server.grants().grant(first);
-    var _ = server.machines().add(first);
+    return new Machine(
+        settings.name(),
+        server.credentials().machineId(),
+        Role.SERVER,
+        settings.endpoints(),
+        settings.cluster(),
+        Machines.FOUNDER,
+        isJoining);
   }
 
   private void finishJoining(Machine own) throws InterruptedException {
@@ -152,18 +216,24 @@ final class ServerDuties implements AutoCloseable {
   }
 
   /** It also runs without a change, because profiles expire. */
-  private Duration follow() {
-    if (mirror.awaitLoaded().isDone()) {
-      write(mirror.view());
-    }
-    return PAUSE;
+  private Duration follow() throws InterruptedException {
+    Optional<ReadView> view = seen();
+    Optional<KeyBundle> shown = view.isPresent() ? write(view.get()) : Optional.empty();
+    shown.ifPresent(bundle -> server.keys().confirm(view.orElseThrow(), bundle));
+    return shown.isPresent() ? PAUSE : SOON;
   }
 
-  private synchronized void write(ReadView view) {
+  /** Returns the keys that the files show now; empty if they are newer than {@code view}. */
+  private synchronized Optional<KeyBundle> write(ReadView view) throws InterruptedException {
     if (view.order().value() < written) {
-      return;
+      return Optional.empty();
     }
     written = view.order().value();
+    KeyBundle bundle = server.keys().follow(view, others);
+    // With its rows deleted by mistake, the administrator must keep the right to revert that.
+    Machines.named(view, server.settings().name())
+        .ifPresent(own -> server.folder().saveAdminIdentity(Administrators.of(view, own.name())));
+    server.credentials().renew(Instant.now());
     StringBuilder keys =
         new StringBuilder(
             "# The node rewrites this file. 'ordinal node profile create' adds a key.\n");
@@ -182,11 +252,13 @@ final class ServerDuties implements AutoCloseable {
       server.folder().saveServers(Enrolment.preferredFirst(servers, server.settings()));
     }
     server.credentials().writeAdminProfile();
+    return Optional.of(bundle);
   }
 
   @Override
   public void close() {
-    List.of(renewal, membership, files).forEach(Routine::close);
+    List.of(renewal, membership, files, notices, backups).forEach(Routine::close);
+    backup.close();
     server.close();
     listener.close();
   }

@@ -4,6 +4,8 @@ import dev.ordinal.client.tls.Pem;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.secrets.Keyring;
+import dev.ordinal.node.backup.ClusterRestore;
+import dev.ordinal.node.backup.SavedCluster;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.FolderChange;
 import dev.ordinal.node.folder.NodeFolder;
@@ -31,11 +33,12 @@ import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Fills the folder of a new machine. Both ways can be repeated, wherever they were cut off. */
+/** Fills the folder of a new machine. Each way can be repeated, wherever they were cut off. */
 public record Setup(NodeFolder folder, Applicant machine) {
   /** Makes the folder of the first server. Its first start adds the rules and the ECS cluster. */
   public void init(String cluster, Realm realm, Duration certificateLife, Profile profile)
@@ -53,22 +56,71 @@ public record Setup(NodeFolder folder, Applicant machine) {
       var _ = CertificateFolder.open(folder.keys());
       var _ = Keyring.create(folder.secretKey());
       PrivateFiles.write(folder.clusterKey(), ClusterKey.random() + "\n");
-      saveAgentKey(
-          ClusterKey.of(folder)
-              .agentSecret(Role.SERVER, machine.name(), Machine.idOf(machineKey())));
-      folder.saveServers(List.of(machine.endpoints()));
-      PrivateFiles.createFolder(folder.replica());
-      Formatting.founder(
-          folder.replica(),
-          UUID.randomUUID(),
-          Machines.FOUNDER,
-          Members.parse(Machines.FOUNDER + "=" + machine.endpoints().replicaAddress()),
-          profile);
+      prepareAlone();
+      Formatting.founder(folder.replica(), UUID.randomUUID(), Machines.FOUNDER, alone(), profile);
       new AdminNomination(MachineIdentity.SERVER.of(machine.name()), true)
           .leaveIn(folder.replica());
       completeServer(settings, Machines.FOUNDER, List.of());
       change.finish(settings);
     }
+  }
+
+  /**
+   * Makes the folder of the only server of a restored cluster. Its first start removes the former
+   * servers.
+   */
+  public void restore(ClusterRestore backup) throws IOException, InterruptedException {
+    SavedCluster saved = backup.saved();
+    NodeSettings settings = machine.in(saved.cluster(), saved.realm(), saved.certificateLife());
+    try (FolderChange change = FolderChange.begin(folder)) {
+      if (folder.isSetUp()) {
+        if (!folder.restoredFrom().equals(Optional.of(backup.source()))) {
+          throw EcsException.client(
+              "%s holds a node; restore on another machine, or delete it with 'ordinal node leave --erase-only'",
+              folder.dir());
+        }
+        requireSame(folder.settings().equals(settings));
+        backup.noteRepeat();
+        return;
+      }
+      requirePlausible(Instant.now());
+      requireAddresses();
+      change.startOver();
+      folder.bundle().install(backup.keys());
+      requireGone(saved.servers());
+      prepareAlone();
+      UUID history = backup.into(folder.replica(), alone());
+      folder.markRestored(history, backup.source());
+      folder.markServersOf(history);
+      new AdminNomination(MachineIdentity.SERVER.of(machine.name()), false)
+          .leaveIn(folder.replica());
+      completeServer(settings, Machines.FOUNDER, List.of());
+      change.finish(settings);
+    }
+  }
+
+  /** The restored cluster would stop them. */
+  private void requireGone(List<Endpoints> servers) throws InterruptedException {
+    try (JoinClient client = new JoinClient(folder)) {
+      for (Endpoints each : servers) {
+        if (Survivors.isUp(each) && client.history(each).isPresent()) {
+          throw EcsException.client(
+              "a server of this cluster still runs at %s; 'ordinal node recover' there loses less. To restore all the same, stop its node first",
+              each.host());
+        }
+      }
+    }
+  }
+
+  private void prepareAlone() {
+    saveAgentKey(
+        ClusterKey.of(folder).agentSecret(Role.SERVER, machine.name(), Machine.idOf(machineKey())));
+    folder.saveServers(List.of(machine.endpoints()));
+    PrivateFiles.createFolder(folder.replica());
+  }
+
+  private Members alone() {
+    return Members.parse(Machines.FOUNDER + "=" + machine.endpoints().replicaAddress());
   }
 
   /** Makes the folder of a further machine, with the help of one of {@code servers}. */
@@ -106,23 +158,18 @@ public record Setup(NodeFolder folder, Applicant machine) {
   }
 
   /** The machine proves itself by its own key, so the token may have expired by now. */
-  private void rejoin(List<String> servers, JoinToken token) throws InterruptedException {
+  private void rejoin(List<String> servers, JoinToken token)
+      throws IOException, InterruptedException {
     NodeSettings settings = folder.settings();
     if (!token.pin().equals(JoinToken.pinOf(Pem.read(folder.authority())))) {
       throw EcsException.client(
-          "%s belongs to another cluster than the token; run 'ordinal node leave' first",
+          "%s belongs to another cluster than the token; run 'ordinal node leave' first. After a rotation of the authority, use a new token, or 'ordinal node reconnect'",
           folder.dir());
     }
     requireSame(
         settings.equals(
             machine.in(settings.cluster(), settings.realm(), settings.certificateLife())));
-    try (JoinClient client = new JoinClient(folder)) {
-      List<Endpoints> present =
-          client
-              .servers(servers, machine.name())
-              .orElseThrow(() -> EcsException.client("%s", Enrolment.removed(settings)));
-      folder.saveServers(Enrolment.preferredFirst(present, settings));
-    }
+    new Reconnection(folder).to(servers, Optional.empty());
   }
 
   private void requireSame(boolean hasSameSettings) {
@@ -171,6 +218,7 @@ public record Setup(NodeFolder folder, Applicant machine) {
     PrivateFiles.write(folder.authorityKey(), given.authorityKey());
     PrivateFiles.write(folder.clusterKey(), given.clusterKey());
     PrivateFiles.write(folder.secretKey(), given.secretKey());
+    given.bundle().ifPresent(folder.bundle()::install);
     PrivateFiles.createFolder(folder.replica());
     StoreLineage store = given.store();
     Formatting.newcomer(

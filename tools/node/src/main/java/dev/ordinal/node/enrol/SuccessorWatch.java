@@ -53,13 +53,15 @@ final class SuccessorWatch implements AutoCloseable {
   private void ask(Endpoints other) {
     try {
       if (client.history(other).filter(its -> Succession.replaces(its, history)).isPresent()) {
-        onReplaced.accept(
-            "the cluster was recovered at %s, so %s"
-                .formatted(other.host(), Enrolment.removed(settings)));
+        onReplaced.accept(replaced(other.host(), settings));
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  static String replaced(String host, NodeSettings former) {
+    return "the cluster was recovered at %s, so %s".formatted(host, Enrolment.removed(former));
   }
 
   @Override

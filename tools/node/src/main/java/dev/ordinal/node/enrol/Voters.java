@@ -47,6 +47,11 @@ public final class Voters {
     return others.size() - absent.size() > voters.size() / 2 ? List.of() : absent;
   }
 
+  /** How many of these many servers can be a majority. One of an even number may have no vote. */
+  static int smallestMajority(int servers) {
+    return (Math.min(servers, MAX) + 1) / 2;
+  }
+
   private static List<Integer> candidates(List<MemberList.Member> members, Set<Integer> servers) {
     return members.stream()
         .filter(each -> !votes(each) && isReady(each))

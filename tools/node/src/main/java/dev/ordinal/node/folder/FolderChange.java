@@ -96,6 +96,8 @@ public final class FolderChange implements AutoCloseable {
         folder.serversFile(),
         folder.historyFile(),
         folder.removalFile(),
+        folder.restoredFile(),
+        folder.backupProgress(),
         folder.replica(),
         folder.agent());
   }

@@ -194,7 +194,47 @@ public record NodeFolder(Path dir) {
     return dir.resolve("servers.history");
   }
 
-  private static Optional<String> ifPresent(Path file) {
+  public BundleFiles bundle() {
+    return new BundleFiles(this);
+  }
+
+  /** The identity of the profile {@link #admin}, as this server has last heard of it. */
+  public Optional<String> adminIdentity() {
+    return ifPresent(adminFile());
+  }
+
+  public void saveAdminIdentity(String identity) {
+    PrivateFiles.write(adminFile(), identity + "\n");
+  }
+
+  private Path adminFile() {
+    return keys().resolve("admin.name");
+  }
+
+  /** Whether this history began with a restore on this machine. */
+  public boolean hasRestored(UUID history) {
+    return ifPresent(restoredFile()).filter(text -> text.startsWith(history + "\n")).isPresent();
+  }
+
+  /** The backup and the moment that this folder was restored from. */
+  public Optional<String> restoredFrom() {
+    return ifPresent(restoredFile()).map(text -> text.substring(text.indexOf('\n') + 1));
+  }
+
+  public void markRestored(UUID history, String source) {
+    PrivateFiles.write(restoredFile(), history + "\n" + source + "\n");
+  }
+
+  Path restoredFile() {
+    return dir.resolve("restored");
+  }
+
+  /** What this server has last heard of the cluster's backup. */
+  public Path backupProgress() {
+    return dir.resolve("backup.json");
+  }
+
+  static Optional<String> ifPresent(Path file) {
     return Optional.of(file).filter(Files::exists).map(PrivateFiles::read).map(String::strip);
   }
 }

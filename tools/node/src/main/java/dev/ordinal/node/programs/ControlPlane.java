@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A manager and all shipped schedulers in one process, with DNS and a console if wanted. They share
@@ -23,6 +25,8 @@ public final class ControlPlane implements AutoCloseable {
   private final ClusterStore store;
   private final Manager manager;
   private final Blox daemons;
+
+  private final AtomicReference<@Nullable Console> console = new AtomicReference<>();
 
   /** Each stops one program. */
   private final List<Runnable> stops = new CopyOnWriteArrayList<>();
@@ -54,11 +58,16 @@ public final class ControlPlane implements AutoCloseable {
     stops.add(DnsServer.start(address, DnsServer.DOMAIN, store::latest)::close);
   }
 
-  /** Serves a console, until this is closed. */
+  /** Serves a console in place of the last one, until this is closed. */
   public Console serveConsole(Console.Settings settings) {
+    stopConsole();
     Console console = Console.on(store, settings);
-    stops.add(console::close);
+    this.console.set(console);
     return console;
+  }
+
+  private void stopConsole() {
+    Optional.ofNullable(console.getAndSet(null)).ifPresent(Console::close);
   }
 
   public int managerPort() {
@@ -75,6 +84,7 @@ public final class ControlPlane implements AutoCloseable {
   public void close() {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       stops.forEach(threads::execute);
+      threads.execute(this::stopConsole);
     }
     store.close();
   }

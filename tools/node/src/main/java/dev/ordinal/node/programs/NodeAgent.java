@@ -9,7 +9,6 @@ import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
-import dev.ordinal.manager.program.Signer;
 import dev.ordinal.node.enrol.Enrolment;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
@@ -35,26 +34,29 @@ final class NodeAgent implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
   private static final Duration PAUSE_MIN = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
-  private static final Duration ADDRESS_LOOK = Duration.ofSeconds(5);
+  private static final Duration LOOK_PAUSE = Duration.ofSeconds(2);
 
   private final NodeSettings settings;
   private final Enrolment enrolment;
   private final AgentOptions options;
   private final Path data;
-  private final ManagerClient manager;
+  private final NodeFolder folder;
+  private final HttpClient http;
   private final CountDownLatch ready = new CountDownLatch(1);
   private final Thread thread;
   private volatile Optional<String> problem = Optional.empty();
+
+  /** The access key of the last agent. */
+  private Map<String, String> key = Map.of();
 
   NodeAgent(NodeFolder folder, Enrolment enrolment) throws IOException {
     this.enrolment = enrolment;
     this.settings = folder.settings();
     this.options = AgentOptions.parse(settings.agentOptions());
     this.data = Files.createDirectories(folder.agent());
-    Optional<Signer> signer =
-        AwsEnvironment.ofProcess().signer(folder.agentKey(), settings.realm().region());
-    HttpClient http = HttpTls.client(TlsSettings.of(null, null, folder.authority()));
-    this.manager = new ManagerClient(http, enrolment::managers, signer);
+    this.folder = folder;
+    this.http = HttpTls.client(TlsSettings.of(null, null, folder.authority()));
+
     this.thread = Thread.ofPlatform().name("node-agent").start(this::run);
   }
 
@@ -72,7 +74,11 @@ final class NodeAgent implements AutoCloseable {
     Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX);
     try {
       while (true) {
+        Map<String, String> former = key;
         String why = serve();
+        if (!key.equals(former)) {
+          backoff.reset();
+        }
         problem = Optional.of("the agent has ended: " + why);
         LOG.atWarn().addKeyValue("why", why).log("the agent has ended, and starts again");
         Thread.sleep(backoff.next());
@@ -85,7 +91,7 @@ final class NodeAgent implements AutoCloseable {
   /** Runs one agent until it fails, and returns the cause. */
   private String serve() throws InterruptedException {
     String host = enrolment.host();
-    try (Agent agent = options.agent(manager, settings.cluster(), data, address(host))) {
+    try (Agent agent = options.agent(managers(), settings.cluster(), data, address(host))) {
       agent.start();
       while (!agent.awaitReady(PAUSE_MAX)) {
         LOG.atWarn().log("the agent cannot take tasks yet, and keeps trying");
@@ -93,15 +99,25 @@ final class NodeAgent implements AutoCloseable {
       problem = Optional.empty();
       ready.countDown();
       CompletableFuture<String> refusal = agent.refusal();
-      while (!Host.system().await(refusal, ADDRESS_LOOK)) {
+      while (!Host.system().await(refusal, LOOK_PAUSE)) {
         if (!enrolment.host().equals(host)) {
           return "this machine has a new address";
+        } else if (!folder.agentKey().equals(key)) {
+          return "it has a new access key";
         }
       }
       return refusal.get();
     } catch (IOException | ExecutionException | RuntimeException failure) {
       return Complaint.words(failure);
     }
+  }
+
+  private ManagerClient managers() {
+    key = folder.agentKey();
+    return new ManagerClient(
+        http,
+        enrolment::managers,
+        AwsEnvironment.ofProcess().signer(key, settings.realm().region()));
   }
 
   /** DNS publishes IP addresses, also for a machine that has joined by its name. */

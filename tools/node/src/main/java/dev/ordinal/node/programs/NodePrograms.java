@@ -8,12 +8,14 @@ import dev.ordinal.console.Console;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.node.enrol.Enrolment;
+import dev.ordinal.node.enrol.Routine;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.ClusterKey;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,8 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 
 /** All that a node runs beside its replica. It can be closed while it still starts. */
 public final class NodePrograms implements AutoCloseable {
+  private static final Duration KEY_LOOK = Duration.ofSeconds(5);
+
   private final NodeFolder folder;
   private final NodeSettings settings;
   private final Enrolment enrolment;
@@ -32,6 +36,7 @@ public final class NodePrograms implements AutoCloseable {
   private final Deque<Runnable> stops = new ConcurrentLinkedDeque<>();
 
   private volatile Optional<NodeAgent> agent = Optional.empty();
+  private volatile Map<String, String> consoleKey = Map.of();
 
   /** Throws {@link IllegalArgumentException} for a file that only a person can correct. */
   public static void check(NodeFolder folder) {
@@ -83,12 +88,26 @@ public final class NodePrograms implements AutoCloseable {
       ControlPlane plane = new ControlPlane(manager(), Optional.empty());
       stops.push(new GracefulStop(plane::close));
       plane.serveDns(settings.socket(Port.DNS));
-      Console _ = plane.serveConsole(console());
+      var _ = keepConsole(plane);
+      Routine console = new Routine("restart the console", () -> keepConsole(plane));
+      stops.push(console::close);
+      console.start();
     }
+    enrolment.awaitOwnName();
     if (settings.agent()) {
       (early.isPresent() ? early.get() : startAgent()).awaitReady();
     }
     return true;
+  }
+
+  /** The console signs with the administrator's key, so it starts again when that changes. */
+  private Duration keepConsole(ControlPlane plane) {
+    Map<String, String> key = enrolment.adminKey();
+    if (!key.equals(consoleKey)) {
+      Console _ = plane.serveConsole(console(key));
+      consoleKey = key;
+    }
+    return KEY_LOOK;
   }
 
   private NodeAgent startAgent() throws IOException {
@@ -111,13 +130,13 @@ public final class NodePrograms implements AutoCloseable {
         Optional.of(folder.accessKeys()));
   }
 
-  private Console.Settings console() {
+  private Console.Settings console(Map<String, String> key) {
     Console.Login login =
         new Console.Login(Optional.ofNullable(Encryption.ofProcess().credentials()), Set.of());
     Console.Managers own =
         new Console.Managers(
             List.of(settings.endpoints().url(Port.MANAGER)),
-            AwsEnvironment.ofProcess().signer(enrolment.adminKey(), settings.realm().region()));
+            AwsEnvironment.ofProcess().signer(key, settings.realm().region()));
     return new Console.Settings(
         enrolment.store(),
         settings.socket(Port.CONSOLE),

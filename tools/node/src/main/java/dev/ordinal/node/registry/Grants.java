@@ -7,6 +7,7 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.node.folder.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The access rules of machines and profiles. Every change is safe to repeat. */
 public record Grants(OrdinalClient client) {
@@ -33,12 +34,11 @@ public record Grants(OrdinalClient client) {
   }
 
   /** Takes all roles from these identities, also those that were given by hand. */
-  public void revoke(String... identities) {
+  public void revoke(Predicate<String> identities) {
     List<AccessRule> held =
         client.access().rules().rules().stream()
             .filter(rule ->
-                rule instanceof AccessRule.Member member
-                    && List.of(identities).contains(member.identity()))
+                rule instanceof AccessRule.Member member && identities.test(member.identity()))
             .toList();
     if (!held.isEmpty()) {
       var _ = client.access().force(List.of(), held);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ public record Machines(OrdinalClient client) {
   /** The node number of the server that made the cluster. */
   public static final int FOUNDER = 1;
 
-  private static final int SERVERS_MAX = 16;
+  static final int SERVERS_MAX = 16;
   private static final int WORKERS_MAX = 5_000;
   private static final Rows<Machine> SERVERS = new Rows<>("server", Machine.class);
   private static final Rows<Machine> WORKERS = new Rows<>("worker", Machine.class);
@@ -33,6 +34,10 @@ public record Machines(OrdinalClient client) {
   /** The servers, then the workers. */
   public static List<Machine> all(ReadView view) {
     return Stream.concat(SERVERS.all(view).stream(), WORKERS.all(view).stream()).toList();
+  }
+
+  public static List<Machine> servers(ReadView view) {
+    return SERVERS.all(view);
   }
 
   public static Optional<Machine> named(ReadView view, String name) {
@@ -73,6 +78,11 @@ public record Machines(OrdinalClient client) {
    * the same machine.
    */
   public Machine add(Machine wanted) {
+    return add(wanted, _ -> {});
+  }
+
+  /** The same. {@code admission} runs in its transaction, unless this is a repeat. */
+  Machine add(Machine wanted, Consumer<TransactionView> admission) {
     // A count inside the transaction would make all concurrent joins conflict.
     long others =
         rows(wanted).all(client.snapshot()).stream()
@@ -86,7 +96,10 @@ public record Machines(OrdinalClient client) {
         .transact(view ->
             named(view, wanted.name())
                 .map(known -> repeated(known, wanted))
-                .orElseGet(() -> insert(view, wanted)))
+                .orElseGet(() -> {
+                  admission.accept(view);
+                  return insert(view, wanted);
+                }))
         .orThrow();
   }
 
@@ -152,11 +165,39 @@ public record Machines(OrdinalClient client) {
         client,
         view -> {
           if (present(view, machine).isPresent()) {
-            Upgrades.forget(view, machine.name());
-            rows(machine).delete(view, machine.name());
             surplus.forEach(each -> each.delete(view));
-            new Tombstone(machine, now).put(view);
+            bury(view, machine, now);
           }
+        });
+  }
+
+  private static void bury(TransactionView view, Machine machine, Instant now) {
+    Upgrades.forget(view, machine.name());
+    KeyRevisions.forget(view, machine.name());
+    Administrators.forget(view, machine.name());
+    rows(machine).delete(view, machine.name());
+    new Tombstone(machine, now).put(view);
+  }
+
+  /**
+   * Lists the server of a restored store. It takes its name and its node number from any machine of
+   * the backup.
+   */
+  public void adopt(Machine server, Instant now) {
+    Rows.update(
+        client,
+        view -> {
+          Optional<Machine> namesake =
+              named(view, server.name()).filter(known -> !known.id().equals(server.id()));
+          int unused = LAST.get(view, REPLICA).orElse(FOUNDER) + 1;
+          for (Machine lost : SERVERS.all(view)) {
+            if (lost.replica() == server.replica() && !lost.name().equals(server.name())) {
+              SERVERS.put(view, lost.name(), lost.withReplica(unused));
+            }
+          }
+          namesake.ifPresent(lost -> bury(view, lost, now));
+          LAST.put(view, REPLICA, unused);
+          SERVERS.put(view, server.name(), server);
         });
   }
 

@@ -4,12 +4,14 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** The people and pipelines that have a certificate and an access key of this cluster. */
 public record Profiles(OrdinalClient client) {
@@ -21,8 +23,15 @@ public record Profiles(OrdinalClient client) {
    *
    * @param salt gives a later profile of this name another access key
    * @param expiry when the last of its certificates ends
+   * @param keys the ID of the cluster's keys that it was made with; empty: the first ones
    */
-  public record Entry(String name, String salt, Instant expiry, boolean revoked) {
+  public record Entry(
+      String name, String salt, Instant expiry, boolean revoked, Optional<String> keys) {
+    /** Whether it works when only {@code left} are left. */
+    public boolean isOf(KeyBundle.Keys left) {
+      return keys.orElse("").equals(left.id());
+    }
+
     public boolean isValid(Instant now) {
       return !revoked && now.isBefore(expiry);
     }
@@ -33,21 +42,26 @@ public record Profiles(OrdinalClient client) {
   }
 
   /** Adds a profile, or extends one. It forgets those that are both revoked and expired. */
-  public Entry create(String name, Instant now, Duration life) {
+  public Entry create(String name, String keys, Instant now, Duration life) {
     NodeSettings.requireName(name);
     if (MachineIdentity.isReserved(name)) {
       throw new IllegalArgumentException(
           "names such as '%s' belong to machines; choose another first word".formatted(name));
     }
     Entry fresh =
-        new Entry(name, ClusterKey.random(), now.plus(life).truncatedTo(ChronoUnit.SECONDS), false);
+        new Entry(
+            name,
+            ClusterKey.random(),
+            now.plus(life).truncatedTo(ChronoUnit.SECONDS),
+            false,
+            Optional.of(keys));
     return client
         .transact(view -> {
           makeRoom(view, name, now);
           Entry next =
               ROWS.get(view, name)
                   .filter(known -> now.isBefore(known.expiry()))
-                  .map(known -> extended(known, fresh.expiry()))
+                  .map(known -> extended(known, fresh))
                   .orElse(fresh);
           ROWS.put(view, name, next);
           return next;
@@ -66,7 +80,7 @@ public record Profiles(OrdinalClient client) {
     ended.forEach(each -> ROWS.delete(view, each.name()));
   }
 
-  private static Entry extended(Entry known, Instant expiry) {
+  private static Entry extended(Entry known, Entry fresh) {
     if (known.revoked()) {
       throw EcsException.client(
           "profile %s was revoked, and its certificate would get the new rights until %s;"
@@ -74,7 +88,11 @@ public record Profiles(OrdinalClient client) {
           known.name(), known.expiry());
     }
     return new Entry(
-        known.name(), known.salt(), Collections.max(List.of(known.expiry(), expiry)), false);
+        known.name(),
+        known.salt(),
+        Collections.max(List.of(known.expiry(), fresh.expiry())),
+        false,
+        fresh.keys());
   }
 
   /** Ends the access key, and takes all roles from the identity. */
@@ -84,13 +102,18 @@ public record Profiles(OrdinalClient client) {
             .orElseThrow(() ->
                 EcsException.client(
                     "there is no profile '%s'; see 'ordinal node profile list'", name));
-    new Grants(client).revoke(name);
+    new Grants(client).revoke(name::equals);
     Rows.update(
         client,
         view ->
             ROWS.put(
                 view,
                 name,
-                new Entry(name, known.salt(), ROWS.get(view, name).orElse(known).expiry(), true)));
+                new Entry(
+                    name,
+                    known.salt(),
+                    ROWS.get(view, name).orElse(known).expiry(),
+                    true,
+                    known.keys())));
   }
 }

@@ -1,24 +1,47 @@
 package dev.ordinal.node.registry;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.ReadView;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.folder.Role;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /** Makes, checks and revokes tokens. A token is valid only while it has its row. */
 public record Tokens(OrdinalClient client, ClusterKey key) {
   private static final int COUNT_MAX = 1_000;
   private static final Rows<Entry> ROWS = new Rows<>("token", Entry.class);
 
-  /** A token without its secret. Agents that join with it serve {@code cluster}. */
-  public record Entry(String id, Role role, String cluster, Instant expiry) {}
+  /** A server of 0.4.0 would ignore a limit, so it must not find such a token. */
+  private static final String LIMITED = ".limited";
+
+  /**
+   * What a token allows. Its agents serve {@code cluster}. Without {@code uses}, any number of
+   * machines can join.
+   */
+  public record Terms(Role role, String cluster, Duration life, Optional<Integer> uses) {}
+
+  /** A token without its secret. */
+  public record Entry(
+      String id, Role role, String cluster, Instant expiry, Optional<Integer> usesLeft) {
+    private String row() {
+      return usesLeft.isPresent() ? id + LIMITED : id;
+    }
+
+    private boolean hasUseLeft() {
+      return usesLeft.orElse(1) > 0;
+    }
+  }
 
   /** Makes a token, and forgets those that have expired. */
-  public JoinToken create(Role role, String cluster, String pin, Instant now, Duration life) {
-    JoinToken token = key.newToken(role, now.plus(life).truncatedTo(ChronoUnit.SECONDS), pin);
+  public JoinToken create(Terms terms, String pin, Instant now) {
+    JoinToken token =
+        key.newToken(terms.role(), now.plus(terms.life()).truncatedTo(ChronoUnit.SECONDS), pin);
+    Entry entry =
+        new Entry(token.id(), terms.role(), terms.cluster(), token.expiry(), terms.uses());
     Rows.update(
         client,
         view -> {
@@ -29,15 +52,15 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
                 "there are %d tokens already; revoke some, or use one for many machines",
                 COUNT_MAX);
           }
-          expired.forEach(each -> ROWS.delete(view, each.id()));
-          ROWS.put(view, token.id(), new Entry(token.id(), role, cluster, token.expiry()));
+          expired.forEach(each -> ROWS.delete(view, each.row()));
+          ROWS.put(view, entry.row(), entry);
         });
     return token;
   }
 
   public List<Entry> valid(Instant now) {
     return ROWS.all(client.snapshot()).stream()
-        .filter(each -> now.isBefore(each.expiry()))
+        .filter(each -> now.isBefore(each.expiry()) && each.hasUseLeft())
         .toList();
   }
 
@@ -45,12 +68,48 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
     Rows.update(
         client,
         view -> {
-          if (ROWS.get(view, id).isEmpty()) {
-            throw EcsException.client(
-                "no token has this ID; 'ordinal node token list' shows the valid ones");
-          }
-          ROWS.delete(view, id);
+          Entry known =
+              find(view, id)
+                  .orElseThrow(() ->
+                      EcsException.client(
+                          "no token has this ID; 'ordinal node token list' shows the valid ones"));
+          ROWS.delete(view, known.row());
         });
+  }
+
+  public void revokeAll() {
+    Rows.update(client, view -> ROWS.all(view).forEach(each -> ROWS.delete(view, each.row())));
+  }
+
+  private static Optional<Entry> find(ReadView view, String id) {
+    return ROWS.get(view, id).or(() -> ROWS.get(view, id + LIMITED));
+  }
+
+  /** Adds a machine for one use of a {@link #check checked} token. A repeated join takes none. */
+  public Machine admit(JoinToken token, Machine wanted) {
+    return new Machines(client)
+        .add(
+            wanted,
+            view -> {
+              Entry known =
+                  find(view, token.id())
+                      .orElseThrow(() -> refusal(token, "was revoked", token.role()));
+              if (!known.hasUseLeft()) {
+                throw refusal(token, "is used up", token.role());
+              }
+              known
+                  .usesLeft()
+                  .ifPresent(left ->
+                      ROWS.put(
+                          view,
+                          known.row(),
+                          new Entry(
+                              known.id(),
+                              known.role(),
+                              known.cluster(),
+                              known.expiry(),
+                              Optional.of(left - 1))));
+            });
   }
 
   /**
@@ -66,7 +125,7 @@ public record Tokens(OrdinalClient client, ClusterKey key) {
     } else if (token.role() != role) {
       throw refusal(token, "is for a %s, and makes no %s".formatted(token.role(), role), role);
     }
-    return ROWS.get(client.snapshot(), token.id())
+    return find(client.snapshot(), token.id())
         .orElseThrow(() -> refusal(token, "was revoked", role));
   }
 

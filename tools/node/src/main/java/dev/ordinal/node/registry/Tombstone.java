@@ -2,6 +2,8 @@ package dev.ordinal.node.registry;
 
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.TransactionView;
+import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.Role;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,9 +17,23 @@ public record Tombstone(Machine machine, Instant removedAt) {
   /** Finds that of the machine whose agent has this {@code secret}. */
   public static Optional<Tombstone> find(
       ReadView view, ClusterKey key, String name, String secret) {
-    return ROWS.under(view, name + "/").stream()
+    return named(view, name).stream()
         .filter(each -> key.identifies(each.machine(), secret))
         .findAny();
+  }
+
+  static List<Tombstone> named(ReadView view, String name) {
+    return ROWS.under(view, name + "/");
+  }
+
+  /** Where the servers were that were removed last. */
+  public static List<Endpoints> lastServers(ReadView view, Instant since) {
+    return ROWS.all(view).stream()
+        .filter(each -> each.machine().role() == Role.SERVER && each.removedAt().isAfter(since))
+        .sorted(Comparator.comparing(Tombstone::removedAt).reversed())
+        .limit(Machines.SERVERS_MAX)
+        .map(each -> each.machine().endpoints())
+        .toList();
   }
 
   /** The oldest ones, which must go before another is added. */

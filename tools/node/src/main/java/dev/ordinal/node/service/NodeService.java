@@ -41,6 +41,13 @@ public final class NodeService {
     return !files.holders().all().isEmpty();
   }
 
+  /** Makes systemd run the node without root, until it gets an agent. */
+  public void dropRoot() throws IOException {
+    if (unit.manages(dir)) {
+      unit.dropRoot(launcher.get());
+    }
+  }
+
   /** Starts the node unless it runs, and returns a sentence that says how it runs. */
   public String start() throws IOException, InterruptedException {
     requireNotRemoved();
@@ -53,6 +60,9 @@ public final class NodeService {
     }
     String how;
     if (unit.manages(dir)) {
+      if (!unit.runsAsRoot() && new NodeFolder(dir).settings().agent()) {
+        unit.regainRoot(dir);
+      }
       unit.enable(launcher.get());
       how = "The node runs as %s, also after a reboot.".formatted(SystemdUnit.NAME);
     } else {
@@ -151,6 +161,7 @@ public final class NodeService {
     stop();
     if (unit.manages(dir)) {
       unit.disable();
+      unit.regainRoot(dir);
     }
   }
 

@@ -45,6 +45,22 @@ final class SystemdUnit {
     call("enable", "--now", NAME);
   }
 
+  boolean runsAsRoot() {
+    return !new ServiceUser(root).isAdopted();
+  }
+
+  void dropRoot(Launcher launcher) throws IOException {
+    new ServiceUser(root).adopt(launcher);
+    call("daemon-reload");
+  }
+
+  void regainRoot(Path dir) throws IOException {
+    if (!runsAsRoot()) {
+      new ServiceUser(root).abandon(dir);
+      call("daemon-reload");
+    }
+  }
+
   void stop() throws IOException {
     if (Files.exists(packaged()) || Files.exists(installed())) {
       call("stop", NAME);

@@ -1,20 +1,28 @@
 package dev.ordinal.node.verb;
 
 import dev.ordinal.manager.program.RealmOptions;
+import dev.ordinal.node.backup.ClusterRestore;
 import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The verb {@code node init}. */
 @Command(
@@ -58,28 +66,80 @@ public final class InitVerb implements Callable<Integer> {
       description = "The profile of all replicas, as in 'ordinal format'. Default: small.")
   private Profile profile = Profile.SMALL;
 
+  @Option(names = "--no-tokens", description = "Make and print no tokens.")
+  private boolean omitsTokens;
+
+  @Option(
+      names = "--restore",
+      paramLabel = "DEST",
+      description =
+          "Rebuild a lost cluster from the destination of 'node backup set'. It prints no tokens.")
+  private @Nullable String source;
+
+  @Option(
+      names = "--to",
+      paramLabel = "MOMENT",
+      converter = MomentArgument.Converter.class,
+      description = "With --restore: " + MomentArgument.FORMS + ". Default: latest.")
+  private @Nullable MomentArgument moment;
+
+  @Mixin private BackupOptions backup = new BackupOptions();
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Parameters(paramLabel = "AGENT-OPTION", description = "Options of the agent, such as --docker.")
   private List<String> agentOptions = List.of();
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    machine
-        .setup(Role.SERVER, address, false, agentOptions)
-        .init(cluster, realm.realm(), certificateLife, profile);
+    if (source != null) {
+      restore(source);
+    } else if (moment != null || backup.isGiven()) {
+      throw new IllegalArgumentException("--to, --passphrase-file and --s3-* need --restore");
+    } else {
+      machine
+          .setup(Role.SERVER, address, false, agentOptions)
+          .init(cluster, realm.realm(), certificateLife, profile);
+    }
     if (!machine.start()) {
       return 0;
     }
-    try (ServerAccess server = new ServerAccess(machine.folder())) {
-      for (Role role : Role.values()) {
-        Invitation invitation =
-            Invitation.create(server, role, cluster, Invitation.usualLife(role));
-        System.out.printf("%n%s%n", invitation.text());
-      }
+    if (source != null) {
+      System.out.printf(
+          "%nRun this on each worker:%n  ordinal node reconnect %s%n",
+          ProfileFolder.quoted(machine.folder().settings().endpoints().address(Port.JOIN)));
+    } else if (!omitsTokens) {
+      invite();
     }
     Path script = new ProfileFolder(machine.folder().admin()).script();
     System.out.printf(
         "%nTo use ordinal and aws as the administrator:%n  . %s%n",
         ProfileFolder.quoted(script.toString()));
     return 0;
+  }
+
+  private void restore(String from) throws IOException, InterruptedException {
+    for (String option :
+        List.of("--cluster", "--region", "--account", "--certificate-life", "--store-profile")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new IllegalArgumentException("the backup sets %s; leave it out".formatted(option));
+      }
+    }
+    ClusterRestore saved =
+        new ClusterRestore(
+            backup.portable(from),
+            backup.passphrase(),
+            Objects.requireNonNullElse(moment, new MomentArgument.Latest()),
+            System.out::println);
+    machine.setup(Role.SERVER, address, false, agentOptions).restore(saved);
+  }
+
+  private void invite() {
+    try (ServerAccess server = new ServerAccess(machine.folder())) {
+      for (Role role : Role.values()) {
+        Invitation invitation =
+            Invitation.create(server, role, cluster, Invitation.usualLife(role), Optional.empty());
+        System.out.printf("%n%s%n", invitation.text());
+      }
+    }
   }
 }

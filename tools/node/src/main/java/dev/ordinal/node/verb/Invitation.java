@@ -8,9 +8,11 @@ import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Tokens;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** A new token, and the join ports that take it. */
 record Invitation(JoinToken token, List<String> servers) {
@@ -19,12 +21,13 @@ record Invitation(JoinToken token, List<String> servers) {
     return role == Role.SERVER ? Duration.ofHours(1) : Duration.ofDays(1);
   }
 
-  static Invitation create(ServerAccess server, Role role, String cluster, Duration life) {
+  static Invitation create(
+      ServerAccess server, Role role, String cluster, Duration life, Optional<Integer> uses) {
     NodeSettings.requireCluster(cluster);
     String active = new SnapshotCatalog(server.client().snapshot()).activeCluster(cluster);
     String pin = JoinToken.pinOf(Pem.read(server.folder().authority()));
     return new Invitation(
-        server.tokens().create(role, active, pin, Instant.now(), life),
+        server.tokens().create(new Tokens.Terms(role, active, life, uses), pin, Instant.now()),
         server.folder().servers().stream().map(each -> each.address(Port.JOIN)).toList());
   }
 

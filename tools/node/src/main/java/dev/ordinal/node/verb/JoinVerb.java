@@ -61,7 +61,7 @@ public final class JoinVerb implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     JoinToken parsed = JoinToken.parse(token);
-    List<Endpoints> asked = Stream.of(servers.split(",", -1)).map(JoinVerb::server).toList();
+    List<Endpoints> asked = servers(servers);
     machine
         .setup(
             isServer ? Role.SERVER : Role.WORKER,
@@ -71,6 +71,10 @@ public final class JoinVerb implements Callable<Integer> {
         .join(asked.stream().map(each -> each.address(Port.JOIN)).toList(), parsed);
     boolean _ = machine.start();
     return 0;
+  }
+
+  static List<Endpoints> servers(String text) {
+    return Stream.of(text.split(",", -1)).map(JoinVerb::server).toList();
   }
 
   private static Endpoints server(String text) {

@@ -94,9 +94,12 @@ final class MachineOptions {
     Networking networking = network.over(Networking.PLAIN, followsRoute);
     Endpoints endpoints =
         new Endpoints(address, Maps.transformValues(ports, MachineOptions::number));
-    return new Setup(
-        folder(),
-        new Applicant(name(), role, endpoints, networking, runsTasks, agentOptions, replica));
+    Applicant applicant =
+        new Applicant(name(), role, endpoints, networking, runsTasks, agentOptions, replica);
+    if (!runsTasks && !folder().isSetUp()) {
+      new NodeService(folder().dir()).dropRoot();
+    }
+    return new Setup(folder(), applicant);
   }
 
   private static int number(String port) {
@@ -144,14 +147,16 @@ final class MachineOptions {
       Waiting.untilDone(
           timeout,
           "see 'ordinal node status' and 'ordinal node list'",
-          () -> new Messages.Progress(hasJoined(access.client(), server), ""));
+          () -> new Messages.Progress(hasJoined(access, server), ""));
     }
   }
 
   /** Until the third server votes, the loss of the first would stop the cluster. */
-  private static boolean hasJoined(OrdinalClient client, String server) {
+  private static boolean hasJoined(ServerAccess access, String server) {
+    OrdinalClient client = access.client();
     Snapshot view = client.snapshot();
     return Machines.named(view, server).filter(known -> !known.joining()).isPresent()
+        && !Machines.predate(view, access.history())
         && Voters.areSettled(client.membership().list().members(), Machines.replicas(view));
   }
 }

@@ -1,14 +1,22 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeDirOption;
+import dev.ordinal.node.folder.PrivateFiles;
+import dev.ordinal.node.registry.Administrators;
+import dev.ordinal.node.registry.Machine;
+import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Profiles;
+import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.terminal.Table;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,6 +29,8 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND",
     description = "Manages the credentials of people and pipelines. Run it on a server.")
 public final class ProfileVerbs {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
@@ -50,7 +60,9 @@ public final class ProfileVerbs {
       throw new IllegalArgumentException(out + " exists; name a new folder with --out");
     }
     try (ServerAccess server = new ServerAccess(dir.folder())) {
-      Profiles.Entry profile = new Profiles(server.client()).create(name, Instant.now(), life);
+      Profiles.Entry profile =
+          new Profiles(server.client())
+              .create(name, server.folder().bundle().read().newest().id(), Instant.now(), life);
       ProfileFolder target = new ProfileFolder(out);
       server.credentials().writeProfile(profile, target);
       System.out.printf(
@@ -68,9 +80,11 @@ public final class ProfileVerbs {
   void list(@Mixin NodeDirOption dir) {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
       Table table = new Table("NAME", "STATE", "EXPIRES");
+      KeyBundle.Keys newest = server.folder().bundle().read().newest();
       for (Profiles.Entry each : Profiles.all(server.client().snapshot())) {
+        String valid = each.isOf(newest) ? "valid" : "outdated";
         String ended = each.revoked() ? "revoked" : "expired";
-        table.row(each.name(), each.isValid(Instant.now()) ? "valid" : ended, each.expiry());
+        table.row(each.name(), each.isValid(Instant.now()) ? valid : ended, each.expiry());
       }
       System.out.println(table.text());
     }
@@ -79,13 +93,46 @@ public final class ProfileVerbs {
   @Command(
       name = "revoke",
       mixinStandardHelpOptions = true,
-      description = "Ends a profile's access key, and takes all its roles.")
+      description =
+          "Ends a profile's access key, and takes all its roles. A server replaces its profile admin-NAME.")
   void revoke(
       @Mixin NodeDirOption dir,
-      @Parameters(paramLabel = "NAME", description = "The profile.") String name) {
+      @Parameters(paramLabel = "NAME", description = "The profile.") String name)
+      throws InterruptedException {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
-      new Profiles(server.client()).revoke(name);
+      Optional<String> owner =
+          Machines.servers(server.client().snapshot()).stream()
+              .map(Machine::name)
+              .filter(each -> Administrators.isOf(each, name))
+              .findAny();
+      if (owner.isPresent()) {
+        replaceAdministrator(server, owner.get());
+      } else {
+        new Profiles(server.client()).revoke(name);
+      }
       System.out.println("revoked profile " + name);
     }
+  }
+
+  /** A server of 0.4.0 would lose its administrator, and could no longer remove a machine. */
+  private static void replaceAdministrator(ServerAccess server, String owner)
+      throws InterruptedException {
+    Waiting.untilDone(
+        PATIENCE,
+        "upgrade " + owner + " first",
+        () ->
+            new Messages.Progress(
+                Upgrades.versions(server.client().snapshot()).containsKey(owner), ""));
+    String identity = new Administrators(server.client()).replace(owner);
+    if (owner.equals(server.settings().name())) {
+      Path script = new ProfileFolder(server.folder().admin()).script();
+      Waiting.untilDone(
+          PATIENCE,
+          "the profile is revoked; 'ordinal node start' writes the new one",
+          () -> new Messages.Progress(PrivateFiles.read(script).contains(identity), ""));
+    }
+    System.out.printf(
+        "The administrator of %s is now %s. Shells there must read admin/env again.%n",
+        owner, identity);
   }
 }

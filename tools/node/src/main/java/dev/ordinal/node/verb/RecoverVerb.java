@@ -4,6 +4,7 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.enrol.Survivors;
 import dev.ordinal.node.folder.FolderChange;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
@@ -35,6 +36,9 @@ public final class RecoverVerb implements Callable<Integer> {
   @Option(names = "--accept-loss", description = "Recover, and accept that commits may be lost.")
   private boolean acceptsLoss;
 
+  @Option(names = "--force", description = "Go on although the machines of most servers are up.")
+  private boolean force;
+
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
@@ -47,6 +51,9 @@ public final class RecoverVerb implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     NodeFolder folder = dir.folder();
     requireLostCluster(folder);
+    if (!force) {
+      new Survivors(folder).requireMinority();
+    }
     NodeService service = new NodeService(folder.dir());
     try (FolderChange _ = FolderChange.begin(folder)) {
       service.stop();

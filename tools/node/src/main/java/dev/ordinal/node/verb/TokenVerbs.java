@@ -5,9 +5,11 @@ import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
 import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,34 +29,48 @@ public final class TokenVerbs {
       description = "Makes a token, and prints the command that joins with it.")
   void create(
       @Mixin NodeDirOption dir,
-      @Option(
-              names = "--role",
-              paramLabel = "server|worker",
-              defaultValue = "worker",
-              description = "What it makes of a machine (default: ${DEFAULT-VALUE}).")
-          Role role,
-      @Option(
-              names = "--ttl",
-              paramLabel = "TIME",
-              converter = Lifetime.class,
-              description = "How long it is valid. Default: 1h for a server, 24h for a worker.")
-          @Nullable Duration life,
-      @Option(
-              names = "--cluster",
-              paramLabel = "NAME",
-              description =
-                  "The ECS cluster of the machines' agents. Default: that of this server.")
-          @Nullable String cluster,
+      @Mixin TermOptions terms,
       @Option(names = "--quiet", description = "Print only the token.") boolean quiet) {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
       Invitation invitation =
           Invitation.create(
               server,
-              role,
-              Objects.requireNonNullElse(cluster, server.settings().cluster()),
-              Objects.requireNonNullElse(life, Invitation.usualLife(role)));
+              terms.role,
+              Objects.requireNonNullElse(terms.cluster, server.settings().cluster()),
+              Objects.requireNonNullElse(terms.life, Invitation.usualLife(terms.role)),
+              Optional.ofNullable(terms.uses));
       System.out.println(quiet ? invitation.token().text() : invitation.text());
     }
+  }
+
+  /** What a new token allows: a picocli mixin. */
+  static final class TermOptions {
+    @Option(
+        names = "--role",
+        paramLabel = "server|worker",
+        defaultValue = "worker",
+        description = "What it makes of a machine (default: ${DEFAULT-VALUE}).")
+    private Role role = Role.WORKER;
+
+    @Option(
+        names = "--ttl",
+        paramLabel = "TIME",
+        converter = Lifetime.class,
+        description = "How long it is valid. Default: 1h for a server, 24h for a worker.")
+    private @Nullable Duration life;
+
+    @Option(
+        names = "--cluster",
+        paramLabel = "NAME",
+        description = "The ECS cluster of the machines' agents. Default: that of this server.")
+    private @Nullable String cluster;
+
+    @Within(min = 1, max = 5_000)
+    @Option(
+        names = "--uses",
+        paramLabel = "N",
+        description = "How many machines can join with it. Default: any number.")
+    private @Nullable Integer uses;
   }
 
   @Command(
@@ -63,11 +79,17 @@ public final class TokenVerbs {
       description = "Lists the valid tokens, without their secrets.")
   void list(@Mixin NodeDirOption dir) {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
-      Table table = new Table("ID", "ROLE", "CLUSTER", "EXPIRES");
+      Table table = new Table("ID", "ROLE", "CLUSTER", "EXPIRES", "USES LEFT");
       server
           .tokens()
           .valid(Instant.now())
-          .forEach(each -> table.row(each.id(), each.role(), each.cluster(), each.expiry()));
+          .forEach(each ->
+              table.row(
+                  each.id(),
+                  each.role(),
+                  each.cluster(),
+                  each.expiry(),
+                  each.usesLeft().map(Object::toString).orElse("-")));
       System.out.println(table.text());
     }
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.enrol.Messages;
@@ -25,7 +26,9 @@ final class Waiting {
       Messages.Progress progress = attempt(step);
       if (!progress.text().equals(printed)) {
         printed = progress.text();
-        System.out.println(Printable.line(printed));
+        if (!printed.isEmpty()) {
+          System.out.println(Printable.line(printed));
+        }
       }
       if (progress.done()) {
         return;
@@ -40,6 +43,12 @@ final class Waiting {
       return step.run();
     } catch (EcsException failure) {
       if (!failure.isOfTheService()) {
+        throw failure;
+      }
+      return new Messages.Progress(false, Complaint.words(failure));
+    } catch (OrdinalException failure) {
+      if (failure.kind() != OrdinalException.Kind.UNAVAILABLE
+          && failure.kind() != OrdinalException.Kind.TIMED_OUT) {
         throw failure;
       }
       return new Messages.Progress(false, Complaint.words(failure));

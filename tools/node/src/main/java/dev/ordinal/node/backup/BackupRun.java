@@ -1,0 +1,176 @@
+package dev.ordinal.node.backup;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.archive.BaseManifest;
+import dev.ordinal.backup.archive.Pruning;
+import dev.ordinal.backup.catalog.JournalHead;
+import dev.ordinal.backup.destination.Destination;
+import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.format.BackupKey;
+import dev.ordinal.backup.save.FollowPolicy;
+import dev.ordinal.backup.save.FollowReport;
+import dev.ordinal.backup.save.FollowingBackup;
+import dev.ordinal.backup.save.SourceStore;
+import dev.ordinal.client.ClientBuilder;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.node.folder.BackupPlan;
+import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.Port;
+import dev.ordinal.node.registry.BackupTurn;
+import dev.ordinal.terminal.Complaint;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One run of the following backup, on a thread of its own. */
+final class BackupRun implements FollowReport {
+  private static final Logger LOG = LoggerFactory.getLogger(BackupRun.class);
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(3);
+
+  /** After failing for this long, it lets another server try. */
+  private static final Duration FAILING_MAX = Duration.ofMinutes(2);
+
+  private final NodeFolder folder;
+  private final UUID history;
+  private final SavedCluster saved;
+  private final Thread thread;
+
+  /** Completes with whether the backup ends for good. */
+  private final CompletableFuture<Boolean> stop = new CompletableFuture<>();
+
+  private volatile Optional<Instant> reached;
+  private volatile Optional<String> problem = Optional.empty();
+  private volatile long progressNanos = System.nanoTime();
+
+  BackupRun(NodeFolder folder, UUID history, SavedCluster saved, Optional<Instant> reached) {
+    this.folder = folder;
+    this.history = history;
+    this.saved = saved;
+    this.reached = reached;
+    this.thread = Thread.ofPlatform().daemon().name("node-backup").start(this::run);
+  }
+
+  private void run() {
+    try {
+      saveKeys();
+      follow(saved.plan());
+    } catch (RuntimeException failure) {
+      retrying(Complaint.words(failure));
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void saveKeys() {
+    try (BackupRepository repository = new BackupRepository(saved.plan().destination())) {
+      if (!repository.hasKeys()) {
+        throw BackupException.Kind.UNAVAILABLE.of(
+            "%s has no backup; mount it, or repeat 'ordinal node backup set'",
+            saved.plan().destination());
+      }
+      repository.save(history, saved);
+      repository.prune(history, saved.keys());
+    }
+  }
+
+  private void follow(BackupPlan plan) throws InterruptedException {
+    ClientBuilder client =
+        OrdinalClient.builder(
+                folder.servers().stream().map(each -> each.address(Port.CLIENTS)).toList())
+            .tls(TlsSettings.of(folder.certificate()));
+    try (SourceStore store = new SourceStore(client, PATIENCE);
+        Destination destination = plan.destination().resolve(history.toString()).open()) {
+      Archive archive = Archive.openFor(destination, BackupKey.of(plan.key()), store.history());
+      FollowingBackup backup =
+          new FollowingBackup(
+              store, archive, new FollowPolicy(DAY, Optional.of(plan.keep()), DAY), this);
+      var _ = stop.thenRun(backup::stop);
+      long _ = backup.run();
+      if (stop.getNow(false)) {
+        backup.release();
+      }
+    }
+  }
+
+  SavedCluster cluster() {
+    return saved;
+  }
+
+  BackupTurn.Progress report(String server, String archive) {
+    return new BackupTurn.Progress(server, archive, reached, problem);
+  }
+
+  boolean hasFailed() {
+    return !thread.isAlive()
+        || (problem.isPresent() && System.nanoTime() - progressNanos > FAILING_MAX.toNanos());
+  }
+
+  /** Unless it ends {@code forGood}, the store keeps later changes for the next run. */
+  void stop(boolean forGood) {
+    stop.complete(forGood);
+    Uninterruptibles.joinUninterruptibly(thread, forGood ? PATIENCE : STOP_PATIENCE);
+    thread.interrupt();
+  }
+
+  @Override
+  public void following(long order) {
+    LOG.atInfo().addKeyValue("order", order).log("the backup follows the journal");
+  }
+
+  @Override
+  public void reached(JournalHead head) {
+    reached =
+        Optional.of(head.timeMillis()).filter(millis -> millis > 0).map(Instant::ofEpochMilli);
+    problem = Optional.empty();
+    progressNanos = System.nanoTime();
+  }
+
+  @Override
+  public void saved(BaseManifest base) {
+    LOG.atInfo().addKeyValue("rows", base.rows()).log("the backup has a new base");
+  }
+
+  @Override
+  public void pruned(Pruning pruning) {
+    LOG.atDebug().log("the backup is pruned");
+  }
+
+  @Override
+  public void measured(long objects, long bytes, int problems) {
+    LOG.atDebug()
+        .addKeyValue("bytes", bytes)
+        .addKeyValue("problems", problems)
+        .log("inspected the backup");
+  }
+
+  @Override
+  public void warn(String message) {
+    LOG.atWarn().log("the backup: {}", message);
+  }
+
+  @Override
+  public void retrying(String message) {
+    if (!problem.equals(Optional.of(message))) {
+      problem = Optional.of(message);
+      warn(message);
+    }
+  }
+
+  @Override
+  public void gap(String message) {
+    warn(message);
+  }
+
+  @Override
+  public void progress(String text) {
+    progressNanos = System.nanoTime();
+  }
+}
