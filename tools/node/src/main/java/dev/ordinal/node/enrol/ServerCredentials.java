@@ -115,9 +115,8 @@ public final class ServerCredentials {
       var all = Pem.read(file).certificates();
       var own = all.getFirst();
       var signer =
-          new Pem(folder.authority(), keys.inUse().authority().certificate())
-              .certificates()
-              .getFirst();
+          new Pem(folder.authority(), keys.authorities())
+              .certificateOf(new Pem(folder.authorityKey(), keys.inUse().authority().key()));
       return !own.getSubjectX500Principal().getName().equals("CN=" + name)
           || !own.getIssuerX500Principal().equals(signer.getSubjectX500Principal())
           || !all.subList(1, all.size())

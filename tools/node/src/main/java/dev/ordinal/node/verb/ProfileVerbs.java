@@ -31,6 +31,9 @@ import picocli.CommandLine.Parameters;
 public final class ProfileVerbs {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  /** Managers read keys and rules once a second. */
+  private static final Duration MANAGERS_LAG = Duration.ofSeconds(1);
+
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
@@ -110,6 +113,7 @@ public final class ProfileVerbs {
       } else {
         new Profiles(server.client()).revoke(name);
       }
+      Thread.sleep(MANAGERS_LAG);
       System.out.println("revoked profile " + name);
     }
   }
