@@ -88,3 +88,19 @@ tests:
         eval_time: 35m
         exp_samples:
           - {labels: '{cluster="bad"}', value: 11}
+  - name: nodes
+    interval: 5m
+    input_series:
+      - {series: 'ordinal_node_authority_remaining_seconds{job="bad"}', values: 2500000+0x300}
+      - {series: 'ordinal_node_authority_remaining_seconds{job="good"}', values: 2700000+0x300}
+      - {series: 'ordinal_node_profile_remaining_seconds{job="bad"}', values: 2500000+0x300}
+      - {series: 'ordinal_node_profile_remaining_seconds{job="good"}', values: 2700000+0x300}
+      - {series: 'ordinal_node_rotating{job="bad"}', values: 1+0x300}
+      - {series: 'ordinal_node_rotating{job="good"}', values: 0+0x300}
+      - {series: 'ordinal_node_backup_age_seconds{job="bad"}', values: 400+0x300}
+      - {series: 'ordinal_node_backup_age_seconds{job="good"}', values: 20+0x300}
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertstate="firing",job=~"bad|good"})
+        eval_time: 25h
+        exp_samples:
+          - {labels: '{job="bad"}', value: 4}

@@ -77,7 +77,7 @@ groups:
           summary: "A log write takes {{ $value | humanizeDuration }} on {{ $labels.instance }}, which slows commits."
           manual: troubleshooting.md#commits-are-slow
       - alert: OrdinalCertificateExpires
-        expr: ordinal_certificate_remaining_seconds < 14 * 86400
+        expr: ordinal_certificate_remaining_seconds < 30 * 86400
         labels: {severity: warning}
         annotations:
           summary: "The certificate for {{ $labels.use }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
@@ -189,3 +189,32 @@ groups:
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} runs tasks that the store does not know."
           manual: ../containers/instance-health.md
+  # For the join ports of the servers of "ordinal node".
+  - name: ordinal-nodes
+    rules:
+      - alert: OrdinalAuthorityExpires
+        expr: min by (job) (ordinal_node_authority_remaining_seconds) < 30 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster's authority expires in {{ $value | humanizeDuration }}."
+          manual: keys.md
+      - alert: OrdinalProfileExpires
+        expr: min by (job) (ordinal_node_profile_remaining_seconds) < 30 * 86400
+        labels: {severity: warning}
+        annotations:
+          summary: "A profile expires in {{ $value | humanizeDuration }}. 'ordinal node profile list' names it."
+          manual: machines.md#profiles-for-people-and-pipelines
+      - alert: OrdinalRotationIsUnfinished
+        expr: max by (job) (ordinal_node_rotating) > 0
+        for: 1d
+        labels: {severity: warning}
+        annotations:
+          summary: "A rotation has not ended, so the old keys still work."
+          manual: keys.md
+      - alert: OrdinalClusterBackupIsBehind
+        expr: min by (job) (ordinal_node_backup_age_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The servers' backup makes no progress. 'ordinal node status' says why."
+          manual: cluster-backup.md

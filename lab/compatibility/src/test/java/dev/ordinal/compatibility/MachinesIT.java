@@ -14,6 +14,7 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Machines become a secure cluster with one command each. */
 @Tag("machines")
@@ -198,6 +199,8 @@ class MachinesIT {
       assertThat(s2.run(1, recover)).contains("needs no recovery");
 
       s1.switchOff();
+      s3.run("ordinal node stop");
+      assertThat(s2.run(1, recover)).contains("10.0.0.3 are up");
       s3.switchOff();
       assertThat(s2.run("ordinal node recover")).contains("where [1, 2, 3] voted");
       s2.run(recover);
@@ -283,6 +286,88 @@ class MachinesIT {
       eventually(
           () -> assertThat(s3.run(1, prepare + " --timeout 1s")).contains("the majority needs s3"));
       s3.asAdmin("ordinal put a 1");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void everyKeyIsReplacedAndAWorkerThatMissedItComesBack() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer w1 = lan.add("w1");
+      assertThat(s1.run(INIT + " --agent --no-tokens")).doesNotContain("--token");
+      w1.run(command(s1.run("ordinal node token create --uses 1"), "worker"));
+      startService(s1);
+      s1.run("cp -a s1/admin copy; ordinal node profile create ann --admin --out old");
+      s1.run(advice("ordinal node profile revoke"));
+      assertThat(w1.run(". copy/env; ! ordinal get a")).contains("no right");
+
+      String use = "/env; aws ecs list-clusters; ordinal put a 1";
+      assertThat(s1.run(1, advice("ordinal node rotate"))).contains("stop working: ann");
+      w1.run(". old" + use);
+      s1.run("ordinal node profile create ann --out new");
+      eventually(() -> w1.run(". new" + use));
+      w1.run("ordinal node stop");
+      s1.run("ordinal node rotate --force");
+      w1.run(". new" + use);
+      w1.run(". old/env; ! ordinal get a");
+      w1.run("ordinal node start; ordinal node stop");
+
+      s1.run("ordinal node rotate --force");
+      assertThat(s1.run("ordinal node profile list")).contains("outdated");
+      w1.run(3, "ordinal node reconnect 10.0.0.1");
+      w1.run(
+          "ordinal node reconnect 10.0.0.1 --token " + s1.run("ordinal node token create --quiet"));
+      w1.run("ordinal node start");
+      awaitTasks(2, s1, w1);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void theBackupOutlivesItsServerAndRebuildsTheClusterElsewhere() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer s2 = lan.add("s2");
+      Computer w1 = lan.add("w1");
+      Computer fresh = lan.add("fresh");
+      String printed = s1.run(INIT + " --agent -- --memory 8");
+      w1.run(command(printed, "worker"));
+      startService(s1);
+      s1.run(
+          "echo a passphrase of some length >passphrase; DEST=saved; "
+              + advice("ordinal node backup set"));
+      s2.run(command(printed, "server") + SMALL);
+      String signal = "kill -%s $(cat s1/run/programs.pid)";
+      s1.run(signal.formatted("STOP"));
+      eventually(() -> assertThat(s2.run("ordinal node status")).contains("by s2"));
+      s1.run(signal.formatted("CONT"));
+      awaitTasks(2, w1);
+      String tasks = w1.run("pgrep -fx 'sleep 3600'");
+      s2.asAdmin("ordinal put late kept");
+      Instant written = Instant.now();
+      eventually(() ->
+          assertThat(
+                  JsonMapper.shared().readTree(s2.file("backup.json")).path("reached").asString())
+              .isGreaterThan(written.toString()));
+
+      String restore = "DEST=saved; " + advice("ordinal node init") + " --name s1 --agent" + SMALL;
+      assertThat(fresh.run(1, restore)).contains("still runs");
+      s1.switchOff();
+      s2.switchOff();
+      fresh.run(restore);
+      w1.run(advice("ordinal node reconnect"));
+      assertThat(fresh.asAdmin("ordinal get late")).contains("kept");
+      assertThat(fresh.run(restore)).contains("keeps its data");
+      eventually(() ->
+          assertThat(fresh.run("ordinal node list"))
+              .contains("w1")
+              .doesNotContain("s2", "disconnected"));
+      assertThat(w1.run("pgrep -fx 'sleep 3600'")).isEqualTo(tasks);
+      s1.switchOn();
+      assertThat(s1.run("timeout 200 ordinal node run")).contains("recovered at 10.0.0.4");
+      assertThat(fresh.run("ordinal node backup off; ordinal node status"))
+          .doesNotContain("backup:");
     }
   }
 

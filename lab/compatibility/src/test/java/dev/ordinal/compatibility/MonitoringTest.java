@@ -31,7 +31,10 @@ class MonitoringTest {
     List<String> all =
         Stream.concat(
                 served.stream(),
-                find(METRIC, METRICS.resolveSibling("manager-metrics.md")).map(MatchResult::group))
+                Stream.concat(
+                        find(METRIC, METRICS.resolveSibling("manager-metrics.md")),
+                        find(METRIC, Page.PROJECT.resolve("docs/operate/node.md")))
+                    .map(MatchResult::group))
             .toList();
     for (String file : List.of("alerts.yaml", "dashboard.json")) {
       assertThat(find(METRIC, FOLDER.resolve(file)).map(MatchResult::group))

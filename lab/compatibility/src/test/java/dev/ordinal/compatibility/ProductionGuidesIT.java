@@ -102,7 +102,7 @@ class ProductionGuidesIT {
         .toList();
   }
 
-  /** The guide with a folder for each machine, free ports, and the tokens that it prints. */
+  /** The guide with a folder for each machine, and free ports. */
   private String withNodes() {
     List<Integer> free = Ports.free(Port.values().length);
     Map<Port, Integer> chosen = new EnumMap<>(Port.class);
@@ -113,11 +113,10 @@ class ProductionGuidesIT {
     return MACHINE
         .matcher(page("containers/production.md").text())
         .replaceAll("$0 --dir $1")
-        .replace("--dir one", "--dir one" + options + " | tee printed")
+        .replace("--dir one", "--dir one" + options)
         .replace("--server", "--server" + options)
         .replace("join 127.0.1.1", "join 127.0.1.1:" + chosen.get(Port.JOIN))
-        .replace("$SERVER_TOKEN", "$(grep -o 'server\\.\\S\\+' printed)")
-        .replace("$WORKER_TOKEN", "$(grep -o 'worker\\.\\S\\+' printed)")
+        .replace("ordinal node token create", "./ordinal node token create --dir one")
         .replace("/var/lib/ordinal-node", "one");
   }
 

@@ -6,20 +6,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Maps;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.ordinal.client.tls.CertificateRefused;
 import dev.ordinal.client.tls.Pem;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.local.Ports;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.Networking;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.node.registry.ClusterKey;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.node.registry.Profiles;
+import dev.ordinal.node.verb.PrepareStopVerb;
+import dev.ordinal.node.verb.RecoverVerb;
+import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.StoreLineage;
+import dev.ordinal.server.data.Succession;
 import dev.ordinal.server.data.UnsafeRecovery;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,13 +43,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What a server does without its store. */
@@ -121,7 +133,7 @@ class JoinPortIT {
 
     CompletableFuture<String> why = new CompletableFuture<>();
     try (ServerAccess server = new ServerAccess(folder);
-        var _ = JoinHandler.listen(server);
+        var _ = JoinHandler.listen(server, () -> "", _ -> {});
         JoinClient client = new JoinClient(folder);
         var _ = new SuccessorWatch(lost, client, why::complete)) {
       assertThat(folder.servers()).containsExactly(endpoints);
@@ -169,7 +181,7 @@ class JoinPortIT {
   @Test
   void plaintextAndMalformedRequestsAreRefused() throws Exception {
     try (ServerAccess server = new ServerAccess(folder);
-        var _ = JoinHandler.listen(server);
+        var _ = JoinHandler.listen(server, () -> "", _ -> {});
         HttpClient http = JoinClient.trusting(folder.authority())) {
       assertThat(post(http, "http", "{}").body()).contains("takes only https");
       for (String body : List.of("", "null", "[]", "{}", "{\"name\":null}")) {
@@ -203,9 +215,97 @@ class JoinPortIT {
           new FutureTask<>(() -> client.remove("no name", false));
       Thread.ofVirtual().start(removal);
       try (var _ = accepted(silent);
-          var _ = JoinHandler.listen(server)) {
+          var _ = JoinHandler.listen(server, () -> "", _ -> {})) {
         assertThatThrownBy(removal::get).hasMessageContaining("no name");
       }
+    }
+  }
+
+  @Test
+  void certificatesOfNeighbouringStepsOfARotationTrustEachOther(@TempDir Path copies)
+      throws Exception {
+    KeyBundle first = folder.bundle().read();
+    KeyBundle added =
+        first.adding(
+            new KeyBundle.Keys("next", CertificateFolder.newAuthority(), ClusterKey.random()),
+            Optional.empty());
+    List<TlsCredentials> steps = new ArrayList<>();
+    for (KeyBundle each : List.of(first, added, added.advanced(), added.advanced().advanced())) {
+      folder.bundle().install(each);
+      new ServerCredentials(folder, folder.settings()).renew(Instant.now());
+      steps.add(
+          new TlsCredentials(
+              TlsSettings.of(
+                  Files.copy(folder.certificate(), copies.resolve(each.revision() + ".pem")))));
+    }
+    for (int i = 1; i < steps.size(); i++) {
+      steps.get(i).verifyCaller(steps.get(i - 1).chain());
+      steps.get(i - 1).verifyCaller(steps.get(i).chain());
+    }
+    assertThatThrownBy(() -> steps.getLast().verifyCaller(steps.getFirst().chain()))
+        .isInstanceOf(CertificateRefused.class);
+  }
+
+  @Test
+  void onlyASuccessorWithTheClustersKeyStopsAServer() {
+    List<String> stops = new ArrayList<>();
+    try (ServerAccess server = new ServerAccess(folder)) {
+      JoinService service = new JoinService(server, () -> "", stops::add);
+      UUID next = Succession.after(server.history());
+      String ofOwn = server.key().vouchFor(server.history(), "b");
+      var _ = service.successor(new Messages.Successor(server.history(), "b", ofOwn));
+      assertThatThrownBy(() -> service.successor(new Messages.Successor(next, "b", ofOwn)))
+          .hasMessageContaining("only a server");
+      assertThat(stops).isEmpty();
+      var _ =
+          service.successor(new Messages.Successor(next, "b", server.key().vouchFor(next, "b")));
+      assertThat(stops).singleElement().asString().contains("recovered at b");
+    }
+  }
+
+  @Test
+  void theMetricsShowTheFirstProfileToExpire() {
+    Instant now = Instant.now();
+    List<Profiles.Entry> profiles =
+        Stream.of(-1, 5, 7, 9)
+            .map(seconds ->
+                new Profiles.Entry(
+                    "p", "s", now.plusSeconds(seconds), seconds == 5, Optional.empty()))
+            .toList();
+    assertThat(NodeMetrics.text(folder, profiles, now))
+        .contains(
+            "ordinal_node_profile_remaining_seconds 7\n",
+            "ordinal_node_authority_remaining_seconds 315")
+        .doesNotContain("backup");
+  }
+
+  @Test
+  void aStoppedServerIsNotTakenForALostOne() {
+    folder.saveServers(List.of(endpoints, endpoints.at("127.0.0.2"), endpoints.at("127.0.0.3")));
+    assertThatThrownBy(new Survivors(folder)::requireMinority)
+        .hasMessageContainingAll("127.0.0.2", "ordinal node start", "--force");
+  }
+
+  @Test
+  void aRemovedServerIsNotRecovered() {
+    folder.saveRemoval("a was removed");
+    RecoverVerb verb =
+        CommandLine.populateCommand(
+            new RecoverVerb(), "--dir=" + folder.dir(), "--accept-loss", "--force");
+    assertThatThrownBy(verb::call).hasMessage("a was removed");
+  }
+
+  @Test
+  void aNodeThatCouldNotStartAgainIsNotStopped() throws IOException {
+    PrepareStopVerb verb =
+        CommandLine.populateCommand(new PrepareStopVerb(), "--dir=" + folder.dir());
+    folder.bundle().install(folder.bundle().read());
+    for (String name : List.of("node.conf", "servers.json", "keys/agent.key", "keys/bundle.json")) {
+      Path file = folder.dir().resolve(name);
+      String good = Files.readString(file);
+      Files.writeString(file, "typo");
+      assertThatThrownBy(verb::call).hasMessageContaining(name);
+      Files.writeString(file, good);
     }
   }
 

@@ -9,16 +9,20 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.embedded.EmbeddedStore;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.PrivateFiles;
 import dev.ordinal.node.folder.Role;
+import dev.ordinal.server.certificate.CertificateFolder;
+import dev.ordinal.server.certificate.CertificateSubject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,8 @@ class RegistryTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
   private static final Duration HOUR = Duration.ofHours(1);
   private static final String PIN = "p".repeat(43);
+  private static final Tokens.Terms TERMS =
+      new Tokens.Terms(Role.WORKER, "shop", HOUR, Optional.empty());
 
   @AutoClose private static final EmbeddedStore STORE = EmbeddedStore.start();
 
@@ -60,8 +66,7 @@ class RegistryTest {
   @Test
   void eachRefusalOfATokenNamesItsCause() {
     Tokens tokens = new Tokens(client, newKey());
-    JoinToken token =
-        JoinToken.parse(tokens.create(Role.WORKER, "shop", PIN, NOW, HOUR).text() + "\r\n");
+    JoinToken token = JoinToken.parse(tokens.create(TERMS, PIN, NOW).text() + "\r\n");
     assertThat(tokens.check(token, Role.WORKER, NOW).cluster()).isEqualTo("shop");
     assertThatThrownBy(() -> tokens.check(token, Role.SERVER, NOW))
         .hasMessageContaining("makes no server");
@@ -78,7 +83,7 @@ class RegistryTest {
   @Test
   void theHolderOfATokenCannotChangeItsRoleOrExpiry() {
     Tokens tokens = new Tokens(client, newKey());
-    JoinToken real = tokens.create(Role.WORKER, "shop", PIN, NOW, HOUR);
+    JoinToken real = tokens.create(TERMS, PIN, NOW);
     for (JoinToken forged :
         List.of(
             new JoinToken(Role.SERVER, real.id(), real.expiry(), PIN, real.secret()),
@@ -91,8 +96,8 @@ class RegistryTest {
   @Test
   void aNewTokenDeletesTheExpiredOnes() {
     Tokens tokens = new Tokens(client, newKey());
-    var _ = tokens.create(Role.WORKER, "shop", PIN, NOW, HOUR);
-    JoinToken later = tokens.create(Role.WORKER, "shop", PIN, NOW.plus(HOUR), HOUR);
+    var _ = tokens.create(TERMS, PIN, NOW);
+    JoinToken later = tokens.create(TERMS, PIN, NOW.plus(HOUR));
     assertThat(tokens.valid(NOW)).extracting(Tokens.Entry::id).containsExactly(later.id());
   }
 
@@ -176,14 +181,113 @@ class RegistryTest {
   void aProfileKeepsItsKeyUntilItExpiresOrIsRevoked() {
     ClusterKey key = newKey();
     Profiles profiles = new Profiles(client);
-    String secret = key.secretOf(profiles.create("ann", NOW, HOUR));
-    var _ = profiles.create("ann", NOW, Duration.ofHours(2));
+    String secret = key.secretOf(profiles.create("ann", "", NOW, HOUR));
+    var _ = profiles.create("ann", "", NOW, Duration.ofHours(2));
     assertThat(key.accessKeys(client.snapshot(), NOW.plus(HOUR))).containsEntry("ann", secret);
     assertThat(key.accessKeys(client.snapshot(), NOW.plus(HOUR).plus(HOUR))).isEmpty();
     profiles.revoke("ann");
     assertThat(key.accessKeys(client.snapshot(), NOW)).isEmpty();
-    assertThatThrownBy(() -> profiles.create("ann", NOW, HOUR)).hasMessageContaining("was revoked");
-    assertThatThrownBy(() -> profiles.create("server-a", NOW, HOUR))
+    assertThatThrownBy(() -> profiles.create("ann", "", NOW, HOUR))
+        .hasMessageContaining("was revoked");
+    assertThatThrownBy(() -> profiles.create("server-a", "", NOW, HOUR))
         .hasMessageContaining("belong to machines");
+  }
+
+  @Test
+  void aLimitedTokenCountsMachinesButNeitherRepeatsNorRefusals() {
+    Tokens tokens = new Tokens(client, newKey());
+    JoinToken token =
+        tokens.create(new Tokens.Terms(Role.SERVER, "shop", HOUR, Optional.of(2)), PIN, NOW);
+    Machine first = tokens.admit(token, server("a", "a", "a"));
+    assertThatThrownBy(() -> tokens.admit(token, server("b", "b", "a")))
+        .hasMessageContaining("is the address of");
+    var _ = tokens.admit(token, server("b", "b", "b"));
+    assertThat(tokens.admit(token, server("a", "a", "a"))).isEqualTo(first);
+    assertThatThrownBy(() -> tokens.admit(token, server("c", "c", "c")))
+        .hasMessageContaining("is used up");
+    assertThat(tokens.valid(NOW)).isEmpty();
+  }
+
+  private static KeyBundle.Keys keys(String id) {
+    return new KeyBundle.Keys(id, new CertificateFolder.Authority(id, id), ClusterKey.random());
+  }
+
+  private static KeyBundle rotating() {
+    return new KeyBundle(
+            0, UUID.randomUUID(), keys(""), List.of("old"), Optional.empty(), Optional.empty())
+        .adding(keys("next"), Optional.of("new"));
+  }
+
+  @Test
+  void anAgentKeepsItsSecretUntilItHasTheNewOne() {
+    Machine machine = machines.add(server("a", "a", "a"));
+    KeyBundle added = rotating();
+    KeyBundle used = added.advanced();
+    String old = ClusterKey.of(added).agentSecret(Role.SERVER, "a", machine.id());
+    String fresh = ClusterKey.of(used).agentSecret(Role.SERVER, "a", machine.id());
+    KeyRevisions revisions = new KeyRevisions(client);
+    revisions.raiseTo(used);
+    revisions.confirm("a", added);
+    assertThat(KeyRevisions.lagging(client.snapshot())).containsExactly(machine);
+    assertThat(ClusterKey.of(used).accessKeys(client.snapshot(), NOW))
+        .containsEntry("agent-a", old);
+    revisions.confirm("a", used);
+    for (KeyBundle ofServer : List.of(added, used, used.advanced())) {
+      assertThat(ClusterKey.of(ofServer).accessKeys(client.snapshot(), NOW))
+          .containsEntry("agent-a", fresh);
+    }
+    assertThat(ClusterKey.of(used).identifies(machine, old)).isTrue();
+    assertThat(ClusterKey.of(used.advanced()).identifies(machine, old)).isFalse();
+  }
+
+  @Test
+  void aKeyOfSecretsDecryptsBeforeItEncryptsAndAfterwards() {
+    assertThat(rotating().secretKeys()).containsExactly("old", "new");
+    assertThat(rotating().advanced().advanced().secretKeys()).containsExactly("new", "old");
+  }
+
+  @Test
+  void keysComeInForceOnlyInTurnAndWhenEveryServerHasThem() {
+    List<Machine> both =
+        List.of(machines.add(server("a", "a", "a")), machines.add(server("b", "b", "b")));
+    KeyRevisions revisions = new KeyRevisions(client);
+    assertThatThrownBy(() -> revisions.commit(rotating(), both.subList(0, 1)))
+        .hasMessageContaining("changed meanwhile");
+    revisions.commit(rotating(), both);
+    assertThatThrownBy(() -> revisions.commit(rotating(), both))
+        .hasMessageContaining("changed meanwhile");
+  }
+
+  @Test
+  void aRestoredServerTakesItsNameAndNumberButNotTheFormerAdministrator() {
+    var _ = machines.add(server("a", "a", "a"));
+    var _ = machines.add(server("b", "b", "b"));
+    Machine restored = server("b", "new", "c");
+    machines.adopt(restored, NOW);
+    assertThat(Machines.servers(client.snapshot()))
+        .hasSize(2)
+        .filteredOn(each -> each.replica() == Machines.FOUNDER)
+        .containsExactly(restored);
+    assertThat(Administrators.isInherited(client.snapshot(), "b")).isTrue();
+    assertThat(Administrators.isInherited(client.snapshot(), "a")).isFalse();
+  }
+
+  @Test
+  void aReplacedAdministratorLosesItsKeyAndItsRoles() {
+    String name = "a".repeat(56);
+    var _ = machines.add(server(name, "a", "a"));
+    Administrators administrators = new Administrators(client);
+    String former = administrators.replace(name);
+    String present = administrators.replace(name);
+    assertThat(newKey().accessKeys(client.snapshot(), NOW))
+        .containsOnlyKeys("agent-" + name, present);
+    assertThat(client.access().rules().rules().toString()).contains(present).doesNotContain(former);
+    assertThat(
+            CertificateFolder.open(dir)
+                .issue(new CertificateSubject.Client(present), HOUR)
+                .getSubjectX500Principal()
+                .getName())
+        .isEqualTo("CN=" + present);
+    assertThat(Administrators.isOf("a", present)).isFalse();
   }
 }

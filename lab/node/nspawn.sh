@@ -1,0 +1,93 @@
+# shellcheck shell=bash
+# Machines with systemd, for year.sh. Machine N has the address 10.0.0.N on a bridge that leads nowhere else, and an overlay on $image
+# as its disk. All share /srv. The caller has network and mount namespaces of its own, and is in an empty folder.
+declare -A container=()
+
+make_network() {
+  mkdir -p srv /run/netns
+  mount -t tmpfs none /run/netns
+  ip link set lo up
+  ip link add lan up type bridge
+  ip address add 10.0.0.100/24 dev lan
+}
+
+# build N
+build() {
+  mkdir -p "m$1"/{root,changes,scratch,docker}
+  mount -t overlay none -o "lowerdir=$image,upperdir=m$1/changes,workdir=m$1/scratch" "m$1/root"
+  echo "m$1" >"m$1/root/etc/hostname"
+  printf '%032x\n' "$1" >"m$1/root/etc/machine-id"
+  truncate -s 0 "m$1/root/etc/resolv.conf"
+  systemctl --quiet --root "m$1/root" mask timers.target
+  systemctl --quiet --root "m$1/root" disable docker.socket docker.service containerd.service
+}
+
+# cgroups N: a control group of this machine in each hierarchy, below the caller's.
+cgroups() {
+  local controllers own
+  while IFS=: read -r _ controllers own; do
+    if [ -z "$controllers" ]; then findmnt -nfo TARGET -t cgroup2; else findmnt -nfo TARGET -t cgroup -O "$controllers"; fi |
+      sed "s|\$|${own%/}/year-$$-$1|"
+  done </proc/$$/cgroup
+}
+
+# switch_on N
+switch_on() {
+  local group
+  [ -d "m$1" ] || build "$1"
+  ip netns add "m$1"
+  ip link add "cable$1" up master lan type veth peer name eth0 address "02:00:00:00:00:0$1" netns "m$1"
+  printf 'link set lo up\nlink set eth0 up\naddress add 10.0.0.%d/24 dev eth0\n' "$1" | ip -n "m$1" -batch -
+  (
+    for group in $(cgroups "$1"); do
+      mkdir -p "$group"
+      if [[ $group == */cpuset/* ]]; then cp "$group"/../cpuset.{cpus,mems} "$group"; fi
+      echo $BASHPID >"$group/cgroup.procs"
+    done
+    export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
+    exec systemd-nspawn --boot --directory "m$1/root" --machine "year-$$-$1" --register no --keep-unit --console passive \
+      --network-namespace-path "/run/netns/m$1" --resolv-conf off --capability CAP_NET_ADMIN --system-call-filter 'bpf @keyring' \
+      --bind "$PWD/srv:/srv" --bind "$PWD/m$1/docker:/var/lib/docker"
+  ) >>"m$1/nspawn.log" 2>&1 &
+  container[$1]=$!
+  await at "$1" systemctl is-active basic.target
+}
+
+first_process() { pgrep --parent "${container[$1]}" --exact systemd; }
+
+# switch_off N...: the cables go first, so that no machine sees a connection close. The host's page cache survives.
+switch_off() {
+  local n group
+  for n; do ip link delete "cable$n"; done
+  for n; do kill -KILL "$(first_process "$n")" || kill "${container[$n]}" || true; done
+  for n; do
+    wait "${container[$n]}" || true
+    unset "container[$n]"
+    ip netns delete "m$n"
+    for group in $(cgroups "$n"); do find "$group" -type d -delete || true; done
+  done
+}
+
+# at N SCRIPT...: runs it as root of that machine.
+at() {
+  timeout 900 nsenter --all --target "$(first_process "$1")" env -i PATH=/usr/bin:/usr/sbin HOME=/root LANG=C.UTF-8 bash -ec "${*:2}"
+}
+
+# await COMMAND...: repeats it until it succeeds, for ten minutes at most.
+await() {
+  local deadline=$((SECONDS + 600))
+  until "$@" >awaited.log 2>&1; do
+    ((SECONDS < deadline)) || { cat awaited.log; echo "FAILED: $*"; exit 1; }
+    sleep 2
+  done
+}
+
+# start_docker N: also makes the image "busybox".
+start_docker() {
+  # systemd-nspawn mounts the hierarchies of cgroup v1 read-only.
+  install -D -m 644 /dev/stdin "m$1/root/etc/systemd/system/docker.service.d/cgroups.conf" <<'END'
+[Service]
+ExecStartPre=sh -c 'findmnt -nlo TARGET -t cgroup | xargs -rn 1 mount -o remount,bind,rw'
+END
+  at "$1" 'systemctl daemon-reload; systemctl --quiet enable --now containerd docker; tar -c -C / bin/busybox | docker import - busybox'
+}
