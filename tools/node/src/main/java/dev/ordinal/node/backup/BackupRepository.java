@@ -81,7 +81,8 @@ public final class BackupRepository implements AutoCloseable {
     for (UUID other : known) {
       if (!other.equals(history) && !Succession.replaces(history, other)) {
         throw Kind.CONFLICT.of(
-            "%s has the backup of another cluster, or of one that has replaced this; name a new destination",
+            "%s has the backup of another cluster, or of one that has replaced this; name a"
+                + " new destination",
             place);
       }
     }

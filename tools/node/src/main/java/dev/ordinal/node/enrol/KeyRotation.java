@@ -134,7 +134,8 @@ public final class KeyRotation {
             .toList();
     if (!old.isEmpty() && !force) {
       throw EcsException.client(
-          "these profiles would stop working: %s. Create them again now and hand them out, or revoke them. Then repeat this command",
+          "these profiles would stop working: %s. Create them again now and hand them out,"
+              + " or revoke them. Then repeat this command",
           some(old));
     }
   }

@@ -107,7 +107,8 @@ final class ServerKeys {
         repository.save(server.history(), SavedCluster.of(next, server.folder()));
       } else if (!repository.has(server.history(), next)) {
         throw EcsException.client(
-            "%s does not see what another server wrote to %s; mount one volume there on all servers",
+            "%s does not see what another server wrote to %s; mount one volume there on all"
+                + " servers",
             name, plan.destination());
       }
     } catch (BackupException e) {

@@ -76,7 +76,8 @@ public record Setup(NodeFolder folder, Applicant machine) {
       if (folder.isSetUp()) {
         if (!folder.restoredFrom().equals(Optional.of(backup.source()))) {
           throw EcsException.client(
-              "%s holds a node; restore on another machine, or delete it with 'ordinal node leave --erase-only'",
+              "%s holds a node; restore on another machine, or delete it with 'ordinal node"
+                  + " leave --erase-only'",
               folder.dir());
         }
         requireSame(folder.settings().equals(settings));
@@ -105,7 +106,8 @@ public record Setup(NodeFolder folder, Applicant machine) {
       for (Endpoints each : servers) {
         if (Survivors.isUp(each) && client.history(each).isPresent()) {
           throw EcsException.client(
-              "a server of this cluster still runs at %s; 'ordinal node recover' there loses less. To restore all the same, stop its node first",
+              "a server of this cluster still runs at %s; 'ordinal node recover' there"
+                  + " loses less. To restore all the same, stop its node first",
               each.host());
         }
       }
@@ -163,7 +165,9 @@ public record Setup(NodeFolder folder, Applicant machine) {
     NodeSettings settings = folder.settings();
     if (!token.pin().equals(JoinToken.pinOf(Pem.read(folder.authority())))) {
       throw EcsException.client(
-          "%s belongs to another cluster than the token; run 'ordinal node leave' first. After a rotation of the authority, use a new token, or 'ordinal node reconnect'",
+          "%s belongs to another cluster than the token; run 'ordinal node leave' first."
+              + " After a rotation of the authority, use a new token, or 'ordinal node"
+              + " reconnect'",
           folder.dir());
     }
     requireSame(

@@ -25,7 +25,8 @@ public record Survivors(NodeFolder folder) {
             .toList();
     if (!up.isEmpty() && up.size() + 1 >= Voters.smallestMajority(servers.size())) {
       throw EcsException.client(
-          "this machine and %s are up, and may be a majority. Run 'ordinal node start' on each, which loses nothing. If their data is lost, add --force",
+          "this machine and %s are up, and may be a majority. Run 'ordinal node start' on"
+              + " each, which loses nothing. If their data is lost, add --force",
           String.join(", ", up));
     }
   }

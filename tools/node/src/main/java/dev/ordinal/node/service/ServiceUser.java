@@ -15,7 +15,8 @@ record ServiceUser(Path root) {
 
   private static final String DROP_IN =
       """
-      # This server runs no tasks, so it needs no root. With agent=true, 'ordinal node start' deletes this file.
+      # This server runs no tasks, so it needs no root.
+      # With agent=true, 'ordinal node start' deletes this file.
       [Service]
       User=%1$s
       # Commands that root has run may have left files.
@@ -32,7 +33,8 @@ record ServiceUser(Path root) {
           HostCommand.run(
               "sh",
               "-c",
-              "PATH=$PATH:/usr/sbin; getent passwd \"$0\" || useradd --system --user-group --home-dir \"$1\" --shell /usr/sbin/nologin \"$0\"",
+              "PATH=$PATH:/usr/sbin; getent passwd \"$0\" || useradd --system --user-group"
+                  + " --home-dir \"$1\" --shell /usr/sbin/nologin \"$0\"",
               NAME,
               NodeFolder.USUAL);
       for (String program :

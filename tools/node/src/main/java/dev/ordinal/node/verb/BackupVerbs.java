@@ -33,7 +33,8 @@ public final class BackupVerbs {
       name = "set",
       mixinStandardHelpOptions = true,
       description =
-          "Makes the servers keep a following backup with the cluster's keys, and waits until it can be restored. A repeat changes its settings.")
+          "Makes the servers keep a following backup with the cluster's keys, and waits"
+              + " until it can be restored. A repeat changes its settings.")
   void set(
       @Mixin NodeDirOption dir,
       @Parameters(

@@ -97,7 +97,8 @@ public final class ProfileVerbs {
       name = "revoke",
       mixinStandardHelpOptions = true,
       description =
-          "Ends a profile's access key, and takes all its roles. A server replaces its profile admin-NAME.")
+          "Ends a profile's access key, and takes all its roles. A server replaces its"
+              + " profile admin-NAME.")
   void revoke(
       @Mixin NodeDirOption dir,
       @Parameters(paramLabel = "NAME", description = "The profile.") String name)

@@ -33,7 +33,8 @@ public final class ReconnectVerb implements Callable<Integer> {
       preprocessor = FromFile.class,
       paramLabel = "TOKEN",
       description =
-          "A new token, if this worker has missed a rotation of the authority. @FILE reads it from a file.")
+          "A new token, if this worker has missed a rotation of the authority. @FILE reads"
+              + " it from a file.")
   private @Nullable String token;
 
   @Mixin private NodeDirOption dir = new NodeDirOption();

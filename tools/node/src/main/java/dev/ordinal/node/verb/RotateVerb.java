@@ -18,7 +18,8 @@ import picocli.CommandLine.Parameters;
     name = "rotate",
     mixinStandardHelpOptions = true,
     description =
-        "Replaces keys on all machines, while the cluster runs. Run it on a server. If it is cut off, a repeat goes on.")
+        "Replaces keys on all machines, while the cluster runs. Run it on a server. If it"
+            + " is cut off, a repeat goes on.")
 public final class RotateVerb implements Callable<Integer> {
   @Parameters(
       paramLabel = "KEY",
