@@ -5,7 +5,6 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Attachment;
 import dev.ordinal.manager.model.ContainerInstance;
-import dev.ordinal.manager.model.InstanceCondition;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
@@ -55,7 +54,7 @@ record DescribedInstance(
   private static DescribedInstance of(
       InstanceState state, List<Tag> tags, @Nullable Health health) {
     return new DescribedInstance(
-        state.instance().withCondition(InstanceCondition.FINE),
+        state.instance().described(),
         state.version(),
         state.agentConnected(),
         state.remainingResources(),

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Ec2Ids;
 import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.Resource;
@@ -134,11 +135,10 @@ public record InstanceState(
   Instance.Agent agent() {
     ContainerInstance.VersionInfo versions = instance.versionInfo();
     String version = versions == null ? null : versions.agentVersion();
-    String machine = instance.ec2InstanceId();
     return new Instance.Agent(
         agentConnected,
         version == null ? "" : version,
-        machine == null ? "" : machine,
+        Ec2Ids.ofInstance(instance),
         instance.registeredAt().millis(),
         Capabilities.runsContainers(instance),
         intake());

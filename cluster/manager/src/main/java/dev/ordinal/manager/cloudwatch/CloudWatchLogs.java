@@ -7,8 +7,12 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.json.WireJson;
 import dev.ordinal.manager.model.EcsException;
+import java.util.Map;
 
-/** Answers the operations of CloudWatch Logs that read. All others are refused by name. */
+/**
+ * Answers the operations of CloudWatch Logs that read, and two without effect. All others are
+ * refused by name.
+ */
 public record CloudWatchLogs(ApiContext site, AgentChannels agents) {
   /** How the header X-Amz-Target begins. */
   public static final String TARGET = "Logs_20140328.";
@@ -44,6 +48,11 @@ public record CloudWatchLogs(ApiContext site, AgentChannels agents) {
           new StreamReading(groups, agents).get(JSON.read(body, StreamReading.Request.class));
       case "FilterLogEvents" ->
           new GroupSearch(agents, JSON.read(body, GroupSearch.Request.class)).run(groups);
+      case "CreateLogGroup", "PutRetentionPolicy" -> {
+        // Programs call these before they run a task. Groups need no creation, and agents rotate.
+        rights.requireSome(ClusterRight.WRITE_CLUSTER);
+        yield Map.of();
+      }
       default ->
           throw new EcsException(
               EcsException.Kind.UNKNOWN_OPERATION,

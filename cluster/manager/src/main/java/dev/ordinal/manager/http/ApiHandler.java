@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Answers requests of the AWS protocol JSON 1.1, and those about webhooks. */
 final class ApiHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
-  private static final String TARGET = "AmazonEC2ContainerServiceV20141113.";
+  static final String TARGET = "AmazonEC2ContainerServiceV20141113.";
 
   private final EcsApi api;
   private final CloudWatchLogs logs;
@@ -105,9 +105,7 @@ final class ApiHandler {
     if (target.startsWith(CloudWatchLogs.TARGET)) {
       return logs.answer(target.substring(CloudWatchLogs.TARGET.length()), request.body(), rights);
     }
-    String scheme = request.header(SCHEME).equals("https") ? "https" : "http";
-    ApiRequest beside =
-        new ApiRequest(token, scheme + "://" + request.header("host"), atLeast(request), rights);
+    ApiRequest beside = new ApiRequest(token, request.endpoint(), atLeast(request), rights);
     return api.answer(operation(target), request.body(), beside);
   }
 

@@ -32,25 +32,20 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       "A web page cannot call a manager without access keys. Send the request without the header"
           + " Origin.";
 
-  private final ApiHandler api;
-  private final AgentHandler agents;
-  private final EventHandler events;
-  private final ChannelGate channels;
-  private final MetricsHandler metrics;
+  private final Routes routes;
   private final Executor workers;
 
-  HttpHandler(
+  /** The handlers, which all connections share. */
+  record Routes(
       ApiHandler api,
+      AwsHandler aws,
       AgentHandler agents,
       EventHandler events,
       ChannelGate channels,
-      MetricsHandler metrics,
-      Executor workers) {
-    this.metrics = metrics;
-    this.channels = channels;
-    this.api = api;
-    this.agents = agents;
-    this.events = events;
+      MetricsHandler metrics) {}
+
+  HttpHandler(Routes routes, Executor workers) {
+    this.routes = routes;
     this.workers = workers;
   }
 
@@ -61,23 +56,27 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     }
     SignedRequest request = request(message);
     boolean keepAlive = HttpUtil.isKeepAlive(message);
-    if (OriginCheck.isFromPage(message.headers()) && api.isMeant(request) && api.isOpen()) {
+    if (OriginCheck.isFromPage(message.headers())
+        && routes.api().isMeant(request)
+        && routes.api().isOpen()) {
       send(context, text(HttpResponseStatus.FORBIDDEN, NO_WEB_PAGES), false);
-    } else if (api.isMeant(request)) {
+    } else if (routes.api().isMeant(request) && !routes.aws().isMeant(request)) {
       workers.execute(() -> {
-        ApiHandler.Answer answer = api.answer(request);
+        ApiHandler.Answer answer = routes.api().answer(request);
         send(context, answer.response(), keepAlive, answer.undelivered());
       });
-    } else if (agents.isMeant(request)) {
+    } else if (routes.agents().isMeant(request)) {
       FullHttpRequest kept = message.replace(Unpooled.EMPTY_BUFFER);
-      workers.execute(() -> agents.open(context, kept, request));
-    } else if (events.isMeant(request)) {
+      workers.execute(() -> routes.agents().open(context, kept, request));
+    } else if (routes.events().isMeant(request)) {
       workers.execute(() -> follow(context, request));
-    } else if (channels.isMeant(request)) {
+    } else if (routes.channels().isMeant(request)) {
       FullHttpRequest kept = message.replace(Unpooled.EMPTY_BUFFER);
-      workers.execute(() -> channels.open(context, kept, request));
+      workers.execute(() -> routes.channels().open(context, kept, request));
     } else if (request.uri().equals("/metrics")) {
-      workers.execute(() -> send(context, metrics.answer(request), keepAlive));
+      workers.execute(() -> send(context, routes.metrics().answer(request), keepAlive));
+    } else if (routes.aws().isMeant(request)) {
+      workers.execute(() -> send(context, routes.aws().answer(request), keepAlive));
     } else {
       send(context, text(HttpResponseStatus.NOT_FOUND, ADVICE), keepAlive);
     }
@@ -85,7 +84,7 @@ final class HttpHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
   private void follow(ChannelHandlerContext context, SignedRequest request) {
     try {
-      events.open(context, request);
+      routes.events().open(context, request);
     } catch (EcsException refusal) {
       send(context, text(HttpResponseStatus.BAD_REQUEST, refusal.getMessage()), false);
     } catch (RuntimeException malformed) {

@@ -6,6 +6,7 @@ import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.aws.AwsServices;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.stream.LineStream;
@@ -41,8 +42,9 @@ public final class RequestHandlers {
         new MetricsHandler(
             new ManagerMetrics(site.store(), services.agents(), channels::writeMetrics),
             authorizer);
-    return HttpListener.start(
-        address, workers -> () -> new HttpHandler(api, agents, events, channels, metrics, workers));
+    AwsHandler aws = new AwsHandler(new AwsServices(site), authorizer);
+    HttpHandler.Routes routes = new HttpHandler.Routes(api, aws, agents, events, channels, metrics);
+    return HttpListener.start(address, workers -> () -> new HttpHandler(routes, workers));
   }
 
   /** The HTTP status and the JSON of an answer. */

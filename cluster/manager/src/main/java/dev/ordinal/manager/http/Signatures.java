@@ -99,6 +99,12 @@ final class Signatures {
     return parts.group(1);
   }
 
+  /** The service that {@code request} claims to be signed for; empty if it has no signature. */
+  static String service(SignedRequest request) {
+    Matcher parts = AUTHORIZATION.matcher(request.header("authorization"));
+    return parts.matches() ? parts.group(5) : "";
+  }
+
   private void checkTime(String text) {
     Instant signed;
     try {

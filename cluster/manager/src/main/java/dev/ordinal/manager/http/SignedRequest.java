@@ -23,6 +23,11 @@ public record SignedRequest(
     return headers.getOrDefault(name, List.of("")).getFirst();
   }
 
+  /** The URL at which the client has reached this manager. */
+  String endpoint() {
+    return (header(ApiHandler.SCHEME).equals("https") ? "https" : "http") + "://" + header("host");
+  }
+
   /** The first parameter of the query with this name. */
   Optional<String> parameter(String name) {
     return new QueryStringDecoder(uri)

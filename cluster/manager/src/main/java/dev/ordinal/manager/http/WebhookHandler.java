@@ -7,7 +7,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 
 /** Handles the requests to {@code /webhooks} and {@code /webhooks/NAME}. */
 record WebhookHandler(WebhookCalls calls) {
-  private static final String ALL = "/webhooks";
+  static final String ALL = "/webhooks";
   private static final String ONE = ALL + "/";
 
   /** Whether {@code request} is about webhooks. */

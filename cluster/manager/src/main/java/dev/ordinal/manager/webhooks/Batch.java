@@ -3,13 +3,13 @@ package dev.ordinal.manager.webhooks;
 import java.util.List;
 
 /**
- * The events of one POST.
+ * The events of some whole transactions.
  *
  * @param through all events through this order ID are included or were sent before
  * @param events JSON objects; may be empty
  */
-record Batch(long through, List<String> events) implements EventTail.Step {
-  Batch {
+public record Batch(long through, List<String> events) implements EventTail.Step {
+  public Batch {
     events = List.copyOf(events);
   }
 

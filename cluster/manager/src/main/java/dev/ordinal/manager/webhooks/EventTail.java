@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Returns the events after an order ID in batches. It buffers a few; the rest stays in the store.
  */
-final class EventTail implements ChangeFollower, AutoCloseable {
+public final class EventTail implements ChangeFollower, AutoCloseable {
   /** Transactions; each may have many events. */
   private static final int WAITING_MAX = 100;
 
@@ -28,7 +28,8 @@ final class EventTail implements ChangeFollower, AutoCloseable {
   private final Subscription subscription;
   private volatile boolean closed;
 
-  EventTail(ClusterStore store, EventLines lines, long after) {
+  /** Begins to follow the store. */
+  public EventTail(ClusterStore store, EventLines lines, long after) {
     this.lines = lines;
     this.subscription = store.follow(after, this);
   }
@@ -69,7 +70,7 @@ final class EventTail implements ChangeFollower, AutoCloseable {
    *
    * @throws RuntimeException the reason why the events cannot be followed
    */
-  Optional<Batch> next(long nanos) throws InterruptedException {
+  public Optional<Batch> next(long nanos) throws InterruptedException {
     Step first = waiting.poll(nanos, TimeUnit.NANOSECONDS);
     return switch (first) {
       case null -> Optional.empty();

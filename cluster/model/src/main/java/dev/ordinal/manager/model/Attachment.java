@@ -47,6 +47,14 @@ public record Attachment(
             .toList());
   }
 
+  /** Adds the ID of the interface, once the task has an instance. */
+  Attachment described(Task task) {
+    var named = Stream.of(detail("networkInterfaceId", Ec2Ids.ofInterface(task)));
+    return task.isPlaced()
+        ? new Attachment(id, type, status, Stream.concat(details.stream(), named).toList())
+        : this;
+  }
+
   private static ContainerDefinition.KeyValuePair detail(String name, String value) {
     return new ContainerDefinition.KeyValuePair(name, value);
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Attribute(
     String name, @Nullable String value, @Nullable String targetType, @Nullable String targetId) {
+  /** The attribute with an instance's IP address. */
+  @Internal public static final String ADDRESS = "ordinal.address";
+
   public Attribute {
     Objects.requireNonNull(name, "name");
   }

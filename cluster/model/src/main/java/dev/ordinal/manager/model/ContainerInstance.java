@@ -87,6 +87,20 @@ public record ContainerInstance(
         other.equals(InstanceCondition.FINE) ? null : other);
   }
 
+  /** Returns the instance as the API shows it: with an ID of EC2, and without its condition. */
+  @Internal
+  public ContainerInstance described() {
+    return new ContainerInstance(
+        containerInstanceArn,
+        Ec2Ids.ofInstance(this),
+        status,
+        versionInfo,
+        registeredResources,
+        attributes,
+        registeredAt,
+        deregisteredAt);
+  }
+
   /** Why it cannot run tasks; null: it can. An impaired instance counts as disconnected. */
   public @Nullable String impairment() {
     return condition().impairment();

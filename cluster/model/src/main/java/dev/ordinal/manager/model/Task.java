@@ -451,7 +451,7 @@ public record Task(
 
   /** Returns the task as clients see it. */
   public Task described() {
-    return with(acceptedAt(), progress, setup.described());
+    return with(acceptedAt(), progress, setup.described(this));
   }
 
   /** Returns the task with these CPU units and MiB. */

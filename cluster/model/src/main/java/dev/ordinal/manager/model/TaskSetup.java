@@ -93,9 +93,9 @@ public record TaskSetup(
   }
 
   /** Without what only the manager needs. */
-  TaskSetup described() {
+  TaskSetup described(Task task) {
     return with(
-        attachments,
+        attachments.stream().map(each -> each.described(task)).toList(),
         new TaskRequest(null, request.referenceId(), request.networkConfiguration()),
         null,
         null);

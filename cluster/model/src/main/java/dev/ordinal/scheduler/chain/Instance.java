@@ -49,7 +49,7 @@ public record Instance(
   /**
    * Who runs the tasks there.
    *
-   * @param ec2InstanceId empty if it never told
+   * @param ec2InstanceId as the API shows it
    * @param runsContainers false: it runs tasks as processes
    * @param intake how many new tasks its quarantine allows
    */

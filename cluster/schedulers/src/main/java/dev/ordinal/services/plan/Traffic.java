@@ -2,6 +2,7 @@ package dev.ordinal.services.plan;
 
 import static java.util.stream.Collectors.toCollection;
 
+import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.ServiceRevision;
@@ -28,7 +29,7 @@ import java.util.function.Predicate;
  */
 public final class Traffic {
   /** The attribute with an instance's IP address. */
-  public static final String ADDRESS = "ordinal.address";
+  public static final String ADDRESS = Attribute.ADDRESS;
 
   /** A task should accept connections after this long, or after its grace period if longer. */
   private static final long STARTUP_MILLIS = 60_000;

@@ -19,6 +19,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.ManagerCore;
+import dev.ordinal.manager.aws.AwsServices;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.exec.ExecSession;
@@ -28,6 +29,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.testing.AwsClient;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
@@ -171,6 +173,50 @@ class LeastRightsIT {
           .doesNotContain("prod", "__type");
     }
     assertThat(victims()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"nobody, ''", "shell, sts:GetCallerIdentity", "thief, sts:GetCallerIdentity"})
+  void everyCallBesideEcsNeedsARight(String key, String allowed) throws Exception {
+    ApiContext site = new ApiContext(core.store(), REALM, InstantSource.system(), 1);
+    AwsClient liar = new AwsClient(http, url.getPort(), "wide", "wrong");
+    for (String name : new AwsServices(site).names()) {
+      String none = name.matches("(ec2|sts):.*") ? "" : "{}";
+
+      assertThat(aws(key).call(name, none))
+          .as(name)
+          .contains(name.equals(allowed) ? "user/" + key : DENIED);
+      assertThat(liar.call(name, none)).as(name).contains("InvalidSignatureException");
+    }
+    for (String name : List.of("logs:CreateLogGroup", "logs:PutRetentionPolicy")) {
+      assertThat(aws(key).call(name, "{}")).contains(DENIED);
+      assertThat(aws("reader").call(name, "{}")).contains(DENIED);
+    }
+  }
+
+  @Test
+  void addressesAndQueuesLeaveOutOtherClusters() throws Exception {
+    aws("viewer").call("sqs:GetQueueUrl", "{'QueueName': 'q'}");
+    ok("wide", "CreateCluster", "{'clusterName': 'hidden'}");
+    JsonNode hidden =
+        ok("wide", "RegisterContainerInstance", "{'cluster': 'hidden', %s}".formatted(ROOM));
+    String id = hidden.requiredAt("/containerInstance/ec2InstanceId").asString();
+    arn(register("wide", ""));
+
+    assertThat(aws("reader").call("ec2:DescribeInstances", "")).contains(id);
+    assertThat(aws("viewer").call("ec2:DescribeInstances", "")).contains("i-").doesNotContain(id);
+    assertThat(aws("viewer").call("ec2:DescribeInstances", "InstanceId.1=" + id))
+        .contains("NotFound");
+    String received =
+        await()
+            .until(
+                () -> aws("viewer").call("sqs:ReceiveMessage", "{'QueueUrl': 'q'}"),
+                answer -> !answer.equals("{}"));
+    assertThat(received).contains("cluster/prod").doesNotContain("hidden");
+  }
+
+  private static AwsClient aws(String key) {
+    return new AwsClient(http, url.getPort(), key, "secret");
   }
 
   @Test

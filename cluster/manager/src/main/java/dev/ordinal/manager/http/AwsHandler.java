@@ -1,0 +1,43 @@
+package dev.ordinal.manager.http;
+
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.aws.AwsCall;
+import dev.ordinal.manager.aws.AwsReply;
+import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import java.util.Set;
+
+/** Answers the requests that are signed for a service of AWS that {@link ApiHandler} lacks. */
+record AwsHandler(AwsServices services, Authorizer authorizer) {
+  private static final Set<String> OF_THE_API = Set.of("", "ecs", "logs", "batch");
+
+  /** Calls of ECS, of its logs and about webhooks may be signed for any service. */
+  boolean isMeant(SignedRequest request) {
+    String target = request.header("x-amz-target");
+    return !target.startsWith(ApiHandler.TARGET)
+        && !target.startsWith(CloudWatchLogs.TARGET)
+        && !request.uri().startsWith(WebhookHandler.ALL)
+        && !OF_THE_API.contains(Signatures.service(request));
+  }
+
+  FullHttpResponse answer(SignedRequest request) {
+    AwsCall call =
+        AwsCall.of(
+            Signatures.service(request),
+            request.method() + " " + request.uri(),
+            request::header,
+            request.body(),
+            request.endpoint());
+    AwsReply reply = services.answer(call, () -> authorizer.admit(request).rights());
+    FullHttpResponse response =
+        HttpListener.answer(HttpResponseStatus.valueOf(reply.status()), "", "")
+            .replace(Unpooled.wrappedBuffer(reply.body()));
+    reply.headers().forEach(response.headers()::set);
+    HttpUtil.setContentLength(response, response.content().readableBytes());
+    return response;
+  }
+}

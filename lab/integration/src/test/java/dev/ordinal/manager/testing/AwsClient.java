@@ -1,0 +1,52 @@
+package dev.ordinal.manager.testing;
+
+import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import software.amazon.awssdk.http.ContentStreamProvider;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.SdkHttpRequest;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+
+/** Calls the services beside ECS, each in its protocol. */
+public record AwsClient(HttpClient http, int port, String key, String secret) {
+  /**
+   * Returns the body of the answer.
+   *
+   * @param name such as {@code ec2:DescribeVpcs}
+   * @param parameters JSON in which ' may stand for ", or else a form
+   */
+  public String call(String name, String parameters) throws IOException, InterruptedException {
+    String[] parts = name.split(":", 2);
+    URI uri = URI.create("http://127.0.0.1:" + port + "/");
+    boolean isJson = parameters.startsWith("{");
+    String body = isJson ? parameters.replace('\'', '"') : "Action=" + parts[1] + "&" + parameters;
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(uri).POST(HttpRequest.BodyPublishers.ofString(body));
+    if (isJson) {
+      request.header(
+          "X-Amz-Target", (parts[0].equals("logs") ? CloudWatchLogs.TARGET : "Any.") + parts[1]);
+    } else {
+      request.header("Content-Type", "application/x-www-form-urlencoded");
+    }
+    AwsV4HttpSigner.create()
+        .sign(signing ->
+            signing
+                .identity(AwsCredentialsIdentity.create(key, secret))
+                .request(SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(uri).build())
+                .payload(ContentStreamProvider.fromUtf8String(body))
+                .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, parts[0])
+                .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1"))
+        .request()
+        .forEachHeader((header, values) -> {
+          if (!header.equals("Host")) {
+            request.header(header, values.getFirst());
+          }
+        });
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+  }
+}
