@@ -48,10 +48,13 @@ record GangItem(List<NewTask> tasks, Gang gang) {
           throw new IllegalArgumentException(
               "tasks that need the same %s cannot be bound to %s; use Where.Planned"
                   .formatted(gang.rules().sameAttribute(), ids));
-      case Where.Planned _ -> {
+      case Where.Planned(_, boolean isFixed) -> {
         List<String> planned =
             tasks.stream().map(task -> ((Where.Planned) task.where()).instance()).toList();
-        yield gang.fitsOn(planned, planner.fleet()) ? planned : planner.place(gang);
+        if (gang.fitsOn(planned, planner.fleet())) {
+          yield planned;
+        }
+        yield isFixed ? List.of() : planner.place(gang);
       }
     };
   }

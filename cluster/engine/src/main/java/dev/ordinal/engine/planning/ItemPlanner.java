@@ -325,12 +325,15 @@ public final class ItemPlanner {
     return switch (task.where()) {
       case Where.Best() -> planner.choose(need, rules, planner.choice(rules), taken, failures);
       case Where.Chosen(Choice choice, _) -> planner.choose(need, rules, choice, taken, failures);
-      case Where.Planned(String id) ->
+      case Where.Planned(String id, boolean isFixed) ->
           planner
               .fleet()
               .instance(id)
               .filter(each -> Planner.obstacle(each, need, rules) == null)
-              .or(() -> planner.choose(need, rules, planner.choice(rules), taken));
+              .or(() ->
+                  isFixed
+                      ? Optional.empty()
+                      : planner.choose(need, rules, planner.choice(rules), taken));
       case Where.On _ ->
           candidates(planner.fleet(), task).stream()
               .filter(each -> !taken.contains(each) && Planner.obstacle(each, need, rules) == null)

@@ -59,6 +59,12 @@ public sealed interface Where {
    * gets no alternative, because that could take what the scheduler has planned for a later task.
    * If a rival has filled the instance, the strategies of the task's rules choose another. Tasks
    * that need one value of an attribute are then all placed again.
+   *
+   * @param isFixed whether the item waits instead, because its tasks were told this instance
    */
-  record Planned(String instance) implements Where {}
+  record Planned(String instance, boolean isFixed) implements Where {
+    public Planned(String instance) {
+      this(instance, false);
+    }
+  }
 }

@@ -86,6 +86,14 @@ public record Rights(String identity, List<String> readable, List<String> writab
     }
   }
 
+  /** Requires the store's own right on all keys that begin with {@code prefix}. */
+  public void requireKeys(String prefix, boolean changes) {
+    if (prefixes(changes).noneMatch(prefix::startsWith)) {
+      throw denied(
+          (changes ? "change " : "read ") + prefix, (changes ? "--write " : "--read ") + prefix);
+    }
+  }
+
   /** Whether an agent with these rights is limited to one instance of {@code cluster}. */
   public boolean isBoundIn(String cluster) {
     return !has(ClusterRight.WRITE_CLUSTER, cluster);

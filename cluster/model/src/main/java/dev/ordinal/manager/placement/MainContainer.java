@@ -22,10 +22,16 @@ public record MainContainer(List<String> command, List<KeyValuePair> environment
     environment = List.copyOf(environment);
   }
 
+  public static ContainerDefinition of(TaskDefinition definition) {
+    return definition.containerDefinitions().stream()
+        .filter(ContainerDefinition::isEssential)
+        .findFirst()
+        .orElseThrow();
+  }
+
   public Task.Overrides overrides(TaskDefinition definition) {
     List<ContainerDefinition> all = definition.containerDefinitions();
-    ContainerDefinition main =
-        all.stream().filter(ContainerDefinition::isEssential).findFirst().orElseThrow();
+    ContainerDefinition main = of(definition);
     Integer cpu = size.cpu();
     Integer memory = size.memory();
     var container =

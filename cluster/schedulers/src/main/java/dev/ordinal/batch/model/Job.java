@@ -1,14 +1,19 @@
 package dev.ordinal.batch.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.workload.JobWorkloads;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param position among the jobs that were submitted together, from 0
  * @param parts its tasks, by number from 0; empty if its {@linkplain Slice slices} have own rows
  * @param end null while the job waits or runs
- * @param totals stand for the slices of a large job in the archive; otherwise null
+ * @param runs stand for the slices of a large job in the archive; otherwise null
+ * @param waitsFor the dependencies that have not succeeded yet. So the others may expire
  */
 public record Job(
     String name,
@@ -26,9 +32,10 @@ public record Job(
     int position,
     List<JobTask> parts,
     @Nullable End end,
-    @Nullable Totals totals) {
-  /** Counts the tasks that have succeeded, and the failed attempts. */
-  public record Totals(int succeeded, int failures) {}
+    @Nullable List<Run> runs,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dependency> waitsFor) {
+  /** Stands for so many successive tasks that are equal. */
+  public record Run(JobTask each, int count) {}
 
   /** The place of jobs in the store. */
   public static final Shelf<Job> SHELF = new Shelf<>(JobWorkloads.SHELF, Job.class);
@@ -47,6 +54,7 @@ public record Job(
   public Job {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(submittedAt, "submittedAt");
+    waitsFor = waitsFor == null ? List.of() : List.copyOf(waitsFor);
     if (parts.size() != partsInRow(wish)) {
       throw new IllegalArgumentException(
           "a job of %d tasks cannot list %d".formatted(wish.count(), parts.size()));
@@ -60,8 +68,49 @@ public record Job(
 
   /** Creates a new job; throws {@link IllegalArgumentException} if the name is not valid. */
   public static Job submitted(String name, JobRequest wish, Moment now, int position) {
-    List<JobTask> parts = Collections.nCopies(partsInRow(wish), JobTask.NEW);
-    return new Job(JobRequest.checkedName(name), wish, now, position, parts, null, null);
+    List<JobTask> parts = Collections.nCopies(partsInRow(wish), newPart(wish));
+    return new Job(
+        JobRequest.checkedName(name),
+        wish,
+        now,
+        position,
+        parts,
+        null,
+        null,
+        wish.optionsOrNone().dependencies());
+  }
+
+  static JobTask newPart(JobRequest wish) {
+    return wish.optionsOrNone().dependencies().isEmpty() ? JobTask.NEW : JobTask.HELD;
+  }
+
+  /** Returns the tasks of a large job as far as no slice is stored for them. */
+  List<JobTask> impliedParts(int from, int count) {
+    if (runs == null) {
+      return Collections.nCopies(count, newPart(wish));
+    }
+    List<JobTask> implied = new ArrayList<>();
+    int until = 0;
+    for (Run run : runs) {
+      until += run.count;
+      while (implied.size() < count && from + implied.size() < until) {
+        implied.add(run.each);
+      }
+    }
+    return implied;
+  }
+
+  public Job with(JobRequest other) {
+    return new Job(name, other, submittedAt, position, parts, end, runs, waitsFor);
+  }
+
+  public Job waitingFor(List<Dependency> open) {
+    return new Job(name, wish, submittedAt, position, parts, end, runs, open);
+  }
+
+  /** Returns the text from which the ID of a start of a task is derived. Both count from 0. */
+  public String origin(int number, int start) {
+    return "job/" + name + "/" + submittedAt.millis() + "/" + number + "/" + start;
   }
 
   private static int partsInRow(JobRequest wish) {
@@ -104,6 +153,22 @@ public record Job(
    * The overrides of a task: command, settings, and variables with job's name and task's number.
    */
   public Task.Overrides overrides(int number, TaskDefinition definition) {
-    return wish.settingsOrNone().overrides(definition, wish.command(), name, number);
+    return overrides(number, definition, Collections.emptySortedMap());
+  }
+
+  /** The same with more {@code variables}, unless the job sets them itself. */
+  public Task.Overrides overrides(
+      int number, TaskDefinition definition, Map<String, String> variables) {
+    Optional<BatchDetails.Nodes> node =
+        Optional.ofNullable(wish.optionsOrNone().batch()).flatMap(batch -> batch.ofRank(number));
+    SortedMap<String, String> more = new TreeMap<>(variables);
+    node.ifPresent(own -> more.putAll(own.environment()));
+    return wish.settingsOrNone()
+        .overrides(
+            definition,
+            node.map(BatchDetails.Nodes::command).orElse(wish.command()),
+            name,
+            number,
+            more);
   }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings null: the tasks run as they are defined
  * @param precedence null: {@link Precedence#JOB}
  * @param limits of each attempt; null: those of the cluster
+ * @param options null: none
  */
 public record JobRequest(
     String cluster,
@@ -38,7 +39,8 @@ public record JobRequest(
     long deadlineSeconds,
     @Nullable TaskSettings settings,
     @Nullable Integer precedence,
-    @Nullable TaskLimits limits) {
+    @Nullable TaskLimits limits,
+    @Nullable JobOptions options) {
   public static final int COUNT_MAX = 10_000;
 
   /** A gang starts in one transaction. */
@@ -54,6 +56,7 @@ public record JobRequest(
         precedence == null || Precedence.checked(precedence) == Precedence.JOB ? null : precedence;
     settings = TaskSettings.NONE.equals(settings) ? null : settings;
     limits = TaskLimits.NONE.equals(limits) ? null : limits;
+    options = JobOptions.NONE.equals(options) ? null : options;
     if (count < 1 || count > COUNT_MAX) {
       throw new IllegalArgumentException(
           "a job has 1 to %d tasks, not %d".formatted(COUNT_MAX, count));
@@ -64,6 +67,10 @@ public record JobRequest(
       throw new IllegalArgumentException(
           "only a gang can ask for the same %s for all its tasks; make the job a gang"
               .formatted(settings.topologyOrAny().sameAttribute()));
+    } else if (gang && options != null && options.array()) {
+      throw new IllegalArgumentException("a job is a gang or an array, but not both");
+    } else if (retries == 0 && options != null && !options.retryRules().isEmpty()) {
+      throw new IllegalArgumentException("a rule for exit codes needs retries; give 1 or more");
     } else if (retries < 0) {
       throw new IllegalArgumentException("retries must be 0 or more, not " + retries);
     } else if (deadlineSeconds < 0) {
@@ -99,6 +106,7 @@ public record JobRequest(
         deadlineSeconds,
         settings,
         precedence,
+        null,
         null);
   }
 
@@ -142,7 +150,8 @@ public record JobRequest(
         deadlineSeconds,
         settings,
         other,
-        limits);
+        limits,
+        options);
   }
 
   /** Returns the request with these limits for each attempt. */
@@ -160,7 +169,29 @@ public record JobRequest(
         deadlineSeconds,
         settings,
         precedence,
+        other,
+        options);
+  }
+
+  public JobRequest with(JobOptions other) {
+    return new JobRequest(
+        cluster,
+        taskDefinition,
+        command,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        settings,
+        precedence,
+        limits,
         other);
+  }
+
+  public JobOptions optionsOrNone() {
+    return Objects.requireNonNullElse(options, JobOptions.NONE);
   }
 
   /** The terms on which its tasks compete. */
@@ -188,7 +219,8 @@ public record JobRequest(
         deadlineSeconds,
         settings,
         precedence,
-        limits);
+        limits,
+        options);
   }
 
   /** Returns {@code name} if it is a valid name for a job or share. */

@@ -4,13 +4,18 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /** A job with all its tasks. It is immutable, and counts them without looking at each. */
 public final class JobState {
   private final Job job;
 
-  /** Only those that have started something, so a waiting job is small whatever its size. */
+  /**
+   * Only those that have started something or have dependencies, so a waiting job is small whatever
+   * its size.
+   */
   private final TreePMap<Integer, Slice> begun;
 
   /** Those of them in which no task waits. */
@@ -18,8 +23,9 @@ public final class JobState {
 
   private final Counts counts;
 
-  private record Counts(int started, int stopping, int succeeded, int failures, int paused) {
-    static final Counts NONE = new Counts(0, 0, 0, 0, 0);
+  private record Counts(
+      int started, int stopping, int succeeded, int failures, int paused, int held, int failed) {
+    static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0, 0);
 
     Counts plus(Slice slice, int sign) {
       return new Counts(
@@ -27,7 +33,9 @@ public final class JobState {
           stopping + sign * slice.count(JobTask.State.STOPPING),
           succeeded + sign * slice.count(JobTask.State.SUCCEEDED),
           failures + sign * slice.failures(),
-          paused + sign * slice.pauses().size());
+          paused + sign * slice.pauses().size(),
+          held + sign * slice.count(JobTask.State.HELD),
+          failed + sign * slice.count(JobTask.State.FAILED));
     }
   }
 
@@ -50,12 +58,15 @@ public final class JobState {
 
   /** The job as its own row shows it. Add the stored slices of a large one by {@link #with}. */
   public static JobState of(Job job) {
-    Job.Totals totals = job.totals();
-    Counts counts =
-        totals == null ? Counts.NONE : new Counts(0, 0, totals.succeeded(), totals.failures(), 0);
-    JobState fresh = new JobState(job, TreePMap.empty(), new BitSet(0), counts);
-    boolean hasBegun = Collections.frequency(job.parts(), JobTask.NEW) < job.parts().size();
-    return hasBegun ? fresh.with(Slice.of(job, 0)) : fresh;
+    JobState state = new JobState(job, TreePMap.empty(), new BitSet(0), Counts.NONE);
+    boolean hasBegun =
+        job.isLarge()
+            ? job.runs() != null || Job.newPart(job.wish()).is(JobTask.State.HELD)
+            : Collections.frequency(job.parts(), JobTask.NEW) < job.parts().size();
+    for (int index = 0; hasBegun && index < job.sliceCount(); index++) {
+      state = state.with(Slice.of(job, index));
+    }
+    return state;
   }
 
   /** Replaces a slice, and takes the job's row from it. */
@@ -81,7 +92,26 @@ public final class JobState {
         job.position(),
         job.parts(),
         job.end(),
-        job.isLarge() ? new Job.Totals(counts.succeeded, counts.failures) : null);
+        job.isLarge() ? runs() : null,
+        job.waitsFor());
+  }
+
+  private List<Job.Run> runs() {
+    List<Job.Run> runs = new ArrayList<>();
+    for (JobTask part :
+        slices().flatMap(slice -> slice.parts().stream()).map(JobTask::archived).toList()) {
+      boolean goesOn = !runs.isEmpty() && runs.getLast().each().equals(part);
+      runs.add(new Job.Run(part, goesOn ? runs.removeLast().count() + 1 : 1));
+    }
+    return runs;
+  }
+
+  public Stream<Slice> slices() {
+    return IntStream.range(0, job.sliceCount()).mapToObj(this::slice);
+  }
+
+  public JobTask part(int number) {
+    return slice(number / Slice.TASKS_MAX).part(number);
   }
 
   public Slice slice(int index) {
@@ -89,7 +119,7 @@ public final class JobState {
     return known == null ? Slice.of(job, index) : new Slice(job, index, known.parts());
   }
 
-  /** The slices that have started a task. */
+  /** The slices that have started a task, or wait for other jobs. */
   public List<Slice> begun() {
     return begun.isEmpty() ? List.of() : begun.keySet().stream().map(this::slice).toList();
   }
@@ -107,10 +137,13 @@ public final class JobState {
 
   public int count(JobTask.State state) {
     return switch (state) {
-      case WAITING -> job.wish().count() - present() - counts.succeeded;
+      case WAITING ->
+          job.wish().count() - present() - counts.succeeded - counts.held - counts.failed;
       case STARTED -> counts.started;
       case STOPPING -> counts.stopping;
       case SUCCEEDED -> counts.succeeded;
+      case HELD -> counts.held;
+      case FAILED -> counts.failed;
     };
   }
 

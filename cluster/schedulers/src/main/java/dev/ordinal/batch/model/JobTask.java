@@ -24,6 +24,8 @@ public record JobTask(
     @Nullable Moment pausedUntil) {
   static final JobTask NEW = new JobTask(State.WAITING, null, 0, 0, 0, 0, null);
 
+  static final JobTask HELD = NEW.in(State.HELD);
+
   /** The state of a task. */
   public enum State {
     /** It must be started. */
@@ -31,7 +33,11 @@ public record JobTask(
     STARTED,
     /** It is being stopped. If the job continues, it will be started again. */
     STOPPING,
-    SUCCEEDED
+    SUCCEEDED,
+    /** It waits for another job. */
+    HELD,
+    /** It gets no further attempt, and the rest of its array goes on. */
+    FAILED
   }
 
   public boolean is(State other) {
@@ -58,6 +64,12 @@ public record JobTask(
 
   public JobTask in(State next) {
     return new JobTask(next, task, starts, failures, faults, preemptions, null);
+  }
+
+  /** Returns what the archive keeps of it. The ID of its last start can be derived. */
+  JobTask archived() {
+    return new JobTask(
+        isPresent() ? State.WAITING : state, null, starts, failures, faults, preemptions, null);
   }
 
   public JobTask stopping() {

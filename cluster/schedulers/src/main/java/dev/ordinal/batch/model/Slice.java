@@ -64,7 +64,7 @@ public record Slice(Job job, int index, List<JobTask> parts) {
     return new Slice(
         job,
         index,
-        job.isLarge() ? Collections.nCopies(size(job, index), JobTask.NEW) : job.parts());
+        job.isLarge() ? job.impliedParts(index * TASKS_MAX, size(job, index)) : job.parts());
   }
 
   private static int size(Job job, int index) {
@@ -81,7 +81,11 @@ public record Slice(Job job, int index, List<JobTask> parts) {
   }
 
   public int count(JobTask.State state) {
-    return numbers(part -> part.is(state)).size();
+    int count = 0;
+    for (JobTask part : parts) {
+      count += part.is(state) ? 1 : 0;
+    }
+    return count;
   }
 
   public int failures() {
@@ -119,14 +123,7 @@ public record Slice(Job job, int index, List<JobTask> parts) {
 
   /** The text from which the ID of the next start of a task is derived. It is unique. */
   public String origin(int number) {
-    return "job/"
-        + job.name()
-        + "/"
-        + job.submittedAt().millis()
-        + "/"
-        + number
-        + "/"
-        + part(number).starts();
+    return job.origin(number, part(number).starts());
   }
 
   /**
@@ -150,6 +147,28 @@ public record Slice(Job job, int index, List<JobTask> parts) {
     return with(parts, how).stopped();
   }
 
+  /**
+   * Returns the slice of an ended job that runs again what has not succeeded. A gang runs whole.
+   */
+  public Slice reopened() {
+    JobTask.State next = job.waitsFor().isEmpty() ? JobTask.State.WAITING : JobTask.State.HELD;
+    return with(
+        parts.stream()
+            .map(part ->
+                part.is(JobTask.State.SUCCEEDED) && !job.wish().gang()
+                    ? part
+                    : new JobTask(next, null, part.starts(), 0, 0, 0, null))
+            .toList(),
+        null);
+  }
+
+  /** Returns the slice in which one task of an array is given up. */
+  public Slice failed(int number) {
+    List<JobTask> after = new ArrayList<>(parts);
+    after.set(number % TASKS_MAX, part(number).in(JobTask.State.FAILED));
+    return with(after);
+  }
+
   public Slice with(List<JobTask> other) {
     return with(other, job.end());
   }
@@ -158,7 +177,14 @@ public record Slice(Job job, int index, List<JobTask> parts) {
     List<JobTask> inRow = job.isLarge() ? List.of() : other;
     return new Slice(
         new Job(
-            job.name(), job.wish(), job.submittedAt(), job.position(), inRow, end, job.totals()),
+            job.name(),
+            job.wish(),
+            job.submittedAt(),
+            job.position(),
+            inRow,
+            end,
+            end == null ? null : job.runs(),
+            job.waitsFor()),
         index,
         other);
   }

@@ -98,13 +98,19 @@ public record TaskSettings(
   }
 
   Task.Overrides overrides(
-      TaskDefinition definition, List<String> command, String job, int number) {
+      TaskDefinition definition,
+      List<String> command,
+      String job,
+      int number,
+      SortedMap<String, String> defaults) {
     List<KeyValuePair> variables = new ArrayList<>();
     variables.add(new KeyValuePair(JOB_VARIABLE, job));
     variables.add(new KeyValuePair(TASK_VARIABLE, Integer.toString(number)));
+    SortedMap<String, String> all = new TreeMap<>(defaults);
     if (environment != null) {
-      environment.forEach((name, value) -> variables.add(new KeyValuePair(name, value)));
+      all.putAll(environment);
     }
+    all.forEach((name, value) -> variables.add(new KeyValuePair(name, value)));
     return new MainContainer(command, variables, size()).overrides(definition);
   }
 }

@@ -1,6 +1,9 @@
 package dev.ordinal.batch.plan;
 
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
+import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
@@ -52,6 +55,9 @@ public final class Agenda {
 
   private long endedTasks;
 
+  /** Holds the slices with held tasks, by what they wait for. */
+  private final SetMultimap<Dependency, Slice.Id> dependants = LinkedHashMultimap.create();
+
   private record Pause(long untilMillis, Slice.Id slice) {
     static Optional<Pause> of(Slice slice) {
       return slice.pauses().stream()
@@ -83,6 +89,9 @@ public final class Agenda {
       tasks(slice).forEach(task -> slices.put(task, slice.id()));
       Pause.of(slice).ifPresent(pauses::add);
       due.add(slice.id());
+      if (slice.count(JobTask.State.HELD) > 0) {
+        slice.job().waitsFor().forEach(dependency -> dependants.put(dependency, slice.id()));
+      }
     }
   }
 
@@ -96,12 +105,32 @@ public final class Agenda {
     tasks(slice).forEach(slices::remove);
     Pause.of(slice).ifPresent(pauses::remove);
     due.remove(slice.id());
+    slice.job().waitsFor().forEach(dependency -> dependants.remove(dependency, slice.id()));
   }
 
   private static Stream<String> tasks(Slice slice) {
     return slice.parts().stream()
         .filter(JobTask::isPresent)
         .map(part -> Objects.requireNonNull(part.task()));
+  }
+
+  /** Makes the slices due that wait for the same indexes of this one. */
+  public void sliceChanged(Slice.Id slice) {
+    if (!dependants.isEmpty()) {
+      dependants.get(new Dependency(slice.job(), true)).stream()
+          .filter(each -> each.index() == slice.index())
+          .forEach(due::add);
+    }
+  }
+
+  /** Makes the slices due that wait for a job. {@code isOver} also holds if it is gone. */
+  public void jobChanged(String job, boolean isOver) {
+    if (!dependants.isEmpty()) {
+      due.addAll(dependants.get(new Dependency(job, true)));
+      if (isOver) {
+        due.addAll(dependants.get(new Dependency(job, false)));
+      }
+    }
   }
 
   /** Makes the slice of a task due. Returns false if no job has this task. */

@@ -1,14 +1,18 @@
 package dev.ordinal.batch.plan;
 
 import com.google.common.collect.Lists;
+import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.JobTask.State;
+import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.attempt.Attempts;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -41,22 +45,32 @@ public record JobReview(
     if (job.isOver()) {
       return before.stopped();
     }
+    if (hasMainNodeSucceeded(before)) {
+      return before
+          .with(before.parts().stream().map(part -> continued(part, now)).toList())
+          .ended(new End(End.Result.SUCCEEDED, "", now));
+    }
     List<JobTask> parts = new ArrayList<>();
     String failure = null;
     int size = job.wish().gang() ? before.parts().size() : 1;
     for (List<JobTask> gang : Lists.partition(before.parts(), size)) {
       Reviewed after = review(gang, now);
-      if (after.failure != null) {
+      if (after.failure != null && job.wish().optionsOrNone().array()) {
+        parts.add(after.parts.getFirst().in(State.FAILED));
+        continue;
+      } else if (after.failure != null) {
         int number = before.index() * Slice.TASKS_MAX + parts.size() + culprit(gang);
         failure = "task %d %s".formatted(number, after.failure);
       }
       parts.addAll(after.parts);
     }
     Slice slice = before.with(parts);
-    int succeeded =
-        state.count(State.SUCCEEDED) - before.count(State.SUCCEEDED) + slice.count(State.SUCCEEDED);
+    JobState whole = state.with(slice);
+    int succeeded = whole.count(State.SUCCEEDED);
     if (succeeded == job.wish().count()) {
       return slice.ended(new End(End.Result.SUCCEEDED, "", now));
+    } else if (succeeded + whole.count(State.FAILED) == job.wish().count()) {
+      return slice.ended(new End(End.Result.FAILED, failuresOf(whole), now));
     } else if (failure != null) {
       return slice.ended(new End(End.Result.FAILED, failure, now));
     } else if (now.millis() >= job.deadlineMillis()) {
@@ -65,6 +79,35 @@ public record JobReview(
       return slice.ended(new End(End.Result.LATE, reason, now));
     }
     return slice;
+  }
+
+  /** In AWS Batch, the other nodes serve the main one, and are stopped at its end. */
+  private boolean hasMainNodeSucceeded(Slice slice) {
+    JobRequest wish = slice.job().wish();
+    return wish.gang()
+        && wish.optionsOrNone().batch() != null
+        && slice.part(0).isPresent()
+        && task(slice.part(0)).filter(task -> end(task).isSuccess()).isPresent();
+  }
+
+  private static String failuresOf(JobState array) {
+    List<Integer> failed =
+        array
+            .slices()
+            .flatMap(slice -> slice.numbers(part -> part.is(State.FAILED)).stream())
+            .toList();
+    String text =
+        "%d of %d tasks failed: %s"
+            .formatted(
+                failed.size(),
+                array.job().wish().count(),
+                Phrases.some(failed.stream().map(String::valueOf).toList()));
+    long unstarted = failed.stream().filter(number -> array.part(number).starts() == 0).count();
+    List<String> others = array.job().waitsFor().stream().map(Dependency::job).toList();
+    return unstarted == 0 || others.isEmpty()
+        ? text
+        : "%s; %d never started because of the dependency %s"
+            .formatted(text, unstarted, Phrases.some(others));
   }
 
   /**
@@ -87,7 +130,7 @@ public record JobReview(
     if (ends.isEmpty() || first.attempts().total() >= first.starts()) {
       return new Reviewed(waiting(gang, first.attempts(), null), null);
     }
-    return switch (first.attempts().after(AttemptEnd.ofGang(ends), state.job().wish().retries())) {
+    return switch (first.attempts().after(AttemptEnd.ofGang(ends), retries(gang))) {
       case Attempts.Succeeded() ->
           new Reviewed(gang.stream().map(part -> part.in(State.SUCCEEDED)).toList(), null);
       case Attempts.Retry(Attempts counted, Duration pause) ->
@@ -102,6 +145,16 @@ public record JobReview(
     };
   }
 
+  /** Returns 0 if a rule forbids a retry of this failure. */
+  private int retries(List<JobTask> gang) {
+    JobRequest wish = state.job().wish();
+    return task(gang.get(culprit(gang)))
+            .map(task -> RetryRule.allow(wish.optionsOrNone().retryRules(), task, definition))
+            .orElse(true)
+        ? wish.retries()
+        : 0;
+  }
+
   private static List<JobTask> waiting(
       List<JobTask> gang, Attempts counted, @Nullable Moment until) {
     return gang.stream().map(part -> part.waiting(counted, until)).toList();
@@ -110,7 +163,7 @@ public record JobReview(
   /** A preempted task breaks its gang at once, so that the others free their room too. */
   private boolean breaksGang(JobTask part) {
     return switch (part.state()) {
-      case WAITING, SUCCEEDED -> false;
+      case WAITING, SUCCEEDED, HELD, FAILED -> false;
       case STOPPING -> true;
       case STARTED ->
           task(part)

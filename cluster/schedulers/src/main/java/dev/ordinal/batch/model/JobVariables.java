@@ -1,0 +1,54 @@
+package dev.ordinal.batch.model;
+
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which variables tell a task of a gang, an array or the API of AWS Batch about its job.
+ */
+public final class JobVariables {
+  private JobVariables() {}
+
+  /**
+   * Returns those for the next start of a task. Other jobs get none, which keeps their rows small.
+   *
+   * @param mainAddress that of the instance of rank 0; null if it has none
+   */
+  public static SortedMap<String, String> of(
+      Slice slice, int number, @Nullable String mainAddress) {
+    Job job = slice.job();
+    JobRequest wish = job.wish();
+    SortedMap<String, String> all = new TreeMap<>();
+    if (!wish.gang() && !wish.optionsOrNone().array() && wish.optionsOrNone().batch() == null) {
+      return all;
+    }
+    all.put("ORDINAL_TASKS", Integer.toString(wish.count()));
+    all.put("AWS_BATCH_JOB_ID", childId(job, number));
+    all.put("AWS_BATCH_JOB_ATTEMPT", Integer.toString(slice.part(number).starts() + 1));
+    all.put("AWS_BATCH_JQ_NAME", wish.cluster());
+    all.put("AWS_BATCH_CE_NAME", wish.cluster());
+    if (wish.optionsOrNone().array()) {
+      all.put("AWS_BATCH_JOB_ARRAY_INDEX", Integer.toString(number));
+    } else if (wish.gang()) {
+      all.put("AWS_BATCH_JOB_NUM_NODES", Integer.toString(wish.count()));
+      all.put("AWS_BATCH_JOB_NODE_INDEX", Integer.toString(number));
+      all.put("AWS_BATCH_JOB_MAIN_NODE_INDEX", "0");
+    }
+    if (mainAddress != null) {
+      all.put("ORDINAL_MAIN_ADDRESS", mainAddress);
+      if (number > 0) { // Scripts for AWS Batch know the main node by the lack of this one.
+        all.put("AWS_BATCH_JOB_MAIN_NODE_PRIVATE_IPV4_ADDRESS", mainAddress);
+      }
+    }
+    return all;
+  }
+
+  /** Returns the ID that the API of AWS Batch has for one task of a job. */
+  public static String childId(Job job, int number) {
+    if (job.wish().gang()) {
+      return job.name() + "#" + number;
+    }
+    return job.wish().count() > 1 ? job.name() + ":" + number : job.name();
+  }
+}
