@@ -19,6 +19,10 @@ public abstract class Verb implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
+  protected final CommandSpec spec() {
+    return spec;
+  }
+
   protected final PrintWriter out() {
     return spec.commandLine().getOut();
   }

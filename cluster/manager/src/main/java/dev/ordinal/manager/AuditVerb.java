@@ -4,6 +4,7 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.engine.repair.CounterAudit;
 import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.engine.repair.Discrepancy;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.diagnosis.Phrases;
@@ -20,6 +21,13 @@ final class AuditVerb extends StoreVerb {
       names = "--repair",
       description = "Correct the rows. This is safe while the cluster runs, and stops no task.")
   private boolean repair;
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    if (repair) {
+      rights.requireAll(true);
+    }
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

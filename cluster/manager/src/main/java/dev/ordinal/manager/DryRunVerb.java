@@ -6,6 +6,9 @@ import dev.ordinal.engine.preemption.plan.Allocation;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
 import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -56,6 +59,11 @@ final class DryRunVerb extends StoreVerb {
       paramLabel = "NAME",
       description = "The share that they count towards (default: ${DEFAULT-VALUE}).")
   private String share = Entitlement.DEFAULT_SHARE;
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

@@ -1,14 +1,14 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.engine.planning.PlacementExplanation;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.PlacementConstraint;
-import dev.ordinal.manager.program.ClusterOptions;
-import dev.ordinal.terminal.Verb;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = "Says for each container instance whether a task fits, or why not.")
-final class ExplainVerb extends Verb {
+final class ExplainVerb extends StoreVerb {
   @Parameters(paramLabel = "DEFINITION", description = "FAMILY, FAMILY:REVISION or an ARN.")
   private String definition = "";
 
@@ -26,23 +26,24 @@ final class ExplainVerb extends Verb {
       description = "An additional constraint in the cluster query language.")
   private List<String> expressions = List.of();
 
-  @Mixin private ClusterOptions store = new ClusterOptions();
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
+  }
 
   @Override
-  public Integer call() {
-    try (ClusterStore clusters = ClusterStore.connect(store.addresses(), "ordinal")) {
-      List<PlacementConstraint> constraints =
-          expressions.stream().map(each -> new PlacementConstraint("memberOf", each)).toList();
-      PlacementExplanation found =
-          PlacementExplanation.of(clusters.current(), store.cluster(), definition, constraints);
-      for (Map.Entry<String, String> each : found.reasons().entrySet()) {
-        String detail = found.details().get(each.getKey());
-        String more = detail == null ? "" : " (" + detail + ")";
-        out().printf("%s  %s%s%n", each.getKey(), each.getValue(), more);
-      }
-      out().printf("%d instances:%n", found.reasons().size());
-      found.counts().forEach((reason, count) -> out().printf("%6d  %s%n", count, reason));
-      return 0;
+  int run(ClusterStore clusters, String cluster) {
+    List<PlacementConstraint> constraints =
+        expressions.stream().map(each -> new PlacementConstraint("memberOf", each)).toList();
+    PlacementExplanation found =
+        PlacementExplanation.of(clusters.latest(), cluster, definition, constraints);
+    for (Map.Entry<String, String> each : found.reasons().entrySet()) {
+      String detail = found.details().get(each.getKey());
+      String more = detail == null ? "" : " (" + detail + ")";
+      out().printf("%s  %s%s%n", each.getKey(), each.getValue(), more);
     }
+    out().printf("%d instances:%n", found.reasons().size());
+    found.counts().forEach((reason, count) -> out().printf("%6d  %s%n", count, reason));
+    return 0;
   }
 }

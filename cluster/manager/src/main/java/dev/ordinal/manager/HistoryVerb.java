@@ -1,23 +1,21 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.ArchiveTrimmer;
 import dev.ordinal.manager.catalog.Bundle;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.history.ArchiveLimit;
-import dev.ordinal.terminal.StoreOptions;
-import dev.ordinal.terminal.Verb;
+import dev.ordinal.manager.remote.ClusterVerb;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.Within;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal cluster history}. */
@@ -25,7 +23,7 @@ import picocli.CommandLine.Option;
     name = "history",
     sortOptions = false,
     description = "Shows the archive of ended tasks and jobs of all clusters, or bounds its size.")
-final class HistoryVerb extends Verb {
+final class HistoryVerb extends ClusterVerb {
   @Within(min = 1)
   @Option(
       names = "--mib",
@@ -33,31 +31,27 @@ final class HistoryVerb extends Verb {
       description = "Delete the oldest records above this size. A new store has 4096.")
   private @Nullable Integer mebibytes;
 
-  @Mixin private StoreOptions options = new StoreOptions();
-
   @Override
-  public Integer call() {
-    try (OrdinalClient client =
-        OrdinalClient.builder(options.addresses()).name("ordinal").build()) {
-      DirectStore store = new DirectStore(client);
-      Catalog seen = store.current();
-      ArchiveLimit limit =
-          mebibytes == null
-              ? ArchiveLimit.of(seen)
-              : store.change(new ArchiveLimit((long) mebibytes << 20)::writeTo);
-      long effective = limit.effectiveBytes(client);
-      out()
-          .printf(
-              Locale.ROOT,
-              "tasks   %,d%njobs    %,d%noldest  %s%nsize    %,d MiB%nlimit   %,d MiB%s%n",
-              count(seen, "tasks"),
-              count(seen, "jobs"),
-              oldest(store),
-              Math.ceilDiv(Archive.size(seen, ArchiveKeys.BYTES), 1 << 20),
-              effective >> 20,
-              effective < limit.bytes() ? ", lowered by the store's quota" : "");
-      return 0;
-    }
+  protected int run(VerbContext context) {
+    context.rights().requireAll(mebibytes != null);
+    Clusters store = context.store();
+    Catalog seen = store.current();
+    ArchiveLimit limit =
+        mebibytes == null
+            ? ArchiveLimit.of(seen)
+            : store.change(new ArchiveLimit((long) mebibytes << 20)::writeTo);
+    long effective = limit.effectiveBytes(store.client());
+    out()
+        .printf(
+            Locale.ROOT,
+            "tasks   %,d%njobs    %,d%noldest  %s%nsize    %,d MiB%nlimit   %,d MiB%s%n",
+            count(seen, "tasks"),
+            count(seen, "jobs"),
+            oldest(store),
+            Math.ceilDiv(Archive.size(seen, ArchiveKeys.BYTES), 1 << 20),
+            effective >> 20,
+            effective < limit.bytes() ? ", lowered by the store's quota" : "");
+    return 0;
   }
 
   private static long count(Catalog seen, String kind) {
@@ -67,7 +61,7 @@ final class HistoryVerb extends Verb {
         .sum();
   }
 
-  private static String oldest(DirectStore store) {
+  private static String oldest(Clusters store) {
     return new ArchiveTrimmer(store)
         .oldest(1).stream()
             .map(row ->

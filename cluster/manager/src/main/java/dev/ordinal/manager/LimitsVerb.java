@@ -1,6 +1,7 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.model.ClusterLimits;
@@ -48,6 +49,13 @@ final class LimitsVerb extends StoreVerb {
       paramLabel = "N",
       description = "How many such tasks wait at a time. A new cluster has 1000.")
   private @Nullable Integer waitingMax;
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    if (lostAfter != null || waits != null || wait != null || waitingMax != null) {
+      rights.requireAll(true);
+    }
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

@@ -1,10 +1,12 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.manager.inspect.NamedTasks;
 import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.logs.LogPrinter;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Durations;
@@ -18,7 +20,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +44,7 @@ final class LogsVerb extends Verb {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on until the task has stopped. A service or job also shows its new tasks.")
+      description = "Go on until the task or job has ended. New tasks are shown too.")
   private boolean follow;
 
   @Option(
@@ -85,12 +90,35 @@ final class LogsVerb extends Verb {
               new FileOutputStream(FileDescriptor.err),
               !isOne && !noPrefix,
               timestamps);
+      if (named.kind() == TaskSelection.Kind.JOB) {
+        printer.number(numbers(cluster, named));
+      }
       LogQuery query = new LogQuery(cluster.name(), target, container, sinceMillis, tail, follow);
       try (LogReader reader = LogReader.open(cluster.channels(), query)) {
         printer.printAll(reader);
       }
       return 0;
     }
+  }
+
+  /** Asks the manager once for each task that the first answer lacks. */
+  private static Function<String, Optional<Integer>> numbers(
+      RemoteCluster cluster, NamedTasks job) {
+    Map<String, Optional<Integer>> known = new HashMap<>();
+    job.tasks().forEach(task -> known.put(task.id(), TaskSettings.numberOf(task)));
+    return task ->
+        known.computeIfAbsent(
+            task,
+            id -> {
+              try {
+                return TaskSettings.numberOf(cluster.resolve("task:" + id).tasks().getFirst());
+              } catch (EcsException gone) {
+                return Optional.empty();
+              } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+                return Optional.empty();
+              }
+            });
   }
 
   /** Reads the value of {@code --since}. */

@@ -26,6 +26,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Timers;
 import java.net.URI;
@@ -89,6 +90,7 @@ public final class ManagerCore implements AutoCloseable {
     channels.put(TaskUsage.KIND, new UsageService(store, agents));
     channels.put(LogQuery.KIND, new LogsService(store, agents));
     channels.put(ExecRequest.KIND, new ExecService(store, agents, keys));
+    channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey()));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
     this.handlers =

@@ -2,6 +2,7 @@ package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.kit.SharingControl;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Entitlement;
@@ -18,6 +19,11 @@ final class PauseVerb extends StoreVerb {
       paramLabel = "SCHEDULER",
       description = "services, jobs, daemons, the name of your own, or run-task for RunTask.")
   private String scheduler = "";
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    rights.requireAll(true);
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

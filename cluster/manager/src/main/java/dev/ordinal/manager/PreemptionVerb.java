@@ -2,6 +2,7 @@ package dev.ordinal.manager;
 
 import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.kit.SharingControl;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.share.SharingPolicy;
@@ -24,6 +25,13 @@ final class PreemptionVerb extends StoreVerb {
       paramLabel = "TIME",
       description = "No task is preempted until so long after its launch. A new cluster has 0.")
   private @Nullable String minRunTime;
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    if (setting != null || minRunTime != null) {
+      rights.requireAll(true);
+    }
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.kit.SharingControl;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
@@ -43,6 +44,13 @@ final class QuotaVerb extends StoreVerb {
 
   @Option(names = "--remove", description = "Remove the whole quota.")
   private boolean remove;
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    if (remove || !guarantee.isEmpty() || !ceiling.isEmpty()) {
+      rights.requireAll(true);
+    }
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

@@ -2,6 +2,7 @@ package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.kit.SharingControl;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Phrases;
@@ -14,6 +15,11 @@ import picocli.CommandLine.Parameters;
 final class ResumeVerb extends StoreVerb {
   @Parameters(paramLabel = "SCHEDULER", description = "As 'ordinal cluster shares' names it.")
   private String scheduler = "";
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    rights.requireAll(true);
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {

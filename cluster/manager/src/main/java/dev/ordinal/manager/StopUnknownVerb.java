@@ -1,40 +1,40 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.manager.program.ClusterOptions;
-import dev.ordinal.terminal.Verb;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code ordinal cluster stop-unknown}. */
 @Command(
     name = "stop-unknown",
     description = "Stops the tasks that are on instances, but not in the store.")
-final class StopUnknownVerb extends Verb {
+final class StopUnknownVerb extends StoreVerb {
   @Parameters(
       paramLabel = "TASK",
       description = "IDs, as 'ordinal cluster instances' shows them. Default: all.")
   private List<String> tasks = List.of();
 
-  @Mixin private ClusterOptions store = new ClusterOptions();
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    rights.require(ClusterRight.WRITE_CLUSTER, cluster);
+  }
 
   @Override
-  public Integer call() {
-    try (ClusterStore clusters = ClusterStore.connect(store.addresses(), "ordinal")) {
-      List<String> stopped = stop(clusters, store.cluster(), tasks);
-      stopped.forEach(id -> out().println("told to stop: " + Printable.of(id)));
-      if (stopped.isEmpty()) {
-        out().println("no instance has an unknown task");
-      }
-      return 0;
+  int run(ClusterStore clusters, String cluster) {
+    List<String> stopped = stop(clusters, cluster, tasks);
+    stopped.forEach(id -> out().println("told to stop: " + Printable.of(id)));
+    if (stopped.isEmpty()) {
+      out().println("no instance has an unknown task");
     }
+    return 0;
   }
 
   /** Marks these unknown tasks, or all if none is named, and returns their IDs. */

@@ -1,24 +1,28 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.inspect.TaskSelection;
-import dev.ordinal.manager.program.ClusterOptions;
-import dev.ordinal.terminal.Verb;
-import picocli.CommandLine.Mixin;
+import dev.ordinal.manager.remote.OneClusterVerb;
+import dev.ordinal.manager.remote.VerbContext;
 
-/** A verb that works on one active cluster, directly in the store. */
-abstract class StoreVerb extends Verb {
-  @Mixin private ClusterOptions options = new ClusterOptions();
-
+/** A verb that works on the live state of one active cluster. */
+abstract class StoreVerb extends OneClusterVerb {
   /** Returns the exit code. */
   abstract int run(ClusterStore store, String cluster);
 
+  /**
+   * Requires what the verb needs besides the right to read the cluster. A change of the rules needs
+   * all of {@code ecs/}, so that those who submit work cannot change them.
+   */
+  abstract void requireMore(Rights rights, String cluster);
+
   @Override
-  public final Integer call() {
-    try (ClusterStore store = ClusterStore.connect(options.addresses(), "ordinal")) {
-      return run(store, TaskSelection.activeCluster(store.latest(), options.cluster()));
-    } finally {
-      err().flush();
-    }
+  protected final int run(VerbContext context) {
+    String cluster = cluster(context.rights(), ClusterRight.READ_CLUSTER);
+    requireMore(context.rights(), cluster);
+    ClusterStore store = context.mirror().get();
+    return run(store, TaskSelection.activeCluster(store.current(), cluster));
   }
 }

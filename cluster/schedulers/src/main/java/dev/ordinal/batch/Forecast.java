@@ -1,7 +1,6 @@
 package dev.ordinal.batch;
 
 import com.google.common.collect.Iterables;
-import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.plan.Backlog;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.QueuePlanner;
@@ -14,10 +13,10 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SequencedMap;
-import java.util.stream.Stream;
 
 /**
  * What the scheduler would give each waiting job of a cluster in one state of the store.
@@ -28,13 +27,16 @@ import java.util.stream.Stream;
 public record Forecast(long order, SequencedMap<String, Turn> turns) {
   /** Reads all jobs. */
   public static Forecast of(Catalog seen, String cluster, Moment now) {
-    return of(seen, cluster, JobRows.all(seen, ""), now);
+    return of(seen, cluster, List.of(), now);
   }
 
-  static Forecast of(Catalog seen, String cluster, Stream<JobState> jobs, Moment now) {
+  /** The same with jobs that are not submitted. */
+  static Forecast of(Catalog seen, String cluster, List<Candidate> more, Moment now) {
     Backlog backlog = new Backlog();
     Shapes shapes = new Shapes();
-    jobs.filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
+    more.forEach(backlog::put);
+    JobRows.all(seen, "")
+        .filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
     EmptyCluster empty = new EmptyCluster(seen, cluster);
     CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, new PastUsage(), now);

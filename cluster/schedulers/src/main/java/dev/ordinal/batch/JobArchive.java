@@ -78,7 +78,7 @@ final class JobArchive {
         });
   }
 
-  private static Key bundle(Job job) {
+  static Key bundle(Job job) {
     return Bundle.Kind.JOBS.key(Objects.requireNonNull(job.end()).at().millis(), job.name());
   }
 

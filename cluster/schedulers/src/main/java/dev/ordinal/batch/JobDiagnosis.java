@@ -35,7 +35,7 @@ public final class JobDiagnosis implements JobWaits {
   public Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String name, Moment now) {
     return JobRows.find(catalog, name)
         .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())
-        .filter(state -> state.count(JobTask.State.WAITING) > 0)
+        .filter(state -> unstarted(state) > 0)
         .map(state -> findings(catalog, state, now).after(summary(state)));
   }
 
@@ -92,7 +92,11 @@ public final class JobDiagnosis implements JobWaits {
 
   private static String summary(JobState state) {
     return "Job %s has %s left to start."
-        .formatted(state.job().name(), Phrases.count(state.count(JobTask.State.WAITING), "task"));
+        .formatted(state.job().name(), Phrases.count(unstarted(state), "task"));
+  }
+
+  private static int unstarted(JobState state) {
+    return state.count(JobTask.State.WAITING) + state.count(JobTask.State.HELD);
   }
 
   private static Diagnosis findings(Catalog catalog, JobState state, Moment now) {
@@ -104,6 +108,9 @@ public final class JobDiagnosis implements JobWaits {
           Diagnosis.of(
               Diagnosis.Cause.NO_SCHEDULER,
               "No job scheduler is running. Start one with 'ordinal batch run'."));
+    }
+    if (state.count(JobTask.State.HELD) > 0) {
+      found.add(Diagnosis.of(Diagnosis.Cause.STARTING, Lines.held(job)));
     }
     Forecast.of(catalog, cluster, now)
         .turn(job.name())

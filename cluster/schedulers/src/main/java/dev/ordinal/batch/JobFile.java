@@ -3,7 +3,9 @@ package dev.ordinal.batch;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.work.LimitTags;
@@ -21,22 +23,31 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads a file of jobs in JSON Lines. The fields are the arguments of {@code batch submit}. */
+/**
+ * Reads a file of jobs in JSON Lines, or as one JSON array. The fields are the arguments of {@code
+ * batch submit}.
+ */
 final class JobFile {
   static final String FIELDS =
-      "name, definition, command, count, gang, priority, precedence, share, retries, deadline,"
-          + " timeLimit, lostAfter, cpu, memory, gpus, gpuModels, strategy, distinctInstance,"
-          + " sameAttribute and env";
+      "name, definition, image, command, count, gang, array, after, afterEach, priority,"
+          + " precedence, share, retries, retryOn, failOn, deadline, timeLimit, lostAfter, cpu,"
+          + " memory, gpus, gpuModels, strategy, distinctInstance, sameAttribute and env";
+
+  private static final String FORM =
+      "each line must be one JSON object, such as {\"name\": \"a\", \"definition\": \"hello\"},"
+          + " or the file one array of them";
 
   /** All jobs are in memory, so that none is submitted before the last is checked. */
   private static final int CHARACTERS_MAX = 100_000_000;
 
-  private static final int LINE_BYTES_MAX = 64 << 10;
+  private static final int JOB_CHARACTERS_MAX = 64 << 10;
 
   private static final JsonMapper MAPPER =
       Times.MILLIS
@@ -44,63 +55,94 @@ final class JobFile {
           .rebuild()
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
+          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
   private JobFile() {}
 
+  /** A table with a gap has floating-point numbers, so pandas writes {@code 128.0} for 128. */
   private record Line(
       @Nullable String name,
       @Nullable String definition,
+      @Nullable String image,
       @Nullable List<String> command,
-      @Nullable Integer count,
+      @Nullable Double count,
       boolean gang,
+      boolean array,
+      @Nullable List<String> after,
+      @Nullable List<String> afterEach,
       boolean distinctInstance,
       @Nullable String sameAttribute,
-      int priority,
+      double priority,
       @Nullable String precedence,
       @Nullable String share,
-      int retries,
-      long deadline,
+      double retries,
+      @Nullable List<Double> retryOn,
+      @Nullable List<Double> failOn,
+      double deadline,
       @Nullable String timeLimit,
       @Nullable String lostAfter,
-      @Nullable Integer cpu,
-      @Nullable Integer memory,
+      @Nullable Double cpu,
+      @Nullable Double memory,
       @Nullable String gpus,
       @Nullable List<String> gpuModels,
       @Nullable String strategy,
       @JsonAlias("environment") @Nullable SortedMap<String, String> env) {
     JobRequest request(String cluster) {
-      if (deadline > JobRequest.DEADLINE_SECONDS_MAX) {
+      if (deadline > JobRequest.DEADLINE_SECONDS_MAX || deadline != Math.rint(deadline)) {
         throw new IllegalArgumentException(
-            "a deadline is at most %d seconds, not %d"
+            "a deadline is at most %d seconds, and whole, not %s"
                 .formatted(JobRequest.DEADLINE_SECONDS_MAX, deadline));
+      } else if (image != null && definition != null) {
+        throw new IllegalArgumentException("give the field 'definition' or 'image', not both");
       }
       return new JobRequest(
           cluster,
-          required("definition", definition),
+          image == null ? required("definition", definition) : ImageDefinitions.reference(image),
           requireNonNullElse(command, List.of()),
-          requireNonNullElse(count, 1),
+          count == null ? 1 : whole("count", count),
           gang,
-          priority,
+          whole("priority", priority),
           requireNonNullElse(share, Entitlement.DEFAULT_SHARE),
-          retries,
-          deadline,
+          whole("retries", retries),
+          (long) deadline,
           new TaskSettings(
-              cpu,
-              memory,
+              cpu == null ? null : whole("cpu", cpu),
+              memory == null ? null : whole("memory", memory),
               gpus,
               gpuModels,
               strategy,
               env,
               new Topology(distinctInstance, sameAttribute)),
-          precedence == null ? null : Precedence.parse(precedence),
-          LimitTags.parse(timeLimit, lostAfter));
+          precedence == null ? null : Precedence.parse(plain(precedence)),
+          LimitTags.parse(
+              timeLimit == null ? null : plain(timeLimit),
+              lostAfter == null ? null : plain(lostAfter)),
+          JobOptions.of(
+              array,
+              requireNonNullElse(after, List.of()),
+              requireNonNullElse(afterEach, List.of()),
+              RetryRule.ofCodes(codes("retryOn", retryOn), codes("failOn", failOn))));
     }
   }
 
+  private static int whole(String field, double number) {
+    if (number != (int) number) {
+      throw new IllegalArgumentException(expectation(field));
+    }
+    return (int) number;
+  }
+
+  private static List<Integer> codes(String field, @Nullable List<Double> numbers) {
+    return numbers == null ? List.of() : numbers.stream().map(each -> whole(field, each)).toList();
+  }
+
+  private static String plain(String numberOrText) {
+    return numberOrText.replaceFirst("^(\\d+)\\.0$", "$1");
+  }
+
   /**
-   * The requests by name, in the order of the file.
+   * Returns the requests by name, in the order of the file.
    *
    * @param file what to call it in messages
    * @throws IllegalArgumentException that names the first wrong line
@@ -108,43 +150,78 @@ final class JobFile {
   static SequencedMap<String, JobRequest> read(String file, InputStream in, String cluster)
       throws IOException {
     SequencedMap<String, JobRequest> wishes = new LinkedHashMap<>();
-    TextLines lines = new TextLines(in, LINE_BYTES_MAX);
-    long characters = 0;
-    try {
-      for (String text = lines.next(); text != null; text = lines.next()) {
-        characters += text.length() + 1;
-        if (!text.isBlank()) {
-          add(wishes, parse(text.strip()), cluster);
+    try (JsonParser parser = MAPPER.createParser(text(file, in))) {
+      try {
+        JsonToken token = next(parser);
+        boolean isArray = token == JsonToken.START_ARRAY;
+        for (token = isArray ? next(parser) : token; token != null; token = next(parser)) {
+          if (token != JsonToken.END_ARRAY) {
+            add(wishes, parse(parser), cluster);
+          }
         }
-        if (wishes.size() > Jobs.JOBS_MAX || characters > CHARACTERS_MAX) {
-          throw new IllegalArgumentException(
-              "a file has at most %d jobs and %d characters"
-                  .formatted(Jobs.JOBS_MAX, CHARACTERS_MAX));
-        }
+      } catch (IllegalArgumentException wrong) {
+        throw at(file, parser.currentTokenLocation().getLineNr(), wrong);
       }
-    } catch (IllegalArgumentException wrong) {
-      throw new IllegalArgumentException(
-          Printable.line("%s line %d: %s".formatted(file, lines.number(), wrong.getMessage())),
-          wrong);
     }
     return wishes;
+  }
+
+  private static String text(String file, InputStream in) throws IOException {
+    TextLines lines = new TextLines(in, CHARACTERS_MAX);
+    StringBuilder text = new StringBuilder();
+    try {
+      for (String line = lines.next(); line != null; line = lines.next()) {
+        if (text.length() + line.length() > CHARACTERS_MAX) {
+          throw tooLarge();
+        }
+        text.append(line.strip()).append('\n');
+      }
+    } catch (IllegalArgumentException wrong) {
+      throw at(file, lines.number(), wrong);
+    }
+    return text.toString();
+  }
+
+  private static IllegalArgumentException at(
+      String file, long line, IllegalArgumentException wrong) {
+    return new IllegalArgumentException(
+        Printable.line("%s line %d: %s".formatted(file, line, wrong.getMessage())), wrong);
+  }
+
+  private static IllegalArgumentException tooLarge() {
+    return new IllegalArgumentException(
+        "a file has at most %d jobs and %d characters".formatted(Jobs.JOBS_MAX, CHARACTERS_MAX));
+  }
+
+  private static @Nullable JsonToken next(JsonParser parser) {
+    try {
+      return parser.nextToken();
+    } catch (JacksonException malformed) {
+      throw new IllegalArgumentException(FORM, malformed);
+    }
   }
 
   private static void add(Map<String, JobRequest> wishes, Line line, String cluster) {
     String name = JobRequest.checkedName(required("name", line.name));
     if (wishes.put(name, line.request(cluster)) != null) {
       throw new IllegalArgumentException("an earlier job is named %s too".formatted(name));
+    } else if (wishes.size() > Jobs.JOBS_MAX) {
+      throw tooLarge();
     }
   }
 
-  private static Line parse(String text) {
-    if (!text.startsWith("{") || !text.endsWith("}")) {
-      throw new IllegalArgumentException(
-          "each line must be one JSON object,"
-              + " such as {\"name\": \"a\", \"definition\": \"hello\"}");
+  private static Line parse(JsonParser parser) {
+    if (parser.currentToken() != JsonToken.START_OBJECT) {
+      throw new IllegalArgumentException(FORM);
     }
+    long start = parser.currentLocation().getCharOffset();
     try {
-      return MAPPER.readValue(text, Line.class);
+      Line line = MAPPER.readValue(parser, Line.class);
+      if (parser.currentLocation().getCharOffset() - start > JOB_CHARACTERS_MAX) {
+        throw new IllegalArgumentException(
+            "a job has at most %d characters".formatted(JOB_CHARACTERS_MAX));
+      }
+      return line;
     } catch (UnrecognizedPropertyException unknown) {
       throw new IllegalArgumentException(
           "there is no field '%s'; the fields are %s".formatted(unknown.getPropertyName(), FIELDS),
@@ -161,12 +238,13 @@ final class JobFile {
   private static String expectation(String field) {
     String kind =
         switch (field) {
-          case "command", "gpuModels" -> "a list of strings";
+          case "command", "gpuModels", "after", "afterEach" -> "a list of strings";
+          case "retryOn", "failOn" -> "a list of exit codes";
           case "env", "environment" -> "an object with one string for each name";
-          case "gang", "distinctInstance" -> "true or false";
+          case "gang", "array", "distinctInstance" -> "true or false";
           case "gpus" -> "a number";
           case "precedence", "timeLimit", "lostAfter" -> "a number or a string";
-          case "name", "definition", "share", "strategy", "sameAttribute" -> "a string";
+          case "name", "image", "definition", "share", "strategy", "sameAttribute" -> "a string";
           default -> "a whole number of at most 9 digits";
         };
     return "the field '%s' must be %s".formatted(field, kind);

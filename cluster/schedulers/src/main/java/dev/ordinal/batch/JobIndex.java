@@ -45,6 +45,7 @@ final class JobIndex {
     if (!now.equals(before)) {
       agenda.remove(before);
       agenda.add(now);
+      agenda.sliceChanged(id);
       backlog.put(new Candidate(known.state().with(now), known.shape()));
     }
   }
@@ -65,6 +66,11 @@ final class JobIndex {
   }
 
   void remove(String name) {
+    drop(name);
+    agenda.jobChanged(name, true);
+  }
+
+  private void drop(String name) {
     backlog.job(name).ifPresent(known -> agenda.remove(known.state()));
     backlog.remove(name);
   }
@@ -74,7 +80,8 @@ final class JobIndex {
         stored
             .filter(each -> each.job().wish().cluster().equals(cluster))
             .flatMap(each -> shapes.candidate(seen, each));
-    remove(name);
+    drop(name);
+    agenda.jobChanged(name, now.map(job -> job.job().isOver()).orElse(true));
     now.ifPresent(job -> {
       backlog.put(job);
       agenda.add(job.state());

@@ -1,6 +1,10 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.BatchDetails;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobVariables;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.engine.work.NewTask;
@@ -11,12 +15,15 @@ import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.services.plan.Traffic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Turns what the queue has decided into items for the engine. */
@@ -24,19 +31,36 @@ final class JobItems {
   private JobItems() {}
 
   /** Throws {@link EcsException} if the job's settings do not fit its definition. */
-  static TaskTemplate template(Candidate candidate, int number, Moment queuedAt) {
+  static TaskTemplate template(Candidate candidate, int number) {
+    return template(candidate, number, candidate.job().submittedAt(), Map.of());
+  }
+
+  private static TaskTemplate template(
+      Candidate candidate, int number, Moment queuedAt, Map<String, String> variables) {
     Job job = candidate.job();
     TaskDefinition definition = candidate.shape().definition();
-    TaskLimits limits = job.wish().limits();
+
     return new TaskTemplate(
         job.wish().cluster(),
         definition,
         candidate.rules(),
-        job.overrides(number, definition),
+        job.overrides(number, definition, variables),
         job.name(),
         false,
-        (limits == null ? TaskOptions.NONE : TaskOptions.tagged(limits.tags())).queuedAt(queuedAt),
+        TaskOptions.tagged(tags(job.wish())).queuedAt(queuedAt),
         job.wish().entitlement());
+  }
+
+  private static List<Tag> tags(JobRequest wish) {
+    BatchDetails batch = wish.optionsOrNone().batch();
+    // The request has what the tags of Ordinal say, and its rights were checked.
+    List<Tag> own =
+        batch != null && batch.propagatesTags()
+            ? wish.optionsOrNone().tags().stream()
+                .filter(tag -> !tag.key().startsWith(JobOptions.OWN_TAGS))
+                .toList()
+            : List.of();
+    return wish.limits() == null ? own : Tags.merged(own, wish.limits().tags());
   }
 
   /**
@@ -47,14 +71,24 @@ final class JobItems {
   static WorkItem item(Catalog seen, Candidate job, Slice slice, Map<Integer, String> places) {
     Map<Integer, String> ids = new HashMap<>();
     List<NewTask> tasks = new ArrayList<>();
+    boolean isGang = job.job().wish().gang();
+    String mainAddress =
+        Optional.ofNullable(isGang ? places.get(0) : null)
+            .flatMap(seen.fleet(job.job().wish().cluster())::instance)
+            .map(instance -> instance.attribute(Traffic.ADDRESS))
+            .orElse(null);
     places.forEach((number, instance) -> {
       String id = TaskTemplate.id(slice.origin(number), 0);
       ids.put(number, id);
       tasks.add(
           new NewTask(
-              template(job, number, queuedAt(seen, slice, number)),
+              template(
+                  job,
+                  number,
+                  queuedAt(seen, slice, number),
+                  JobVariables.of(slice, number, mainAddress)),
               id,
-              new Where.Planned(instance)));
+              new Where.Planned(instance, mainAddress != null && number == 0)));
     });
     return changing(slice, slice.started(ids), tasks).usingReservation(job.job().group());
   }

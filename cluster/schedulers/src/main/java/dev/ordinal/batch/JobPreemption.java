@@ -42,7 +42,7 @@ final class JobPreemption {
     Slice slice = job.state().slice(Slice.Id.ofTask(job.name(), next).index());
     return new PreemptionRequest(
         job.job().group(),
-        JobItems.template(job, next, job.job().submittedAt()),
+        JobItems.template(job, next),
         job.waiting(),
         job.job().wish().gang(),
         Where.BEST,

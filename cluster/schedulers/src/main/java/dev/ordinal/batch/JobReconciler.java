@@ -2,9 +2,11 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.engine.Engine;
+import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
@@ -17,9 +19,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Tells the queue of each cluster what has changed. Its items are these queues. */
+/**
+ * Tells the queue of each cluster what has changed. Its items are these queues, and the schedules
+ * of each cluster.
+ */
 public final class JobReconciler implements Reconciler {
+  private static final String SCHEDULES = "schedules";
+
   private final Engine engine;
 
   /** By cluster. */
@@ -48,7 +56,10 @@ public final class JobReconciler implements Reconciler {
           .toList()
           .forEach(queue.index()::remove);
     });
-    return seen.clusters().stream().map(cluster -> item(cluster.clusterName())).toList();
+    return Stream.concat(
+            seen.clusters().stream().map(cluster -> item(cluster.clusterName())),
+            withSchedules(seen))
+        .toList();
   }
 
   @Override
@@ -72,7 +83,10 @@ public final class JobReconciler implements Reconciler {
     for (Name instance : change.instances()) {
       Optional.ofNullable(queues.get(instance.cluster())).ifPresent(QueueRunner::instancesChanged);
     }
-    return clusters.stream().map(JobReconciler::item).toList();
+    return Stream.concat(
+            clusters.stream().map(JobReconciler::item),
+            change.on(Schedule.SHELF).isEmpty() ? Stream.empty() : withSchedules(seen))
+        .toList();
   }
 
   /** The cluster that has this job, and the one that had a job of this name. */
@@ -86,11 +100,28 @@ public final class JobReconciler implements Reconciler {
 
   @Override
   public Revisit reconcile(Catalog seen, Name item, Shares shares) {
+    if (item.name().equals(SCHEDULES)) {
+      return runSchedules(seen, item.cluster());
+    }
     Revisit next = queue(item.cluster()).run(shares);
     if (next == Revisit.NEVER) {
       queues.remove(item.cluster());
     }
     return next;
+  }
+
+  private static Stream<Name> withSchedules(Catalog seen) {
+    return seen.all(Schedule.SHELF).stream()
+        .map(each -> new Name(each.job().cluster(), SCHEDULES))
+        .distinct();
+  }
+
+  private Revisit runSchedules(Catalog seen, String cluster) {
+    List<Schedule> all = Schedules.of(seen, cluster);
+    Schedules schedules = new Schedules(new Jobs(engine.store(), engine.clock()));
+    all.forEach(each ->
+        ReconcileLoop.attempt("schedule", each.name(), () -> schedules.advance(seen, each)));
+    return all.isEmpty() ? Revisit.NEVER : Revisit.SOON;
   }
 
   private QueueRunner queue(String cluster) {

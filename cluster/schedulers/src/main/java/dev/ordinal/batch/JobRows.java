@@ -1,10 +1,13 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.Comparators;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
@@ -29,15 +32,28 @@ public final class JobRows {
 
   /** Returns only their own rows. */
   static Stream<Job> heads(Catalog seen, String prefix) {
+    return heads(seen, prefix, "");
+  }
+
+  /** The same from the name {@code first} on. */
+  public static Stream<Job> heads(Catalog seen, String prefix, String first) {
     String start = Job.SHELF.range().start().text();
-    return seen.view()
-        .scan(KeyRange.prefix(start + prefix))
+    KeyRange all = KeyRange.prefix(start + prefix);
+    Key from = Comparators.max(all.start(), Job.SHELF.key(first));
+    return (all.contains(from)
+            ? seen.view().scan(new KeyRange(from, all.end()))
+            : Stream.<Row>empty())
         .flatMap(row -> head(seen, row.key().text().substring(start.length()), row).stream());
   }
 
   /** Reads these jobs in one request, so that a catalog without a mirror has them at hand. */
   static void prefetch(Catalog seen, Stream<String> names) {
     var _ = seen.view().getAll(names.map(Job.SHELF::key).toList());
+  }
+
+  /** Returns the ID of a start of a task. Both count from 0. */
+  public static String taskId(Job job, int number, int start) {
+    return TaskTemplate.id(job.origin(number, start), 0);
   }
 
   /** Counts the jobs of all clusters, and parses none. */
@@ -50,8 +66,8 @@ public final class JobRows {
     return head(seen, name).flatMap(job -> withSlices(seen, job));
   }
 
-  static Optional<JobState> withSlices(Catalog seen, Job job) {
-    if (!job.isLarge() || job.totals() != null) {
+  public static Optional<JobState> withSlices(Catalog seen, Job job) {
+    if (!job.isLarge() || job.runs() != null) {
       return Optional.of(JobState.of(job));
     }
     // The scan stands outside, because a store that fails is no malformed row.
@@ -136,6 +152,16 @@ public final class JobRows {
           job.wish().cluster(),
           task,
           "%s (job %s)".formatted(Job.STOPPED_BY_SCHEDULER, job.name()));
+    }
+  }
+
+  /** Writes all rows of a job, whatever is stored. */
+  static void putAll(Draft draft, List<Slice> slices) {
+    Job job = slices.getFirst().job();
+    draft.put(Job.SHELF, job.name(), job);
+    if (job.isLarge()) {
+      slices.forEach(
+          slice -> draft.put(Slice.SHELF, row(slice.id()), new Slice.Stored(slice.parts())));
     }
   }
 

@@ -9,8 +9,8 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.Shape;
-import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -20,24 +20,18 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.TaskDefinition;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
-/** Submits, cancels and deletes the jobs in a store. */
-public record Jobs(Clusters store, InstantSource clock) {
+/** Submits, cancels and deletes the jobs in a store, for a caller with these rights. */
+public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   /** Of one store, without the archived ones. Every manager and scheduler keeps them in memory. */
   static final int JOBS_MAX = 200_000;
 
@@ -45,6 +39,11 @@ public record Jobs(Clusters store, InstantSource clock) {
    * Of one transaction, because more jobs or tasks would too often conflict with their progress.
    */
   private static final int ROWS_MAX = 200;
+
+  /** Serves a program that uses the store itself, so that the store checks its rights. */
+  public Jobs(Clusters store, InstantSource clock) {
+    this(store, clock, Rights.ALL);
+  }
 
   /** Hears how far a change of many jobs has come. */
   public interface Progress {
@@ -60,12 +59,12 @@ public record Jobs(Clusters store, InstantSource clock) {
    *     has too many jobs
    */
   public Job submit(String name, JobRequest wish) {
+    JobAdmission admission = new JobAdmission(store.current(), rights);
+    Job job = admission.check(Job.submitted(name, wish, now(), 0)).job();
     requireRoom(1);
-    return store.change(draft -> {
-      Job job = checked(draft, Job.submitted(name, wish, now(), 0));
-      add(draft, job);
-      return job;
-    });
+    admission.registerImages(store);
+    submitAll(List.of(job), Progress.NONE);
+    return job;
   }
 
   /**
@@ -76,36 +75,7 @@ public record Jobs(Clusters store, InstantSource clock) {
    * @throws EcsException that names the first job that is not valid, or if they are too many
    */
   public List<Job> prepare(SequencedMap<String, JobRequest> wishes) {
-    Catalog seen = store.current();
-    Map<String, JobRequest> stored = stored(Archive.including(seen), wishes.keySet());
-    requireRoom(wishes.size() - stored.size());
-    Moment now = now();
-    List<Job> jobs = new ArrayList<>();
-    wishes.forEach((name, wish) -> {
-      try {
-        Job job = checked(seen, Job.submitted(name, wish, now, jobs.size()));
-        JobRequest known = stored.get(name);
-        if (known == null) {
-          jobs.add(job);
-        } else if (!known.equals(job.wish())) {
-          throw EcsException.client("A different job has this name already.");
-        }
-      } catch (EcsException | IllegalArgumentException invalid) {
-        throw EcsException.client(
-            "Nothing was submitted, because of job %s: %s",
-            name, String.valueOf(invalid.getMessage()));
-      }
-    });
-    return jobs;
-  }
-
-  private static Map<String, JobRequest> stored(Catalog seen, Set<String> names) {
-    Map<String, JobRequest> stored = new HashMap<>();
-    for (List<String> some : Iterables.partition(names, ROWS_MAX)) {
-      JobRows.prefetch(seen, some.stream());
-      some.forEach(name -> JobRows.head(seen, name).ifPresent(job -> stored.put(name, job.wish())));
-    }
-    return stored;
+    return new BulkSubmission(this, wishes, false).prepare();
   }
 
   /** Adds {@linkplain #prepare prepared} jobs to their queues, in several transactions. */
@@ -121,16 +91,16 @@ public record Jobs(Clusters store, InstantSource clock) {
         progress);
   }
 
-  private static void add(Draft draft, Job job) {
+  static void add(Draft draft, Job job) {
     requireNew(draft, job.name());
     draft.put(Job.SHELF, job.name(), job);
   }
 
   /** No transaction checks this, so that submissions do not conflict with each other. */
-  private void requireRoom(int more) {
+  void requireRoom(int more) {
     long stored =
         store instanceof ClusterStore
-            ? JobRows.count(store.current())
+            ? JobRows.count(store.latest())
             : store.client().snapshot().count(Job.SHELF.range());
     if (more > 0 && stored + more > JOBS_MAX) {
       throw EcsException.client(
@@ -146,34 +116,13 @@ public record Jobs(Clusters store, InstantSource clock) {
     }
   }
 
-  /** Returns the job with the ARN of its definition, if its tasks are valid. */
-  private static Job checked(Catalog seen, Job job) {
-    JobRequest wish = job.wish();
-    requireActive(seen, wish.cluster());
-    TaskDefinition definition =
-        seen.definition(wish.taskDefinition())
-            .filter(TaskDefinition::isActive)
-            .orElseThrow(() ->
-                EcsException.client(
-                    "There is no active task definition %s.", wish.taskDefinition()));
-    // The last task has the longest overrides.
-    TaskTemplate _ =
-        JobItems.template(
-            new Candidate(JobState.of(job), Shape.of(job, definition)),
-            wish.count() - 1,
-            job.submittedAt());
-    return Job.submitted(
-        job.name(), wish.of(definition.taskDefinitionArn()), job.submittedAt(), job.position());
-  }
-
   /** What would happen if this job were submitted now. Writes nothing. */
   public Forecast tryOut(String name, JobRequest wish) {
     Catalog seen = store.current();
-    JobState job = JobState.of(checked(seen, Job.submitted(name, wish, now(), 0)));
+    Candidate job = new JobAdmission(seen, rights).check(Job.submitted(name, wish, now(), 0));
     requireNew(seen, name);
     requireRoom(1);
-    return Forecast.of(
-        seen, wish.cluster(), Stream.concat(JobRows.all(seen, ""), Stream.of(job)), now());
+    return Forecast.of(seen, wish.cluster(), List.of(job), now());
   }
 
   /** Returns a job; throws {@link EcsException} if it does not exist. */
@@ -181,9 +130,17 @@ public record Jobs(Clusters store, InstantSource clock) {
     return known(store.current(), name);
   }
 
-  static JobState known(Catalog seen, String name) {
-    return JobRows.find(Archive.including(seen), JobRequest.checkedName(name))
-        .orElseThrow(() -> EcsException.client("There is no job %s.", name));
+  JobState known(Catalog seen, String name) {
+    rights.requireSome(ClusterRight.READ_CLUSTER);
+    JobState state =
+        JobRows.find(Archive.including(seen), JobRequest.checkedName(name))
+            .orElseThrow(() -> EcsException.client("There is no job %s.", name));
+    rights.require(ClusterRight.READ_CLUSTER, state.job().wish().cluster());
+    return state;
+  }
+
+  void requireWrite(JobState state) {
+    rights.require(ClusterRight.WRITE_CLUSTER, state.job().wish().cluster());
   }
 
   /** Cancels a job and stops its tasks. A finished job stays as it is. */
@@ -194,7 +151,13 @@ public record Jobs(Clusters store, InstantSource clock) {
 
   /** The same for many. Waiting jobs go first, or they would start in the room of the others. */
   public void cancelAll(List<JobState> jobs, Progress progress) {
-    End end = new End(End.Result.CANCELLED, "", now());
+    cancelAll(jobs, "", progress);
+  }
+
+  /** The same with a reason. */
+  public void cancelAll(List<JobState> jobs, String reason, Progress progress) {
+    jobs.forEach(this::requireWrite);
+    End end = new End(End.Result.CANCELLED, reason, now());
     inBatches(
         jobs,
         _ -> 1,
@@ -229,7 +192,9 @@ public record Jobs(Clusters store, InstantSource clock) {
 
   /** The first slice of a job as it is now, unless the job has ended. */
   private static Optional<Slice> openSlice(Catalog seen, Job job) {
-    return JobRows.slice(seen, new Slice.Id(job.name(), 0)).filter(first -> !first.job().isOver());
+    return JobRows.slice(seen, new Slice.Id(job.name(), 0))
+        .filter(
+            first -> !first.job().isOver() && first.job().submittedAt().equals(job.submittedAt()));
   }
 
   /** Stops what still runs of large jobs that have ended. A scheduler would do the same. */
@@ -275,6 +240,7 @@ public record Jobs(Clusters store, InstantSource clock) {
     if (ended.isEmpty()) {
       return;
     }
+    ended.forEach(this::requireWrite);
     stopRemains(ended);
     DirectStore direct = DirectStore.beside(store);
     inBatches(
@@ -319,27 +285,19 @@ public record Jobs(Clusters store, InstantSource clock) {
       Queue before = draft.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
       Queue after = change.apply(before);
       if (!after.equals(before)) {
+        rights.requireAll(true);
         draft.put(Queue.SHELF, cluster, after);
       }
       return after;
     });
   }
 
-  private static void requireActive(Catalog seen, String cluster) {
+  static void requireActive(Catalog seen, String cluster) {
     var _ =
         seen.cluster(cluster).filter(Cluster::isActive).orElseThrow(EcsException::clusterNotFound);
   }
 
   Moment now() {
     return new Moment(clock.millis());
-  }
-
-  /**
-   * Returns what {@code read} finds on a mirror. A forecast needs one, as it plans the whole queue.
-   */
-  <T> T mirrored(Function<Jobs, T> read) {
-    try (ClusterStore mirror = new ClusterStore(store.client())) {
-      return read.apply(new Jobs(mirror, clock));
-    }
   }
 }

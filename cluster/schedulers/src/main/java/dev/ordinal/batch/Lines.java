@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
+import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
@@ -53,7 +54,19 @@ final class Lines {
     if (end != null) {
       return Printable.line(end.reason());
     }
+    if (state.count(JobTask.State.HELD) > 0) {
+      return held(state.job());
+    } else if (state.count(JobTask.State.FAILED) > 0) {
+      return Phrases.count(state.count(JobTask.State.FAILED), "task") + " failed so far.";
+    }
     return state.paused() > 0 ? WaitWords.line(new WaitReason.Failing()) : "";
+  }
+
+  static String held(Job job) {
+    return job.waitsFor().isEmpty()
+        ? "Its dependencies have succeeded."
+        : "It waits for %s."
+            .formatted(Phrases.some(job.waitsFor().stream().map(Dependency::job).toList()));
   }
 
   private static String line(String job, String state, String done, String priority, String share) {

@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import java.io.PrintWriter;
 import java.time.Duration;
 
 /** Tells on standard error how far long work has come, once every two seconds. */
@@ -7,10 +8,12 @@ final class ProgressLines implements Jobs.Progress {
   private static final long PAUSE_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final String verb;
+  private final PrintWriter err;
   private long lastNanos = System.nanoTime();
   private int lastDone = -1;
 
-  ProgressLines(String verb) {
+  ProgressLines(String verb, PrintWriter err) {
+    this.err = err;
     this.verb = verb;
   }
 
@@ -19,7 +22,7 @@ final class ProgressLines implements Jobs.Progress {
     if (done < all && done != lastDone && System.nanoTime() - lastNanos >= PAUSE_NANOS) {
       lastNanos = System.nanoTime();
       lastDone = done;
-      System.err.printf("%d of %d jobs %s%n", done, all, verb);
+      err.printf("%d of %d jobs %s%n", done, all, verb);
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.DependencyReview;
 import dev.ordinal.batch.plan.JobReview;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
@@ -22,6 +23,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.history.Archiver;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.workload.JobWorkloads;
 import java.util.Collection;
@@ -117,7 +119,7 @@ final class QueueRunner {
               job.state(),
               job.shape().definition(),
               task -> seen.task(cluster, task).map(Versioned::value))
-          .of(before, now);
+          .of(new DependencyReview(other -> JobRows.slice(seen, other)).of(before, now), now);
     } catch (UnreadableRowException logged) {
       return before;
     }
@@ -221,11 +223,22 @@ final class QueueRunner {
           .forEach((id, numbers) -> {
             Map<Integer, String> places =
                 turn.places().subMap(numbers.getFirst(), numbers.getLast() + 1);
-            items.put(
-                id, JobItems.item(store.latest(), job, job.state().slice(id.index()), places));
+            items.put(id, starting(job, id, places));
           });
     }
     commit(items);
+  }
+
+  /** The variables of an attempt can make its overrides too long. */
+  private WorkItem starting(Candidate job, Slice.Id id, Map<Integer, String> places) {
+    try {
+      return JobItems.item(store.latest(), job, job.state().slice(id.index()), places);
+    } catch (EcsException invalid) {
+      if (invalid.isOfTheService()) {
+        throw invalid;
+      }
+      return failing(id, String.valueOf(invalid.getMessage()));
+    }
   }
 
   /** The rows say afterwards what was committed. The next pass decides the rest anew. */

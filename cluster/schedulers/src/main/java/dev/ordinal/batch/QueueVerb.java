@@ -2,22 +2,18 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.usage.UsageLedger;
 import dev.ordinal.terminal.Within;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal batch queue}: shows and changes the settings of a queue. */
-@Command(
-    name = "queue",
-    sortOptions = false,
-    description = "Shows and changes the settings of a cluster's queue.")
-final class QueueVerb implements Callable<Integer> {
+@Command(name = "queue", description = "Shows and changes the settings of a cluster's queue.")
+final class QueueVerb extends JobVerb {
   @Option(
       names = "--backfill",
       arity = "1",
@@ -56,20 +52,19 @@ final class QueueVerb implements Callable<Integer> {
               + " Default: 0, only present use counts.")
   private @Nullable Integer halfLifeDays;
 
-  @Mixin private JobsAt at = new JobsAt();
-
   @Override
-  public Integer call() {
-    return at.with(jobs -> {
-      Queue queue = jobs.change(at.cluster(), this::changed);
-      System.out.printf(
-          "backfill: %s%npatience: %d s%npreemption: %s%n",
-          queue.backfill(), queue.patienceSeconds(), queue.preemption());
-      if (queue.halfLifeDays() > 0) {
-        System.out.printf("half-life: %s%n", Phrases.count(queue.halfLifeDays(), "day"));
-      }
-      queue.weights().forEach((share, weight) -> System.out.printf("%s: %d%n", share, weight));
-    });
+  int run(Jobs jobs, VerbContext context) {
+
+    Queue queue = jobs.change(readableCluster(jobs), this::changed);
+    out()
+        .printf(
+            "backfill: %s%npatience: %d s%npreemption: %s%n",
+            queue.backfill(), queue.patienceSeconds(), queue.preemption());
+    if (queue.halfLifeDays() > 0) {
+      out().printf("half-life: %s%n", Phrases.count(queue.halfLifeDays(), "day"));
+    }
+    queue.weights().forEach((share, weight) -> out().printf("%s: %d%n", share, weight));
+    return 0;
   }
 
   private Queue changed(Queue before) {

@@ -2,30 +2,29 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.remote.VerbContext;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code ordinal batch submit-file}. */
 @Command(
     name = "submit-file",
-    sortOptions = false,
     description =
         "Adds the jobs of a file to the queue, in the file's order. It checks all of"
             + " them first, and skips those that were submitted before.")
-final class SubmitFileVerb implements Callable<Integer> {
+final class SubmitFileVerb extends JobVerb {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "One JSON object for each job and line, or - for standard input. The fields are "
+          "JSON objects, one a line or as one array; - is standard input. The fields are "
               + JobFile.FIELDS
               + ".")
   private String file = "";
@@ -33,29 +32,41 @@ final class SubmitFileVerb implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Only check the jobs.")
   private boolean dryRun;
 
-  @Mixin private JobsAt at = new JobsAt();
+  @Option(names = "--rerun", description = "Replace the jobs that have ended, and run them again.")
+  private boolean rerun;
 
   @Override
-  public Integer call() throws IOException {
-    SequencedMap<String, JobRequest> wishes;
-    boolean isPiped = file.equals("-");
-    try (InputStream in = isPiped ? System.in : new FileInputStream(file)) {
-      wishes = JobFile.read(isPiped ? "standard input" : file, in, at.cluster());
+  protected InputStream input() throws IOException {
+    return file.equals("-") ? System.in : new FileInputStream(file);
+  }
+
+  @Override
+  int run(Jobs jobs, VerbContext context) throws IOException {
+    SequencedMap<String, JobRequest> wishes =
+        JobFile.read(
+            file.equals("-") ? "standard input" : file, context.input(), writableCluster(jobs));
+    BulkSubmission checked = new BulkSubmission(jobs, wishes, rerun);
+    if (!dryRun) {
+      jobs.submitAll(checked.prepare(), progress("submitted"));
     }
-    return at.with(jobs -> {
-      List<Job> fresh = jobs.prepare(wishes);
-      if (!dryRun) {
-        jobs.submitAll(fresh, new ProgressLines("submitted"));
-      }
-      int known = wishes.size() - fresh.size();
-      System.out.printf(
-          "%s %s, %s%s%n",
-          dryRun ? "would submit" : "submitted",
-          Phrases.count(fresh.size(), "job"),
-          Phrases.count(fresh.stream().mapToLong(job -> job.wish().count()).sum(), "task"),
-          known == 0
-              ? ""
-              : "; %s had been submitted before".formatted(Phrases.count(known, "job")));
-    });
+    List<Job> fresh = checked.fresh();
+    int known = wishes.size() - fresh.size();
+    out()
+        .printf(
+            "%s %s, %s%s%n",
+            dryRun ? "would submit" : "submitted",
+            Phrases.count(fresh.size(), "job"),
+            Phrases.count(fresh.stream().mapToLong(job -> job.wish().count()).sum(), "task"),
+            known == 0
+                ? ""
+                : "; %s had been submitted before".formatted(Phrases.count(known, "job")));
+    if (!rerun && !checked.ended().isEmpty()) {
+      err()
+          .printf(
+              "Skipped what has ended already, such as %s (%s). --rerun runs it again.%n",
+              checked.ended().getFirst().job().name(),
+              Lines.summary(checked.ended().stream().map(JobState::status).toList()));
+    }
+    return 0;
   }
 }

@@ -3,219 +3,71 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
-import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.planning.EmptyCluster;
-import dev.ordinal.engine.work.LimitTags;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
-import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.waiting.WaitWords;
-import dev.ordinal.scheduler.chain.Topology;
-import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
-/** {@code ordinal batch submit}: adds a job to the queue. */
+/** {@code ordinal batch submit}. */
 @Command(
     name = "submit",
-    sortOptions = false,
     description =
         "Adds a job to the queue of a cluster. Each task finds its number, from 0, in the"
             + " variable ORDINAL_TASK.")
-final class SubmitVerb implements Callable<Integer> {
-  @Parameters(index = "0", paramLabel = "JOB", description = "A new name.")
-  private String name = "";
+final class SubmitVerb extends JobVerb {
+  @Mixin private JobArguments job = new JobArguments();
 
-  @Parameters(
-      index = "1",
-      paramLabel = "DEFINITION",
-      description = "FAMILY, FAMILY:REVISION or an ARN.")
-  private String definition = "";
-
-  @Parameters(
-      index = "2..*",
-      paramLabel = "COMMAND",
-      description = "Replaces that of the definition; write it after -- if it has options.")
-  private List<String> command = List.of();
-
-  @Within(min = 1, max = JobRequest.COUNT_MAX)
   @Option(
-      names = "--count",
-      paramLabel = "N",
+      names = "--after",
+      paramLabel = "JOB",
+      split = ",",
+      description = "Start when these jobs have succeeded, and fail if one does not.")
+  private List<String> after = new ArrayList<>();
+
+  @Option(
+      names = "--after-each",
+      paramLabel = "JOB",
+      split = ",",
       description =
-          "The number of tasks, at most " + JobRequest.COUNT_MAX + " (default: ${DEFAULT-VALUE}).")
-  private int count = 1;
-
-  @Option(
-      names = "--gang",
-      description =
-          "Start all tasks together, or none. A gang has at most " + JobRequest.GANG_MAX + ".")
-  private boolean gang;
-
-  @Option(
-      names = "--distinct-instance",
-      description = "Run at most one of its tasks on an instance at a time.")
-  private boolean distinctInstance;
-
-  @Option(
-      names = "--same-attribute",
-      paramLabel = "NAME",
-      description = "Keep a gang on instances with one value of this attribute, such as a rack.")
-  private @Nullable String sameAttribute;
-
-  @Within(min = Long.MIN_VALUE)
-  @Option(
-      names = "--priority",
-      paramLabel = "N",
-      description = "Jobs with a higher priority start first (default: ${DEFAULT-VALUE}).")
-  private int priority = 0;
-
-  @Option(
-      names = "--precedence",
-      paramLabel = "LEVEL",
-      description =
-          "Its rank among the tasks of all schedulers: 0 to 1000, or job, task, service or daemon"
-              + " (default: ${DEFAULT-VALUE}).")
-  private String precedence = "job";
-
-  @Option(
-      names = "--share",
-      paramLabel = "NAME",
-      description =
-          "The share of the cluster that the job counts towards (default: ${DEFAULT-VALUE}).")
-  private String share = Entitlement.DEFAULT_SHARE;
-
-  @Within(min = 0)
-  @Option(
-      names = "--retries",
-      paramLabel = "N",
-      description =
-          "How often a task is started again when it fails (default: ${DEFAULT-VALUE})."
-              + " A preemption or a fault of its machine uses up none.")
-  private int retries = 0;
-
-  @Within(min = 0, max = JobRequest.DEADLINE_SECONDS_MAX)
-  @Option(
-      names = "--deadline",
-      paramLabel = "SECONDS",
-      description = "Stop the job if it is not done after this time. Default: never.")
-  private long deadlineSeconds = 0;
-
-  @Option(
-      names = "--time-limit",
-      paramLabel = "TIME",
-      description =
-          "Stop an attempt that has run for this time, such as 90s or 2h."
-              + " That uses up a retry. Default: never.")
-  private @Nullable String timeLimit;
-
-  @Option(
-      names = "--lost-after",
-      paramLabel = "TIME",
-      description =
-          "Start a task elsewhere when its agent has been cut off for this time, at least 1m."
-              + " Default: as 'ordinal cluster limits' says.")
-  private @Nullable String lostAfter;
-
-  @Within(min = 0)
-  @Option(
-      names = "--cpu",
-      paramLabel = "UNITS",
-      description = "CPU for each task, 1024 a core. Default: as defined.")
-  private @Nullable Integer cpu;
-
-  @Within(min = 1)
-  @Option(
-      names = "--memory",
-      paramLabel = "MIB",
-      description = "Memory for each task. Default: as defined.")
-  private @Nullable Integer memory;
-
-  @Option(
-      names = "--gpus",
-      paramLabel = "AMOUNT",
-      description =
-          "GPUs for each task, such as 2, or a share of one, such as 0.25. Default: as defined.")
-  private @Nullable String gpus;
-
-  @Option(
-      names = "--gpu-model",
-      paramLabel = "MODEL",
-      split = "[,|]",
-      splitSynopsisLabel = ",",
-      description = "The GPU models that will do. Default: as defined.")
-  private List<String> gpuModels = new ArrayList<>();
-
-  @Option(
-      names = "--strategy",
-      paramLabel = "NAME",
-      description =
-          "How instances are chosen: binpack:cpu, spread:FIELD, random"
-              + " or least-fragmented. Default: "
-              + TaskSettings.STRATEGY_USUAL
-              + ", on an instance without free GPUs if possible.")
-  private @Nullable String strategy;
-
-  @Option(
-      names = "--env",
-      paramLabel = "NAME=VALUE",
-      description = "An environment variable for each task.")
-  private SortedMap<String, String> environment = new TreeMap<>();
+          "The same for each task of an array, and the task with its number in these jobs.")
+  private List<String> afterEach = new ArrayList<>();
 
   @Option(names = "--dry-run", description = "Only show what the job would get now.")
   private boolean dryRun;
 
-  @Mixin private JobsAt jobs = new JobsAt();
-
   @Override
-  public Integer call() {
-    JobRequest wish =
-        new JobRequest(
-            jobs.cluster(),
-            definition,
-            command,
-            count,
-            gang,
-            priority,
-            share,
-            retries,
-            deadlineSeconds,
-            new TaskSettings(
-                cpu,
-                memory,
-                gpus,
-                gpuModels,
-                strategy,
-                environment,
-                new Topology(distinctInstance, sameAttribute)),
-            Precedence.parse(precedence),
-            LimitTags.parse(timeLimit, lostAfter));
-    return jobs.with(each -> {
-      if (dryRun) {
-        Forecast forecast = each.mirrored(all -> all.tryOut(name, wish));
-        System.out.printf(
-            "at order ID %d: %s%n", forecast.order(), Lines.of(forecast.turn(name).orElseThrow()));
-      } else {
-        Job job = each.submit(name, wish);
-        System.out.printf("submitted %s, %s%n", job.name(), Phrases.count(wish.count(), "task"));
-        Catalog seen = each.store().latest();
-        new Shapes()
-            .candidate(seen, JobState.of(job))
-            .flatMap(it ->
-                EmptyCluster.probe(
-                    seen, wish.cluster(), it.need(), it.shape().rules(), it.together()))
-            .ifPresent(why -> System.err.println(Printable.line(WaitWords.line(why))));
-      }
-    });
+  int run(Jobs jobs, VerbContext context) {
+    JobRequest wish = job.request(writableCluster(jobs), after, afterEach);
+    if (dryRun) {
+      Forecast forecast =
+          new Jobs(context.mirror().get(), jobs.clock(), jobs.rights()).tryOut(job.name(), wish);
+      out()
+          .printf(
+              "at order ID %d: %s%n",
+              forecast.order(),
+              forecast.turn(job.name()).map(Lines::of).orElse("It starts after its dependencies."));
+      return 0;
+    }
+    Job submitted = jobs.submit(job.name(), wish);
+    out().printf("submitted %s, %s%n", job.name(), Phrases.count(wish.count(), "task"));
+    Catalog seen = jobs.store().latest();
+    new Shapes()
+        .candidate(seen, JobState.of(submitted))
+        .flatMap(it ->
+            EmptyCluster.probe(
+                seen,
+                wish.cluster(),
+                it.need(),
+                it.shape().rules(),
+                wish.gang() ? wish.count() : 1))
+        .ifPresent(why -> err().println(Printable.line(WaitWords.line(why))));
+    return 0;
   }
 }

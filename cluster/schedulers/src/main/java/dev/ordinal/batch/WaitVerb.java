@@ -14,8 +14,10 @@ import dev.ordinal.client.Change;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +26,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,9 @@ import picocli.CommandLine.Parameters;
 /** {@code ordinal batch wait}. After the start, it reads only the jobs that change. */
 @Command(
     name = "wait",
-    sortOptions = false,
     description =
         "Waits until jobs have ended. The exit code is 0 if all have succeeded, and else 1.")
-final class WaitVerb implements Callable<Integer> {
+final class WaitVerb extends JobVerb {
   /** The progress is updated at least this often. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -63,51 +63,57 @@ final class WaitVerb implements Callable<Integer> {
       description = "Give up after this time, such as 90s or 2h. Default: never.")
   private @Nullable Duration timeout;
 
-  @Mixin private JobsAt at = new JobsAt();
+  @Override
+  protected boolean isRepeatable() {
+    return true;
+  }
 
   @Override
-  public Integer call() {
+  int run(Jobs jobs, VerbContext context) {
     if (!names.isEmpty() && filter.isGiven()) {
       throw new IllegalArgumentException("name the jobs, or select them by options, but not both");
     }
-    return at.exitCode(jobs -> {
-      Collection<JobState.Status> states = await(jobs.store());
-      System.out.println(Lines.summary(states));
-      return states.stream().allMatch(JobState.Status.SUCCEEDED::equals) ? 0 : 1;
-    });
+
+    Collection<JobState.Status> states = await(jobs, context);
+    out().println(Lines.summary(states));
+    return states.stream().allMatch(JobState.Status.SUCCEEDED::equals) ? 0 : 1;
   }
 
-  private Collection<JobState.Status> await(Clusters store) {
+  private Collection<JobState.Status> await(Jobs jobs, VerbContext context) {
+    Clusters store = jobs.store();
     Stopwatch waited = Stopwatch.createStarted();
     Catalog first = store.current();
     Multiset<JobState.Status> states = EnumMultiset.create(JobState.Status.class);
     Set<String> open = new HashSet<>(names);
     if (names.isEmpty()) {
-      states.addAll(Multisets.filter(filter.count(first, at.cluster()), JobFilter.ENDED::contains));
-      filter.open(first, at.cluster()).forEach(each -> open.add(each.job().name()));
+      states.addAll(
+          Multisets.filter(filter.count(first, readableCluster(jobs)), JobFilter.ENDED::contains));
+      filter.open(first, readableCluster(jobs)).forEach(each -> open.add(each.job().name()));
     }
     int all = states.size() + open.size();
     if (all == 0 && filter.isGiven()) {
       throw new IllegalArgumentException(
-          "the options select no job of cluster '%s'; see 'batch list'".formatted(at.cluster()));
+          "the options select no job of cluster '%s'; see 'batch list'"
+              .formatted(readableCluster(jobs)));
     }
     BlockingQueue<String> changed = new LinkedBlockingQueue<>();
-    Jobs.Progress progress = new ProgressLines("ended");
-    try (Mirror _ = follow(store, Set.copyOf(open), changed)) {
-      while (!open.isEmpty() && left(waited).isPositive()) {
+    Jobs.Progress progress = progress("ended");
+    try (Mirror.Registration _ = follow(store, Set.copyOf(open), changed)) {
+      while (!open.isEmpty() && left(waited).isPositive() && context.hasCaller()) {
         Set<String> due = new HashSet<>();
         int _ = Queues.drainUninterruptibly(changed, due, 1, Comparators.min(PAUSE, left(waited)));
         changed.drainTo(due);
         due.retainAll(open);
-        for (Job job : ended(store, due)) {
-          open.remove(job.name());
-          states.add(JobState.of(job).status());
-        }
+        read(jobs, due).stream()
+            .filter(each -> each.job().isOver())
+            .forEach(each -> {
+              open.remove(each.job().name());
+              states.add(each.status());
+            });
         progress.reached(states.size(), all);
       }
     }
-    Catalog last = store.current();
-    open.forEach(name -> states.add(Jobs.known(last, name).status()));
+    read(jobs, open).forEach(each -> states.add(each.status()));
     return states;
   }
 
@@ -115,8 +121,18 @@ final class WaitVerb implements Callable<Integer> {
     return timeout == null ? PAUSE : timeout.minus(waited.elapsed());
   }
 
-  /** Mirrors only the rows of jobs, and passes on the names of those that may have changed. */
-  private Mirror follow(Clusters store, Set<String> jobs, BlockingQueue<String> changed) {
+  /** Follows only the rows of jobs, and passes on the names of those that may have changed. */
+  private Mirror.Registration follow(
+      Clusters store, Set<String> jobs, BlockingQueue<String> changed) {
+    if (store instanceof ClusterStore ofManager) {
+      ClusterStore own = ofManager.share();
+      own.watch(change ->
+          changed.addAll(
+              change.everything()
+                  ? jobs
+                  : change.on(Job.SHELF).stream().filter(jobs::contains).toList()));
+      return own::close;
+    }
     Stream<String> prefixes =
         jobs.isEmpty() || jobs.size() > FOLLOWED_MAX
             ? Stream.of(filter.prefix())
@@ -127,19 +143,16 @@ final class WaitVerb implements Callable<Integer> {
             event instanceof MirrorEvent.Changed(_, _, List<Change> changes)
                 ? changes.stream().map(change -> Keys.last(change.key())).toList()
                 : jobs));
-    return mirror;
+    return mirror::close;
   }
 
-  private static List<Job> ended(Clusters store, Set<String> jobs) {
-    List<Job> ended = new ArrayList<>();
-    for (List<String> some : Iterables.partition(jobs, READ_AT_ONCE)) {
-      Catalog seen = store.current();
-      JobRows.prefetch(seen, some.stream());
-      some.stream()
-          .map(name -> JobRows.head(seen, name).orElseGet(() -> Jobs.known(seen, name).job()))
-          .filter(Job::isOver)
-          .forEach(ended::add);
+  private static List<JobState> read(Jobs jobs, Set<String> names) {
+    List<JobState> states = new ArrayList<>();
+    for (List<String> some : Iterables.partition(names, READ_AT_ONCE)) {
+      Catalog seen = jobs.store().current();
+      JobRows.prefetch(seen, some.stream().map(JobRequest::checkedName));
+      some.forEach(name -> states.add(jobs.known(seen, name)));
     }
-    return ended;
+    return states;
   }
 }

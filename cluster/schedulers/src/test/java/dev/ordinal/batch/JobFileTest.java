@@ -63,10 +63,12 @@ class JobFileTest {
           {'name':'b','definition':'d','sameAttribute':'rack'} | only a gang can ask for the same
           {'name':'b','definition':'d','gang':true,'sameAttribute':'a=b'} | An attribute's name
           {'name':'b','cpus':1} | there is no field 'cpus'
-          {'name':'b','cpu':1.5} | the field 'cpu' must be a whole number
+          {'name':'b','definition':'d','cpu':1.5} | the field 'cpu' must be a whole number
           {'name':'b','command':[null]} | the field 'command' must be a list of strings
           {'name':'b','name':'c'} | the JSON is not valid
-          {'name':'b'} {'name':'c'} | the JSON is not valid
+          {'name':'b','definition':'d','image':'i'} | give the field 'definition' or 'image'
+          {'name':'b','image':'i','retryOn':[75]} | a rule for exit codes needs retries
+          {'name':'b','image':'i','afterEach':['a']} | only an array can wait
           {'name':'b','definition':'d','gpus':1.5} | GPUs are a number
           {'name':'b','definition':'d','gang':true,'count':101} | a gang has at most 100 tasks
           {'name':'b','definition':'d','env':{'ORDINAL_JOB':'x'}} | the scheduler sets ORDINAL_JOB
@@ -75,5 +77,16 @@ class JobFileTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> read("{'name':'a','definition':'d'}\n" + line, StandardCharsets.UTF_8))
         .withMessageStartingWith("jobs.jsonl line 2: " + told);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s\r%s", "%s\r\r\n%s\n", "[%s,%s]", "[\r\n  %s,\r\n  %s\r\n]\r\n"})
+  void aFileIsReadAsProgramsWriteIt(String form) throws IOException {
+    String floats = "{'name':'a','image':'i','cpu':128.0,'timeLimit':60.0,'retries':null}";
+    String clean = "{'name':'a','image':'i','cpu':128,'timeLimit':60}";
+    String second = "{'name':'b','image':'i','after':['a']}";
+    assertThat(read(form.formatted(floats, second), StandardCharsets.UTF_8))
+        .hasSize(2)
+        .isEqualTo(read(clean + "\n" + second, StandardCharsets.UTF_8));
   }
 }

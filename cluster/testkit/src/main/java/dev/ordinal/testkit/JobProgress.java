@@ -37,7 +37,7 @@ public record JobProgress(Status status, int waiting, int started, int succeeded
         };
     return new JobProgress(
         status,
-        job.count(JobTask.State.WAITING),
+        job.count(JobTask.State.WAITING) + job.count(JobTask.State.HELD),
         job.count(JobTask.State.STARTED),
         job.count(JobTask.State.SUCCEEDED),
         job.failures());

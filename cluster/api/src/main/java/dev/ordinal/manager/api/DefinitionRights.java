@@ -15,16 +15,16 @@ import java.util.stream.Stream;
  * Guards task definitions and secrets, which all clusters share. Without this check, the key of one
  * cluster could run a task there that prints the secrets of another.
  */
-final class DefinitionRights {
+public final class DefinitionRights {
   private DefinitionRights() {}
 
   /** The family in the name or ARN of a definition. */
-  static String family(String definition) {
+  public static String family(String definition) {
     return Realm.name(Realm.Kind.TASK_DEFINITION, definition).split(":", 2)[0];
   }
 
   /** Requires the rights to read {@code definition} and to use all its secrets. */
-  static void requireUse(Rights rights, TaskDefinition definition) {
+  public static void requireUse(Rights rights, TaskDefinition definition) {
     if (rights.hasAll(true)) {
       return;
     }

@@ -38,7 +38,11 @@ public record Inspector(Catalog catalog, Moment now) {
       case JOB -> {
         Diagnosis ofTask =
             TaskDiagnosis.mostTelling(found.tasks().stream(), evidence)
-                .orElseGet(() -> TaskDiagnosis.of(found.tasks().getFirst(), evidence));
+                .or(() ->
+                    found.tasks().stream()
+                        .findFirst()
+                        .map(task -> TaskDiagnosis.of(task, evidence)))
+                .orElseGet(() -> Diagnosis.of(Diagnosis.Cause.STOPPED, "It has no task."));
         yield JobWaits.PROVIDER
             .flatMap(jobs -> jobs.summary(catalog, found.cluster(), found.name()))
             .map(ofTask::after)

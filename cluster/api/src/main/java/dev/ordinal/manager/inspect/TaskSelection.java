@@ -114,7 +114,11 @@ public record TaskSelection(
     return Stream.of("job:", "task:")
         .map(kind -> group(catalog, Kind.JOB, cluster, name, kind + name))
         .filter(found -> !found.tasks.isEmpty())
-        .findFirst();
+        .findFirst()
+        .or(() ->
+            JobWaits.PROVIDER
+                .flatMap(jobs -> jobs.summary(catalog, cluster, name))
+                .map(_ -> new TaskSelection(Kind.JOB, cluster, name, List.of(), false)));
   }
 
   private static TaskSelection group(

@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ public final class LogPrinter {
 
   private String name = "";
 
+  private Function<String, Optional<Integer>> numbers = _ -> Optional.empty();
+
   /**
    * @param withNames whether lines begin with their task and container
    */
@@ -43,6 +46,11 @@ public final class LogPrinter {
     this.err = new Sink(err);
     this.withNames = withNames;
     this.withTimes = withTimes;
+  }
+
+  /** Puts the number that a task has in its job before its name. {@code byId} finds it. */
+  public void number(Function<String, Optional<Integer>> byId) {
+    numbers = byId;
   }
 
   /**
@@ -112,7 +120,9 @@ public final class LogPrinter {
     if (named == null || !isOfOneContainer(named, entry)) {
       String task = entry.task();
       String id = RANDOM_ID.matcher(task).matches() ? task.substring(0, ID_CHARS) : task;
-      name = Printable.of(entry.container().isEmpty() ? id : id + "/" + entry.container());
+      name =
+          numbers.apply(task).map(number -> "#" + number + " ").orElse("")
+              + Printable.of(entry.container().isEmpty() ? id : id + "/" + entry.container());
       named = entry;
     }
     return name;

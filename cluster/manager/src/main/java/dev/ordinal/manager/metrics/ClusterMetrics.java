@@ -1,5 +1,7 @@
 package dev.ordinal.manager.metrics;
 
+import dev.ordinal.batch.Schedules;
+import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.ArchiveKeys;
@@ -44,6 +46,15 @@ final class ClusterMetrics {
       instances(seen.instanceStates(name), ofCluster);
       ShareMetrics.write(seen, name, ofCluster);
       provisioning(inspector, name, ofCluster);
+      for (Schedule schedule : Schedules.of(seen, name)) {
+        MetricPage own = ofCluster.with("schedule", schedule.name());
+        own.counter("schedule_runs", schedule.log().runs(), "Times at which a job was submitted.");
+        own.counter("schedule_skips", schedule.log().skips(), "Times that were skipped.");
+        own.gauge(
+            "schedule_late_seconds",
+            age(schedule.next(), inspector),
+            "How long the next time has been due.");
+      }
       ofCluster.gauge(
           "cluster_running_tasks",
           seen.count(name, ClusterCounter.RUNNING),

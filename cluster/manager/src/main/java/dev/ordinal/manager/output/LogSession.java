@@ -1,7 +1,10 @@
 package dev.ordinal.manager.output;
 
+import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.Caller;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.channel.ChannelException;
@@ -172,17 +175,26 @@ final class LogSession implements AutoCloseable {
     boolean isOfTask = first.kind() == TaskSelection.Kind.TASK;
     String target = first.kind().name().toLowerCase(Locale.ROOT) + ":" + first.name();
     long seen = 0;
+    boolean hasAll = isOfTask;
     // A caller sends nothing, so this waits for its end.
-    while (!(isOfTask && followers.isEmpty()) && !channel.await(LOOK_PAUSE)) {
+    while (!(hasAll && followers.isEmpty()) && !channel.await(LOOK_PAUSE)) {
       // A right that was taken away ends the stream.
       caller.require(ClusterRight.READ_CLUSTER, first.cluster());
       followers.removeIf(follower -> !follower.isAlive());
       Catalog catalog = site.store().latest();
-      if (!isOfTask && catalog.order() != seen) {
+      if (!hasAll && catalog.order() != seen) {
         boolean isComplete = pickUp(containers(TaskSelection.of(catalog, first.cluster(), target)));
         seen = isComplete ? catalog.order() : seen;
+        hasAll = isComplete && first.kind() == TaskSelection.Kind.JOB && hasEnded(catalog, first);
       }
     }
+  }
+
+  private static boolean hasEnded(Catalog catalog, TaskSelection job) {
+    return JobRows.find(Archive.including(catalog), job.name())
+        .map(JobState::job)
+        .filter(found -> found.isOver() && found.wish().cluster().equals(job.cluster()))
+        .isPresent();
   }
 
   /** Follows new containers from their first line. Returns false if some must wait for a place. */

@@ -1,14 +1,15 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.client.OrderId;
-import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.manager.remote.ClusterVerb;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
-import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.TextFile;
-import dev.ordinal.terminal.Verb;
+import java.io.ByteArrayInputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Unmatched;
       "Encrypts a secret or an environment file, and stores it.",
       "Without --file, the value is typed or comes from standard input, less one final line break."
     })
-final class PutSecretVerb extends Verb {
+final class PutSecretVerb extends ClusterVerb {
   /** A file in UTF-16 has two bytes for a letter, and a byte order mark. */
   private static final int INPUT_BYTES_MAX = 2 * SecretStore.VALUE_BYTES_MAX + 2;
 
@@ -45,10 +46,8 @@ final class PutSecretVerb extends Verb {
   @Unmatched private List<String> stray = new ArrayList<>();
 
   @Mixin private SecretKeyOption key = new SecretKeyOption();
-  @Mixin private StoreOptions store = new StoreOptions();
 
-  @Override
-  public Integer call() throws IOException {
+  private SecretReference reference() {
     if (!stray.isEmpty()) {
       throw usage(
           "there is an unknown argument; the value comes from standard input or from --file,"
@@ -60,16 +59,28 @@ final class PutSecretVerb extends Verb {
           "the ARN selects the JSON key '%s'; put the whole JSON object under %s"
               .formatted(reference.jsonKey(), reference.name()));
     }
-    Keyring keys = key.keys(store);
+    return reference;
+  }
+
+  @Override
+  protected InputStream input() throws IOException {
+    SecretReference _ = reference();
     String value = value();
     if (value.isEmpty()) {
       throw usage("the value is empty; give it on standard input or with --file");
     }
-    try (OrdinalClient client = SecretVerbs.connect(store)) {
-      OrderId order = new SecretStore(client).put(reference.name(), value, keys);
-      out().printf("stored secret %s at order ID %d%n", reference.name(), order.value());
-      return 0;
-    }
+    return new ByteArrayInputStream(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Override
+  protected int run(VerbContext context) throws IOException {
+    SecretReference reference = reference();
+    String value = new String(context.input().readAllBytes(), StandardCharsets.UTF_8);
+    OrderId order =
+        SecretVerbs.secrets(context, reference.name(), true)
+            .put(reference.name(), value, key.keys(storeOptions(), context));
+    out().printf("stored secret %s at order ID %d%n", reference.name(), order.value());
+    return 0;
   }
 
   private String value() throws IOException {

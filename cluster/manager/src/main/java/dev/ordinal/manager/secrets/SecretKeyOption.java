@@ -1,5 +1,8 @@
 package dev.ordinal.manager.secrets;
 
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.remote.LocalOptions;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.StoreOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The file with the keys of secrets: a picocli mixin. */
-public final class SecretKeyOption {
+public final class SecretKeyOption implements LocalOptions {
   /** The name of the key file that {@code ordinal cloud up} makes in its folder. */
   public static final String CLOUD_FILE = "secret.key";
 
@@ -27,8 +30,20 @@ public final class SecretKeyOption {
     return Optional.ofNullable(file);
   }
 
-  /** The keys of that file. Without one, a store on the default ports uses those of its cloud. */
-  Keyring keys(StoreOptions store) throws IOException {
+  /**
+   * The keys of that file, or the manager's. Without one, a store on the default ports uses those
+   * of its cloud.
+   */
+  Keyring keys(StoreOptions store, VerbContext context) throws IOException {
+    if (context.manager().isPresent()) {
+      return Keyring.read(
+          context
+              .manager()
+              .get()
+              .secretKey()
+              .orElseThrow(() ->
+                  EcsException.client("This manager has no --secret-key; start it with one.")));
+    }
     if (file != null) {
       return Keyring.read(file);
     }

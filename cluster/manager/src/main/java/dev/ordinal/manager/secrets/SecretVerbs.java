@@ -1,9 +1,9 @@
 package dev.ordinal.manager.secrets;
 
-import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.remote.ClusterVerb;
+import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
-import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -27,48 +27,44 @@ import picocli.CommandLine.Parameters;
       SecretVerbs.RekeyVerb.class
     })
 public final class SecretVerbs {
-  static OrdinalClient connect(StoreOptions store) {
-    return OrdinalClient.builder(store.addresses()).name("ordinal").build();
+  /**
+   * Returns the secrets, if the caller has the store's right on those that begin with {@code name}.
+   */
+  static SecretStore secrets(VerbContext context, String name, boolean changes) {
+    context.rights().requireKeys(SecretStore.key(name).text(), changes);
+    return new SecretStore(context.store().client());
   }
 
   @Command(name = "list", description = "Lists the names of secrets, and the key of each.")
-  static final class ListVerb extends Verb {
+  static final class ListVerb extends ClusterVerb {
     private static final String ROW = "%-8s  %10s  %s%n";
 
-    @Mixin private StoreOptions store = new StoreOptions();
-
     @Override
-    public Integer call() {
-      try (OrdinalClient client = connect(store)) {
-        Stream<SecretStore.Stored> secrets = new SecretStore(client).list();
-        out().printf(ROW, "KEY", "ORDER ID", "NAME");
-        secrets.forEach(each ->
-            out()
-                .printf(
-                    ROW,
-                    each.keyId().orElse("damaged"),
-                    each.modifiedAt().value(),
-                    Printable.of(each.name())));
-        return 0;
-      }
+    protected int run(VerbContext context) {
+      Stream<SecretStore.Stored> secrets = secrets(context, "", false).list();
+      out().printf(ROW, "KEY", "ORDER ID", "NAME");
+      secrets.forEach(each ->
+          out()
+              .printf(
+                  ROW,
+                  each.keyId().orElse("damaged"),
+                  each.modifiedAt().value(),
+                  Printable.of(each.name())));
+      return 0;
     }
   }
 
   @Command(name = "delete", description = "Deletes a secret. Running tasks keep its value.")
-  static final class DeleteVerb extends Verb {
+  static final class DeleteVerb extends ClusterVerb {
     @Parameters(paramLabel = "NAME", description = "As in 'ordinal cluster secret list'.")
     private String name = "";
 
-    @Mixin private StoreOptions store = new StoreOptions();
-
     @Override
-    public Integer call() throws UnusableSecretException {
+    protected int run(VerbContext context) throws UnusableSecretException {
       String stored = SecretReference.parse(name).name();
-      try (OrdinalClient client = connect(store)) {
-        if (!new SecretStore(client).delete(stored)) {
-          throw new UnusableSecretException(
-              "there is no secret '%s'; 'ordinal cluster secret list' shows the names", stored);
-        }
+      if (!secrets(context, stored, true).delete(stored)) {
+        throw new UnusableSecretException(
+            "there is no secret '%s'; 'ordinal cluster secret list' shows the names", stored);
       }
       out().printf("deleted secret %s%n", stored);
       return 0;
@@ -95,33 +91,30 @@ public final class SecretVerbs {
   @Command(
       name = "rekey",
       description = "Encrypts all secrets with the first key of the key file. It can be repeated.")
-  static final class RekeyVerb extends Verb {
+  static final class RekeyVerb extends ClusterVerb {
     @Mixin private SecretKeyOption key = new SecretKeyOption();
-    @Mixin private StoreOptions store = new StoreOptions();
 
     @Override
-    public Integer call() throws IOException {
-      Keyring keys = key.keys(store);
-      try (OrdinalClient client = connect(store)) {
-        SecretStore secrets = new SecretStore(client);
-        for (String name : secrets.outdated(keys)) {
-          try {
-            secrets.rekey(name, keys);
-            out().printf("encrypted %s anew%n", Printable.of(name));
-          } catch (UnusableSecretException unusable) {
-            err().println(Printable.of(String.valueOf(unusable.getMessage())));
-          }
+    protected int run(VerbContext context) throws IOException {
+      SecretStore secrets = secrets(context, "", true);
+      Keyring keys = key.keys(storeOptions(), context);
+      for (String name : secrets.outdated(keys)) {
+        try {
+          secrets.rekey(name, keys);
+          out().printf("encrypted %s anew%n", Printable.of(name));
+        } catch (UnusableSecretException unusable) {
+          err().println(Printable.of(String.valueOf(unusable.getMessage())));
         }
-        // Somebody may have put a secret with the old key meanwhile.
-        List<String> left = secrets.outdated(keys);
-        if (!left.isEmpty()) {
-          throw new UnusableSecretException(
-              "%d secrets do not use key %s, such as '%s'; keep the old key, and repeat this",
-              left.size(), keys.primaryId(), left.getFirst());
-        }
-        out().printf("all secrets use key %s%n", keys.primaryId());
-        return 0;
       }
+      // Somebody may have put a secret with the old key meanwhile.
+      List<String> left = secrets.outdated(keys);
+      if (!left.isEmpty()) {
+        throw new UnusableSecretException(
+            "%d secrets do not use key %s, such as '%s'; keep the old key, and repeat this",
+            left.size(), keys.primaryId(), left.getFirst());
+      }
+      out().printf("all secrets use key %s%n", keys.primaryId());
+      return 0;
     }
   }
 }

@@ -3,14 +3,13 @@ package dev.ordinal.manager.remote;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.terminal.FromFile;
-import dev.ordinal.terminal.TlsOptions;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The managers, the access key and the cluster of a verb: a picocli mixin. */
-public final class ManagerOptions extends TlsOptions {
+/** The managers and the access key of a verb: a picocli mixin. */
+final class ManagerAccess {
   @Option(
       names = {"--manager", "--endpoint-url"},
       split = ",",
@@ -19,12 +18,6 @@ public final class ManagerOptions extends TlsOptions {
           "Cluster managers, tried in this order. Default: AWS_ENDPOINT_URL_ECS, AWS_ENDPOINT_URL,"
               + " or that of 'ordinal cloud up'.")
   private List<URI> managers = List.of();
-
-  @Option(
-      names = "--cluster",
-      paramLabel = "NAME",
-      description = "The cluster (default: ${DEFAULT-VALUE}).")
-  private String cluster = "default";
 
   @Option(
       names = "--access-key",
@@ -41,12 +34,12 @@ public final class ManagerOptions extends TlsOptions {
       description = "The region in signatures (default: ${DEFAULT-VALUE}).")
   private String region = "us-east-1";
 
-  public String cluster() {
-    return cluster;
+  boolean isGiven() {
+    return !managers.isEmpty() || !accessKey.isEmpty();
   }
 
   /** The cluster at these managers; the caller closes it. */
-  public RemoteCluster connect() {
+  RemoteCluster connect(String cluster) {
     AwsEnvironment aws = AwsEnvironment.ofProcess();
     List<URI> urls = managers(aws);
     return new RemoteCluster(aws.http(urls), urls, aws.signer(accessKey, region), cluster);

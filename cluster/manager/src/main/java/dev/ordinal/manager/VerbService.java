@@ -1,0 +1,148 @@
+package dev.ordinal.manager;
+
+import com.google.common.primitives.Bytes;
+import dev.ordinal.batch.BatchMain;
+import dev.ordinal.manager.agents.Caller;
+import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.channel.ChannelException;
+import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.remote.ClusterVerb;
+import dev.ordinal.manager.remote.VerbCall;
+import dev.ordinal.manager.remote.VerbContext;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Runs the verbs of {@code ordinal batch} and {@code ordinal cluster} for callers without the
+ * store.
+ */
+final class VerbService implements CallerService {
+  /** A character takes up to three bytes of a message. */
+  private static final int PIECE_CHARS = 16_000;
+
+  private final ClusterStore store;
+  private final Optional<Path> secretKey;
+
+  /** Counts the bytes that the inputs of all running verbs may still take. */
+  private final Semaphore inputBytes = new Semaphore(2 * VerbCall.INPUT_BYTES_MAX);
+
+  VerbService(ClusterStore store, Optional<Path> secretKey) {
+    this.store = store;
+    this.secretKey = secretKey;
+  }
+
+  @Override
+  public void serve(Caller caller, JsonNode request, MessageChannel channel)
+      throws IOException, InterruptedException {
+    VerbCall call = ChannelRequest.read(request, VerbCall.class);
+    ClusterVerb verb =
+        Optional.ofNullable(verbs().get(call.verb()))
+            .orElseThrow(() ->
+                EcsException.client("This manager has no verb '%s'; upgrade it.", call.verb()));
+    ByteArrayOutputStream input = new ByteArrayOutputStream();
+    try {
+      receive(channel, input);
+      channel.send(new byte[] {VerbCall.OUTPUT});
+      VerbContext context =
+          new VerbContext(
+              store,
+              () -> store,
+              caller.rights().get(),
+              new ByteArrayInputStream(input.toByteArray()),
+              Optional.of(new VerbContext.InManager(secretKey, channel::isOpen)));
+      int code =
+          verb.runFor(
+              call, context, writer(channel, VerbCall.OUTPUT), writer(channel, VerbCall.ERROR));
+      writer(channel, VerbCall.EXIT).append(Integer.toString(code)).flush();
+    } finally {
+      inputBytes.release(input.size());
+    }
+  }
+
+  /** Returns a new object for each verb that a manager runs, by its whole name. */
+  static Map<String, ClusterVerb> verbs() {
+    return Stream.of(ClusterMain.line(), BatchMain.commandLine())
+        .flatMap(VerbService::withSubcommands)
+        .filter(line -> line.getCommand() instanceof ClusterVerb)
+        .collect(
+            Collectors.toMap(
+                line -> line.getCommandSpec().qualifiedName(), CommandLine::getCommand));
+  }
+
+  private static Stream<CommandLine> withSubcommands(CommandLine line) {
+    return Stream.concat(
+        Stream.of(line),
+        line.getSubcommands().values().stream().distinct().flatMap(VerbService::withSubcommands));
+  }
+
+  private void receive(MessageChannel channel, ByteArrayOutputStream input)
+      throws ChannelException, InterruptedException {
+    for (var piece = channel.receive(); piece.isPresent(); piece = channel.receive()) {
+      if (input.size() + piece.get().length > VerbCall.INPUT_BYTES_MAX
+          || !inputBytes.tryAcquire(piece.get().length)) {
+        throw new ChannelException(
+            "This manager holds too much input now; try again, or split the file.");
+      }
+      input.writeBytes(piece.get());
+    }
+    if (!channel.isOpen()) {
+      throw new ChannelException("The caller has left before the end of its input.");
+    }
+  }
+
+  private static PrintWriter writer(MessageChannel channel, byte kind) {
+    return new PrintWriter(new ChannelWriter(channel, kind), true);
+  }
+
+  /** Sends its text at each flush. */
+  private static final class ChannelWriter extends Writer {
+    private final MessageChannel channel;
+    private final byte kind;
+    private final StringBuilder text = new StringBuilder();
+
+    ChannelWriter(MessageChannel channel, byte kind) {
+      this.channel = channel;
+      this.kind = kind;
+    }
+
+    @Override
+    public void write(char[] characters, int from, int count) {
+      text.append(characters, from, count);
+    }
+
+    @Override
+    public void flush() throws IOException {
+      while (!text.isEmpty()) {
+        int end = text.offsetByCodePoints(Math.min(text.length(), PIECE_CHARS) - 1, 1);
+        byte[] piece = text.substring(0, end).getBytes(StandardCharsets.UTF_8);
+        text.delete(0, end);
+        try {
+          channel.send(Bytes.concat(new byte[] {kind}, piece));
+        } catch (InterruptedException closing) {
+          Thread.currentThread().interrupt();
+          throw new IOException("the manager is shutting down", closing);
+        }
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      flush();
+    }
+  }
+}

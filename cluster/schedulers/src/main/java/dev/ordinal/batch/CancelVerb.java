@@ -1,0 +1,19 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.manager.remote.VerbContext;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal batch cancel}. */
+@Command(name = "cancel", description = "Cancels a job and stops its tasks.")
+final class CancelVerb extends JobVerb {
+  @Parameters(paramLabel = "JOB", description = "Its name.")
+  private String name = "";
+
+  @Override
+  int run(Jobs jobs, VerbContext context) {
+    out().println(Lines.of(jobs.cancel(name), Optional.empty()));
+    return 0;
+  }
+}

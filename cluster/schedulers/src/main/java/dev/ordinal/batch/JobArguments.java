@@ -1,0 +1,227 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.batch.model.JobOptions;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.RetryRule;
+import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.scheduler.chain.Topology;
+import dev.ordinal.terminal.Within;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Describes a job: a picocli mixin. */
+final class JobArguments {
+  @Parameters(index = "0", paramLabel = "JOB", description = "Its name.")
+  private String name = "";
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "DEFINITION",
+      description = "FAMILY, FAMILY:REVISION or an ARN. Leave it out with --image.")
+  private @Nullable String definition;
+
+  @Parameters(
+      index = "2..*",
+      paramLabel = "COMMAND",
+      description = "Replaces that of the definition; write it after -- if it has options.")
+  private List<String> command = List.of();
+
+  @Within(min = 1, max = JobRequest.COUNT_MAX)
+  @Option(
+      names = "--count",
+      paramLabel = "N",
+      description =
+          "The number of tasks, at most " + JobRequest.COUNT_MAX + " (default: ${DEFAULT-VALUE}).")
+  private int count = 1;
+
+  @Option(
+      names = "--gang",
+      description =
+          "Start all tasks together, or none. A gang has at most " + JobRequest.GANG_MAX + ".")
+  private boolean gang;
+
+  @Option(
+      names = "--distinct-instance",
+      description = "Run at most one of its tasks on an instance at a time.")
+  private boolean distinctInstance;
+
+  @Option(
+      names = "--same-attribute",
+      paramLabel = "NAME",
+      description = "Keep a gang on instances with one value of this attribute, such as a rack.")
+  private @Nullable String sameAttribute;
+
+  @Within(min = Long.MIN_VALUE)
+  @Option(
+      names = "--priority",
+      paramLabel = "N",
+      description = "Jobs with a higher priority start first (default: ${DEFAULT-VALUE}).")
+  private int priority = 0;
+
+  @Option(
+      names = "--precedence",
+      paramLabel = "LEVEL",
+      description =
+          "Its rank among the tasks of all schedulers: 0 to 1000, or job, task, service or daemon"
+              + " (default: ${DEFAULT-VALUE}).")
+  private String precedence = "job";
+
+  @Option(
+      names = "--share",
+      paramLabel = "NAME",
+      description =
+          "The share of the cluster that the job counts towards (default: ${DEFAULT-VALUE}).")
+  private String share = Entitlement.DEFAULT_SHARE;
+
+  @Within(min = 0)
+  @Option(
+      names = "--retries",
+      paramLabel = "N",
+      description =
+          "How often a task is started again when it fails (default: ${DEFAULT-VALUE})."
+              + " A preemption or a fault of its machine uses up none.")
+  private int retries = 0;
+
+  @Within(min = 0, max = JobRequest.DEADLINE_SECONDS_MAX)
+  @Option(
+      names = "--deadline",
+      paramLabel = "SECONDS",
+      description = "Stop the job if it is not done after this time. Default: never.")
+  private long deadlineSeconds = 0;
+
+  @Option(
+      names = "--time-limit",
+      paramLabel = "TIME",
+      description =
+          "Stop an attempt that has run for this time, such as 90s or 2h."
+              + " That uses up a retry. Default: never.")
+  private @Nullable String timeLimit;
+
+  @Option(
+      names = "--lost-after",
+      paramLabel = "TIME",
+      description =
+          "Start a task elsewhere when its agent has been cut off for this time, at least 1m."
+              + " Default: as 'ordinal cluster limits' says.")
+  private @Nullable String lostAfter;
+
+  @Within(min = 0)
+  @Option(
+      names = "--cpu",
+      paramLabel = "UNITS",
+      description = "CPU for each task, 1024 a core. Default: as defined.")
+  private @Nullable Integer cpu;
+
+  @Within(min = 1)
+  @Option(
+      names = "--memory",
+      paramLabel = "MIB",
+      description = "Memory for each task. Default: as defined.")
+  private @Nullable Integer memory;
+
+  @Option(
+      names = "--gpus",
+      paramLabel = "AMOUNT",
+      description =
+          "GPUs for each task, such as 2, or a share of one, such as 0.25. Default: as defined.")
+  private @Nullable String gpus;
+
+  @Option(
+      names = "--gpu-model",
+      paramLabel = "MODEL",
+      split = "[,|]",
+      splitSynopsisLabel = ",",
+      description = "The GPU models that will do. Default: as defined.")
+  private List<String> gpuModels = new ArrayList<>();
+
+  @Option(
+      names = "--strategy",
+      paramLabel = "NAME",
+      description =
+          "How instances are chosen: binpack:cpu, spread:FIELD, random"
+              + " or least-fragmented. Default: "
+              + TaskSettings.STRATEGY_USUAL
+              + ", on an instance without free GPUs if possible.")
+  private @Nullable String strategy;
+
+  @Option(
+      names = "--env",
+      paramLabel = "NAME=VALUE",
+      description = "An environment variable for each task.")
+  private SortedMap<String, String> environment = new TreeMap<>();
+
+  @Option(
+      names = "--image",
+      paramLabel = "IMAGE",
+      description =
+          "Run this image without a task definition; by default with 256 CPU units and 512 MiB.")
+  private @Nullable String image;
+
+  @Option(
+      names = "--array",
+      description = "Let each task fail alone. 'batch retry' runs those again.")
+  private boolean array;
+
+  @Within(min = 1, max = 255)
+  @Option(
+      names = "--retry-on",
+      paramLabel = "CODE",
+      split = ",",
+      description = "Use the retries only for these exit codes.")
+  private List<Integer> retryOn = new ArrayList<>();
+
+  @Within(min = 1, max = 255)
+  @Option(
+      names = "--fail-on",
+      paramLabel = "CODE",
+      split = ",",
+      description = "Use no retry for these exit codes.")
+  private List<Integer> failOn = new ArrayList<>();
+
+  String name() {
+    return name;
+  }
+
+  /** Returns the request of a job with these dependencies; see {@link JobOptions#of}. */
+  JobRequest request(String cluster, List<String> after, List<String> afterEach) {
+    String named = image == null ? definition : ImageDefinitions.reference(image);
+    if (named == null) {
+      throw new IllegalArgumentException("name a task definition, or give --image");
+    }
+    List<String> words =
+        image == null
+            ? command
+            : Stream.concat(Stream.ofNullable(definition), command.stream()).toList();
+    return new JobRequest(
+        cluster,
+        named,
+        words,
+        count,
+        gang,
+        priority,
+        share,
+        retries,
+        deadlineSeconds,
+        new TaskSettings(
+            cpu,
+            memory,
+            gpus,
+            gpuModels,
+            strategy,
+            environment,
+            new Topology(distinctInstance, sameAttribute)),
+        Precedence.parse(precedence),
+        LimitTags.parse(timeLimit, lostAfter),
+        JobOptions.of(array, after, afterEach, RetryRule.ofCodes(retryOn, failOn)));
+  }
+}

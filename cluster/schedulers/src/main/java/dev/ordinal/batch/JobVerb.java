@@ -1,0 +1,30 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.remote.OneClusterVerb;
+import dev.ordinal.manager.remote.VerbContext;
+import java.io.IOException;
+import java.time.InstantSource;
+
+/** A verb of {@code ordinal batch}. */
+abstract class JobVerb extends OneClusterVerb {
+  /** Returns the exit code. */
+  abstract int run(Jobs jobs, VerbContext context) throws IOException;
+
+  @Override
+  protected final int run(VerbContext context) throws IOException {
+    return run(new Jobs(context.store(), InstantSource.system(), context.rights()), context);
+  }
+
+  final String readableCluster(Jobs jobs) {
+    return cluster(jobs.rights(), ClusterRight.READ_CLUSTER);
+  }
+
+  final String writableCluster(Jobs jobs) {
+    return cluster(jobs.rights(), ClusterRight.WRITE_CLUSTER);
+  }
+
+  final Jobs.Progress progress(String verb) {
+    return new ProgressLines(verb, err());
+  }
+}
