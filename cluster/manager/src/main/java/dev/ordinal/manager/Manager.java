@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +38,10 @@ public final class Manager implements AutoCloseable {
   private final ManagerCore core;
   private final HttpListener server;
   private final WebhookDeliveries webhooks;
+
+  /** Null if it shares a process with the schedulers. */
+  private volatile @Nullable SchedulerOnDemand jobs;
+
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private Manager(Settings settings, OrdinalClient client, Optional<ClusterStore> shared) {
@@ -155,6 +160,7 @@ public final class Manager implements AutoCloseable {
     Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();
+      manager.jobs = new SchedulerOnDemand(manager.core.store(), settings.realm());
       return manager;
     } catch (EcsException unreachable) {
       manager.close();
@@ -181,6 +187,7 @@ public final class Manager implements AutoCloseable {
     }
     webhooks.close();
     server.close();
+    Optional.ofNullable(jobs).ifPresent(SchedulerOnDemand::close);
     core.close();
     ownClient.ifPresent(OrdinalClient::close);
   }

@@ -16,13 +16,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Derives the task definition of a job that names only an image. */
-final class ImageDefinitions {
+public final class ImageDefinitions {
   /** A request has this and the image in the place of its definition. No family has the sign. */
   private static final String MARK = "image=";
 
   private static final int HASH_DIGITS = 16;
-  private static final int CPU = 256;
-  private static final int MEMORY = 512;
+
+  /** A job that names no size gets these. */
+  public static final int CPU = 256;
+
+  public static final int MEMORY = 512;
 
   private ImageDefinitions() {}
 

@@ -24,7 +24,7 @@ public record ApiContext(ClusterStore store, Realm realm, InstantSource clock, l
   }
 
   /** The state from which a read request is answered. */
-  Catalog read(ApiRequest request) {
+  public Catalog read(ApiRequest request) {
     return request.atLeast() > 0 ? store.atLeast(request.atLeast()) : store.current();
   }
 }

@@ -39,14 +39,14 @@ public record ApiRequest(String token, String manager, long atLeast, Rights righ
   }
 
   /** The ID of the {@code index}th thing that the request creates; a retry gets the same one. */
-  String newId(int index) {
+  public String newId(int index) {
     return TaskTemplate.id(token, index);
   }
 
   /**
    * Returns {@code value}, the field {@code name} of a body; {@link EcsException} if it is missing.
    */
-  static <T> T given(@Nullable T value, String name) {
+  public static <T> T given(@Nullable T value, String name) {
     if (value == null || (value instanceof String text && text.isBlank())) {
       throw EcsException.invalid("%s should not be null or empty.", name);
     }
@@ -54,7 +54,7 @@ public record ApiRequest(String token, String manager, long atLeast, Rights righ
   }
 
   /** The same for a list of at most {@code most} entries. */
-  static <T extends Collection<?>> T given(@Nullable T values, String name, int most) {
+  public static <T extends Collection<?>> T given(@Nullable T values, String name, int most) {
     if (values == null || values.isEmpty()) {
       throw EcsException.invalid("%s should not be null or empty.", name);
     } else if (values.size() > most) {
@@ -65,7 +65,7 @@ public record ApiRequest(String token, String manager, long atLeast, Rights righ
   }
 
   /** Returns {@code name} if a new {@code thing} may have it. */
-  static String name(String thing, String name) {
+  public static String name(String thing, String name) {
     if (!name.matches("[A-Za-z0-9_-]{1,255}")) {
       throw EcsException.invalid(
           "A %s's name has 1 to 255 letters, digits, hyphens and underscores, not '%s'.",
@@ -111,7 +111,7 @@ public record ApiRequest(String token, String manager, long atLeast, Rights righ
   }
 
   /** An optional list; empty if it is missing. */
-  static <T> List<T> orEmpty(@Nullable List<T> list) {
+  public static <T> List<T> orEmpty(@Nullable List<T> list) {
     return list == null ? List.of() : list;
   }
 
@@ -120,7 +120,7 @@ public record ApiRequest(String token, String manager, long atLeast, Rights righ
    *
    * @throws EcsException if there is no such constant
    */
-  static <E extends Enum<E>> E constant(Class<E> type, @Nullable String text, E usual) {
+  public static <E extends Enum<E>> E constant(Class<E> type, @Nullable String text, E usual) {
     if (text == null || text.isEmpty()) {
       return usual;
     }

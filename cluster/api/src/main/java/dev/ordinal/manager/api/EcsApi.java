@@ -15,6 +15,7 @@ import static dev.ordinal.manager.api.Guard.writesAll;
 import com.google.common.collect.Sets;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.TaskRequests;
+import dev.ordinal.manager.fields.FieldTable;
 import dev.ordinal.manager.fields.RequestCheck;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.protocol.ReportBatch;
@@ -68,7 +69,7 @@ public final class EcsApi {
    */
   public String answer(String operation, String body, ApiRequest request) {
     JsonNode tree = tree(body);
-    RequestCheck.check(operation, tree);
+    RequestCheck.check(FieldTable.ECS, operation, tree);
     Operation<?> known = operations.getOrDefault(operation, ownOperations.get(operation));
     if (known == null) {
       throw new EcsException(

@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextToken requests the next part; null: this is the last
  */
-record Page<T>(List<T> items, @Nullable String nextToken) {
-  private static final int SIZE_MAX = 100;
+public record Page<T>(List<T> items, @Nullable String nextToken) {
+  public static final int SIZE_MAX = 100;
 
   /** The requested part: its size, by default 100, and where it begins, by default at the start. */
-  interface Asked {
+  public interface Asked {
     @Nullable Integer maxResults();
 
     @Nullable String nextToken();
@@ -60,7 +60,8 @@ record Page<T>(List<T> items, @Nullable String nextToken) {
    *     needed
    * @param key the sort key of {@code all}
    */
-  static <T> Page<T> of(Stream<T> all, Function<T, String> key, boolean descending, Asked asked) {
+  public static <T> Page<T> of(
+      Stream<T> all, Function<T, String> key, boolean descending, Asked asked) {
     int size = asked.size();
     String after = asked.after();
     List<T> items =
@@ -78,7 +79,7 @@ record Page<T>(List<T> items, @Nullable String nextToken) {
    * Returns the requested part of those that are {@code wanted}, ascending. After {@code readMax}
    * items the part ends, even if it is empty.
    */
-  static <T> Page<T> searching(
+  public static <T> Page<T> searching(
       Stream<T> all, Predicate<T> wanted, int readMax, Function<T, String> key, Asked asked) {
     AtomicInteger read = new AtomicInteger();
     AtomicReference<String> last = new AtomicReference<>("");

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says for every operation and request field of the ECS API whether it works, is kept or is
- * refused. It is read from the text files of this package, whose lines are:
+ * Says for every operation and request field of an API whether it works, is kept or is refused. It
+ * is read from the text files of this package, whose lines are:
  *
  * <pre>
  * section TITLE                      a heading in the manual
@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Everything inside a kept or refused field is kept or refused with it.
  */
 public final class FieldTable {
-  /** The table of this version. */
   public static final FieldTable ECS = new FieldTable(List.of("definitions", "services", "tasks"));
+  public static final FieldTable BATCH = new FieldTable(List.of("batch"));
 
   private final List<Row> rows = new ArrayList<>();
   private final SortedMap<String, Owner> owners = new TreeMap<>();

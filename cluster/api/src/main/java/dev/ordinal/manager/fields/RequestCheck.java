@@ -10,20 +10,22 @@ import tools.jackson.databind.JsonNode;
 
 /** Refuses a request, by name, for an operation or field that the manager would have to ignore. */
 public final class RequestCheck {
+  private final FieldTable table;
   private final boolean refusesUnknown;
 
-  private RequestCheck(boolean refusesUnknown) {
+  private RequestCheck(FieldTable table, boolean refusesUnknown) {
+    this.table = table;
     this.refusesUnknown = refusesUnknown;
   }
 
   /**
-   * Checks a request against {@link FieldTable#ECS}. An unknown operation and a body that is no
-   * object pass: they fail when the request is bound.
+   * Checks a request against a table. An unknown operation and a body that is no object pass: they
+   * fail when the request is bound.
    *
    * @throws EcsException names the refused operation, or the first refused or unknown field
    */
-  public static void check(String operation, JsonNode request) {
-    Owner known = FieldTable.ECS.owners().get(operation);
+  public static void check(FieldTable table, String operation, JsonNode request) {
+    Owner known = table.owners().get(operation);
     if (known == null || known.kind() == Kind.OBJECT) {
       return;
     } else if (known.kind() == Kind.UNSUPPORTED) {
@@ -33,7 +35,7 @@ public final class RequestCheck {
           operation,
           known.note());
     }
-    new RequestCheck(known.kind() != Kind.REPORT).checkObject(known, request, "");
+    new RequestCheck(table, known.kind() != Kind.REPORT).checkObject(known, request, "");
   }
 
   private void checkObject(Owner owner, JsonNode object, String prefix) {
@@ -55,7 +57,7 @@ public final class RequestCheck {
     } else if (field.object() == null) {
       return;
     }
-    Owner inner = Objects.requireNonNull(FieldTable.ECS.owners().get(field.object()));
+    Owner inner = Objects.requireNonNull(table.owners().get(field.object()));
     if (value.isArray()) {
       for (int index = 0; index < value.size(); index++) {
         checkObject(inner, value.get(index), path + "[" + index + "].");

@@ -198,6 +198,7 @@ public final class Draft extends Catalog {
 
   /** Deletes a revision and its tags. Tasks that have not stopped need their definition. */
   public void delete(TaskDefinition definition) {
+    delete(JobDefinition.SHELF, JobDefinition.row(definition));
     view.delete(Keys.definition(definition.family(), definition.revision()));
     setTags(ResourceName.of(definition), List.of());
   }

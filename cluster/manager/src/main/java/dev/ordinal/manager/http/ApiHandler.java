@@ -1,5 +1,6 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.batch.aws.BatchApi;
 import dev.ordinal.http.ErrorText;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.access.Rights;
@@ -18,12 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Answers requests of the AWS protocol JSON 1.1, and those about webhooks. */
+/** Answers requests of the AWS protocol JSON 1.1, of AWS Batch, and those about webhooks. */
 final class ApiHandler {
   private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
   private static final String TARGET = "AmazonEC2ContainerServiceV20141113.";
 
   private final EcsApi api;
+  private final BatchApi batch;
   private final CloudWatchLogs logs;
   private final WebhookHandler webhooks;
   private final Authorizer authorizer;
@@ -33,6 +35,7 @@ final class ApiHandler {
   ApiHandler(ApiContext site, AgentChannels agents, Authorizer authorizer) {
     this.logs = new CloudWatchLogs(site, agents);
     this.api = new EcsApi(site);
+    this.batch = new BatchApi(site, api);
     this.webhooks = new WebhookHandler(new WebhookCalls(site.store()));
     this.authorizer = authorizer;
     this.store = site.store();
@@ -56,7 +59,9 @@ final class ApiHandler {
 
   /** Whether {@code request} is one of these. */
   boolean isMeant(SignedRequest request) {
-    return request.method().equals("POST") || webhooks.isMeant(request);
+    return request.method().equals("POST")
+        || request.uri().startsWith(BatchApi.ROOT)
+        || webhooks.isMeant(request);
   }
 
   /** Whether requests need no signature. */
@@ -67,7 +72,7 @@ final class ApiHandler {
   Answer answer(SignedRequest request) {
     String requestId = store.host().randomUuid().toString();
     String target = request.header("x-amz-target");
-    String asked = target + request.body();
+    String asked = target + request.uri() + request.body();
     String said = request.header("amz-sdk-invocation-id");
     String token = repeats.token(said, asked);
     Runnable undelivered = () -> repeats.unanswered(said, asked, token);
@@ -108,7 +113,9 @@ final class ApiHandler {
     String scheme = request.header(SCHEME).equals("https") ? "https" : "http";
     ApiRequest beside =
         new ApiRequest(token, scheme + "://" + request.header("host"), atLeast(request), rights);
-    return api.answer(operation(target), request.body(), beside);
+    return request.uri().startsWith(BatchApi.ROOT)
+        ? batch.answer(request.method(), request.uri(), request.body(), beside)
+        : api.answer(operation(target), request.body(), beside);
   }
 
   /**

@@ -126,7 +126,7 @@ final class Signatures {
     return String.join(
         "\n",
         request.method(),
-        uri[0],
+        uri[0].replace("%", "%25"), // The path is encoded twice.
         uri.length < 2 ? "" : query(uri[1]),
         headers,
         signedHeaders,

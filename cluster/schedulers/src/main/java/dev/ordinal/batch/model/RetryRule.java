@@ -59,7 +59,8 @@ public record RetryRule(
         && fits(stoppedReason, task.progress().stoppedReason());
   }
 
-  private static boolean fits(@Nullable String pattern, @Nullable Object value) {
+  /** Returns whether the text of a value matches a pattern. */
+  public static boolean fits(@Nullable String pattern, @Nullable Object value) {
     String text = Objects.toString(value, "");
     return pattern == null
         || (pattern.endsWith("*")
