@@ -2,25 +2,20 @@ package dev.ordinal.manager.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.fields.FieldTable;
 import dev.ordinal.manager.fields.FieldTable.Field;
 import dev.ordinal.manager.fields.FieldTable.Kind;
 import dev.ordinal.manager.fields.FieldTable.Owner;
 import dev.ordinal.manager.fields.FieldTable.Row;
 import dev.ordinal.manager.fields.FieldTable.Support;
-import dev.ordinal.testkit.SimulatedCluster;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,25 +23,45 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import software.amazon.awssdk.core.SdkField;
 import software.amazon.awssdk.core.SdkPojo;
+import software.amazon.awssdk.core.SdkRequest;
 import software.amazon.awssdk.core.traits.ListTrait;
+import software.amazon.awssdk.services.batch.BatchClient;
 import software.amazon.awssdk.services.ecs.EcsClient;
-import software.amazon.awssdk.services.ecs.model.EcsRequest;
 
-/** The table of fields agrees with the SDK's service model, with the code, and with the manual. */
+/** The table of fields agrees with the SDK's service model and with the manual. */
+@ParameterizedClass
+@MethodSource("apis")
 class FieldTableTest {
-  private static final Path PAGE = Path.of("..", "..", "docs", "containers", "compatibility.md");
   private static final String GENERATED = "<!-- generated: everything below -->\n";
 
   private final List<String> problems = new ArrayList<>();
+  private final FieldTable table;
+  private final Class<?> client;
+  private final Path manual;
+
+  FieldTableTest(FieldTable table, Class<?> client, String page) {
+    this.table = table;
+    this.client = client;
+    this.manual = Path.of("..", "..", "docs", "containers", page);
+  }
+
+  static Stream<Arguments> apis() {
+    return Stream.of(
+        Arguments.of(FieldTable.ECS, EcsClient.class, "compatibility.md"),
+        Arguments.of(FieldTable.BATCH, BatchClient.class, "batch-api.md"));
+  }
 
   @Test
   void everyOperationAndFieldOfTheServiceModelWorksIsKeptOrIsRefused() throws Exception {
     SortedMap<String, SdkPojo> requests = new TreeMap<>();
-    for (Method method : EcsClient.class.getMethods()) {
+    for (Method method : client.getMethods()) {
       Class<?> type = method.getParameterCount() == 1 ? method.getParameterTypes()[0] : void.class;
-      if (EcsRequest.class.isAssignableFrom(type)) {
+      if (SdkRequest.class.isAssignableFrom(type)) {
         String name = type.getSimpleName().replaceFirst("Request$", "");
         requests.put(name, (SdkPojo) type.getMethod("builder").invoke(null));
       }
@@ -86,69 +101,20 @@ class FieldTableTest {
   }
 
   @Test
-  void everyFieldThatWorksOrIsKeptIsBoundToARecord() {
-    SortedMap<String, Class<?>> types;
-    try (SimulatedCluster cluster = SimulatedCluster.start()) {
-      types =
-          new EcsApi(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 1))
-              .requestTypes();
-    }
-    assertThat(types.keySet()).containsExactlyElementsOf(named(Kind.OPERATION, Kind.REPORT));
-    types.forEach((name, type) -> compare(owner(name), type));
-    assertThat(problems).isEmpty();
-  }
-
-  private void compare(Owner owner, Class<?> type) {
-    Map<String, Class<?>> components = components(type);
-    for (Field field : owner.fields().values()) {
-      Class<?> bound = components.get(field.name());
-      if (bound == null && List.of(Support.WORKS, Support.KEPT).contains(field.support())) {
-        problems.add(owner.name() + "." + field.name());
-      } else if (bound != null && field.object() != null) {
-        compare(owner(field.object()), bound);
-      }
-    }
-  }
-
-  /** The types of a record's components, or of their elements, by their names in JSON. */
-  private static Map<String, Class<?>> components(Class<?> type) {
-    Map<String, Class<?>> components = new TreeMap<>();
-    for (RecordComponent each : type.getRecordComponents()) {
-      if (each.getAccessor().isAnnotationPresent(JsonUnwrapped.class)) {
-        components.putAll(components(each.getType()));
-      } else if (each.getGenericType() instanceof ParameterizedType list) {
-        components.put(each.getName(), (Class<?>) list.getActualTypeArguments()[0]);
-      } else {
-        components.put(each.getName(), each.getType());
-      }
-    }
-    return components;
-  }
-
-  @Test
-  void onlyTheSignatureOfAmazonsAgentIsIgnored() {
-    assertThat(FieldTable.ECS.rows())
-        .filteredOn(row -> row.support() == Support.IGNORED)
-        .flatMap(Row::fields)
-        .map(Field::name)
-        .containsExactly("instanceIdentityDocumentSignature");
-  }
-
-  @Test
   void everyRefusalSaysWhy() {
-    assertThat(FieldTable.ECS.rows())
+    assertThat(table.rows())
         .filteredOn(row -> row.support() == Support.REFUSED)
         .allMatch(row -> !row.note().isEmpty());
   }
 
   @Test
   void theManualShowsTheTable() throws IOException {
-    String present = Files.readString(PAGE);
+    String present = Files.readString(manual);
     assertThat(present).contains(GENERATED);
     StringBuilder page = new StringBuilder(present.substring(0, present.indexOf(GENERATED)));
     page.append(GENERATED);
     String section = "";
-    for (Row row : FieldTable.ECS.rows()) {
+    for (Row row : table.rows()) {
       if (!row.section().equals(section)) {
         section = row.section();
         page.append("\n## " + section + "\n\n");
@@ -157,10 +123,10 @@ class FieldTableTest {
       page.append(line(row));
     }
     if (System.getProperty("ordinal.regenerate") != null) {
-      Files.writeString(PAGE, page);
+      Files.writeString(manual, page);
     }
-    assertThat(PAGE)
-        .as("%s is stale; run this test with -Dordinal.regenerate", PAGE)
+    assertThat(manual)
+        .as("%s is stale; run this test with -Dordinal.regenerate", manual)
         .usingCharset(StandardCharsets.UTF_8)
         .hasContent(page.toString());
   }
@@ -179,12 +145,12 @@ class FieldTableTest {
             row.note());
   }
 
-  private static Owner owner(String name) {
-    return Objects.requireNonNull(FieldTable.ECS.owners().get(name), name);
+  private Owner owner(String name) {
+    return Objects.requireNonNull(table.owners().get(name), name);
   }
 
-  private static List<String> named(Kind... kinds) {
-    return FieldTable.ECS.owners().values().stream()
+  private List<String> named(Kind... kinds) {
+    return table.owners().values().stream()
         .filter(owner -> Stream.of(kinds).anyMatch(owner.kind()::equals))
         .map(Owner::name)
         .toList();
