@@ -140,6 +140,7 @@ public final class JobSpec {
         times.deadlineSeconds,
         new TaskSettings(null, null, null, null, null, null, tasks.topology),
         precedence,
-        times.limits);
+        times.limits,
+        null);
   }
 }

@@ -86,7 +86,8 @@ final class Submitter {
             0,
             null,
             terms.precedence(),
-            new TaskLimits(terms.limitSeconds(), null));
+            new TaskLimits(terms.limitSeconds(), null),
+            null);
     Job job =
         Job.submitted(
             played.nextName(), request, new Moment(cluster.now().toEpochMilli()), byJob.size());
