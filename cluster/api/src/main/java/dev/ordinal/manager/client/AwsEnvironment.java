@@ -26,6 +26,9 @@ public final class AwsEnvironment {
   public static final String SECRET_KEY = "AWS_SECRET_ACCESS_KEY";
   public static final String PROFILE = "AWS_PROFILE";
 
+  /** The addresses of the store behind the endpoint. Verbs for that store go to the endpoint. */
+  public static final String STORE = "ORDINAL_ENDPOINT_STORE";
+
   /** Managers accept a signature for any region. */
   public static final String ANY_REGION = "us-east-1";
 

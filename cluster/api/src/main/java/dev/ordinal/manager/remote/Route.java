@@ -22,7 +22,13 @@ final class Route extends StoreOptions implements LocalOptions {
           "give the options of the store or those of a manager, not both");
     }
     return Optional.of(manager)
-        .filter(_ -> manager.isGiven() || (!namesStore && hasOnlyEndpoint()));
+        .filter(_ -> manager.isGiven() || (!namesStore && (isProfile() || hasOnlyEndpoint())));
+  }
+
+  /** A profile names the store too, but its user may lack the rights or the way to reach it. */
+  private static boolean isProfile() {
+    String store = System.getenv(AwsEnvironment.STORE);
+    return store != null && store.equals(System.getenv(VARIABLE));
   }
 
   /** A store on the default ports needs no variable, and earlier releases have always used it. */

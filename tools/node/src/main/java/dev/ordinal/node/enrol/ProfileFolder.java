@@ -30,11 +30,11 @@ public record ProfileFolder(Path dir) {
   /** Writes all but the certificate. The AWS CLI takes one endpoint, which is this server. */
   void write(NodeFolder server, NodeSettings settings, String identity, String secret) {
     Map<String, String> variables = new LinkedHashMap<>();
-    variables.put(
-        StoreOptions.VARIABLE,
+    String store =
         server.servers().stream()
             .map(each -> each.address(Port.CLIENTS))
-            .collect(Collectors.joining(",")));
+            .collect(Collectors.joining(","));
+    variables.put(StoreOptions.VARIABLE, store);
     variables.put("AWS_ENDPOINT_URL", settings.endpoints().url(Port.MANAGER).toString());
     variables.put("AWS_REGION", settings.realm().region());
     variables.put("AWS_DEFAULT_REGION", settings.realm().region());
@@ -43,6 +43,8 @@ public record ProfileFolder(Path dir) {
     if (dir.equals(server.admin())) {
       variables.put("ORDINAL_SECRET_KEY", server.secretKey().toString());
       variables.put("ORDINAL_NODE_DIR", server.dir().toString());
+    } else {
+      variables.put(AwsEnvironment.STORE, store);
     }
     StringBuilder text = new StringBuilder(preamble());
     variables.forEach((name, value) ->
@@ -59,7 +61,7 @@ public record ProfileFolder(Path dir) {
     if [ -n "${BASH_VERSION:-}${ZSH_VERSION:-}" ]; then
       ordinal_profile=$(cd -- "$(dirname -- "${BASH_SOURCE:-$0}")" >/dev/null && pwd)
     fi
-    unset ORDINAL_TLS_KEY ORDINAL_TLS_CA ORDINAL_TOKEN_FILE
+    unset ORDINAL_TLS_KEY ORDINAL_TLS_CA ORDINAL_TOKEN_FILE ORDINAL_ENDPOINT_STORE
     unset AWS_PROFILE AWS_SESSION_TOKEN AWS_ENDPOINT_URL_ECS
     export ORDINAL_TLS_CERT="$ordinal_profile/client.pem"
     export AWS_CA_BUNDLE="$ordinal_profile/ca.pem"
