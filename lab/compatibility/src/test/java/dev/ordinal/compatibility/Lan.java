@@ -18,6 +18,9 @@ import java.util.Optional;
  * for network, processes and host name. They end with this JVM at the latest.
  */
 final class Lan implements AutoCloseable {
+  /** The options of an agent after {@link Computer#startDocker}. */
+  static final String IN_DOCKER = " --docker --image-pull never";
+
   /** Older versions of the AWS CLI do not read the variable. */
   private static final String PRELUDE =
       "cd; aws() { command aws --endpoint-url \"$AWS_ENDPOINT_URL\" \"$@\"; }; ";
@@ -179,6 +182,24 @@ final class Lan implements AutoCloseable {
       String said = Program.run(code, shell);
       System.out.print(said);
       return said.strip();
+    }
+
+    /** Starts an engine of its own, with the image busybox, whose files stay in /run/image. */
+    void startDocker() throws IOException, InterruptedException {
+      assumeTrue(
+          "required".equals(System.getenv("ORDINAL_DOCKER")),
+          "skipped: needs dockerd and a static busybox; see CONTRIBUTING.md");
+      run(
+          """
+          echo {} >/run/daemon.json
+          dockerd --config-file /run/daemon.json --data-root /run/docker-data \\
+            --iptables=false --ip6tables=false >/run/dockerd.log 2>&1 &
+          mkdir -p /run/image/bin; cp /bin/busybox /run/image/bin
+          chroot /run/image /bin/busybox --install -s /bin
+          timeout 120 sh -c 'until docker version; do sleep 1; done' &>/dev/null ||
+            cat /run/dockerd.log
+          tar -C /run/image -c . | docker import - busybox
+          """);
     }
 
     String asAdmin(String script) throws IOException, InterruptedException {

@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("machines")
 class MachinesIT {
   private static final String SMALL = " --replica memory=512m --timeout 2m";
-  private static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;
+  static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;
   private static final String JOIN = "ordinal node join 10.0.0.1 --token ";
 
   @TempDir private Path folder;
@@ -381,7 +381,7 @@ class MachinesIT {
   }
 
   /** The command that {@code printed} gives for a machine in this role, without Docker. */
-  private static String command(String printed, String role) {
+  static String command(String printed, String role) {
     return printed
         .lines()
         .filter(line -> line.contains("--token " + role))
@@ -464,7 +464,7 @@ class MachinesIT {
             .containsExactly(names));
   }
 
-  private static void eventually(ThrowingRunnable claim) {
+  static void eventually(ThrowingRunnable claim) {
     await()
         .atMost(Duration.ofMinutes(2))
         .pollDelay(Duration.ZERO)

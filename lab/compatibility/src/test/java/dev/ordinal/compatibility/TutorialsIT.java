@@ -24,6 +24,8 @@ class TutorialsIT {
   /** {@link MavenProjectsIT} follows it, because it needs the published libraries. */
   static final Path WITH_MAVEN = TUTORIALS.resolve("first-scheduler.md");
 
+  private static final Path WITH_BOTO3 = TUTORIALS.resolve("first-jobs.md");
+
   private static final TutorialPorts PORTS = TutorialPorts.reserve();
   private static final String CLOUD = "./ordinal cloud up";
   private static final String STORE =
@@ -44,7 +46,9 @@ class TutorialsIT {
   }
 
   static List<Page> ofAClusterWithTheAwsCli() throws IOException {
-    return pagesIn(TUTORIALS).filter(page -> page.text().contains(CLOUD)).toList();
+    return pagesIn(TUTORIALS)
+        .filter(page -> page.text().contains(CLOUD) && !page.path().equals(WITH_BOTO3))
+        .toList();
   }
 
   static List<Page> recipes() throws IOException {
@@ -85,6 +89,12 @@ class TutorialsIT {
     follow(
         "",
         pagesIn(Page.PROJECT.resolve("docs/operate/recovery-drill.md")).findAny().orElseThrow());
+  }
+
+  @Tag("long")
+  @Test
+  void theTutorialOfJobsPrintsWhatItShows() throws Exception {
+    follow("```console\n$ " + ProgramsIT.programs() + "\n```\n", Page.read(WITH_BOTO3));
   }
 
   static boolean isInstalled(String... programs) {
