@@ -2,7 +2,7 @@
 
 import os
 
-import boto3
+import botocore.session
 from dask_cloudprovider.aws import ECSCluster
 from distributed import Client
 
@@ -10,7 +10,8 @@ from distributed import Client
 def definition(name):
     """Dask's own definitions ask for more open files than some machines allow."""
     container = {"name": name, "image": "daskdev/dask", "memory": 512, "command": [name]}
-    boto3.client("ecs").register_task_definition(family=name, networkMode="awsvpc", containerDefinitions=[container])
+    ecs = botocore.session.get_session().create_client("ecs")
+    ecs.register_task_definition(family=name, networkMode="awsvpc", containerDefinitions=[container])
     return name
 
 

@@ -70,7 +70,8 @@ class ProgramsIT {
           programs
               + """
               cp -L $(command -v traefik) /run/image/bin
-              ldd /run/image/bin/traefik | grep -o '/[^ ]*' | xargs -r cp -L --parents -t /run/image
+              # It needs the loader, although ldd calls it static.
+              ldd /bin/sh | grep -o '/[^ ]*' | xargs -r cp -L --parents -t /run/image
               tar -C /run/image -c . | docker import - traefik:v3.7
               """);
       server.run(INIT + Lan.IN_DOCKER);
