@@ -22,6 +22,7 @@ class DebianUpgradeTest {
     String postinst =
         Files.readString(Page.PROJECT.resolve("packaging/release/debian/control/postinst"))
             .replace("/run/systemd/system", folder.toString())
+            .replace("/usr/lib/ordinal/config/learn", "true")
             .replace("/etc/systemd/system", folder.toString())
             .replace("/var/lib/ordinal-node/run", folder.toString())
             .replace("/var/lib/ordinal", folder.toString());

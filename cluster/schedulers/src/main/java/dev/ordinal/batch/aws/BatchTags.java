@@ -26,7 +26,7 @@ final class BatchTags {
 
   static List<Tag> asked(BatchCall call) {
     return Tags.checked(
-        Stream.ofNullable(call.asked(Asked.class).tags)
+        Optional.ofNullable(call.asked(Asked.class).tags).stream()
             .flatMap(tags -> tags.entrySet().stream())
             .map(each -> new Tag(each.getKey(), each.getValue()))
             .toList());

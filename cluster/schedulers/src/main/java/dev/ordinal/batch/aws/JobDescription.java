@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -78,7 +79,7 @@ final class JobDescription {
   }
 
   private static List<ObjectNode> ranges(BatchJob job, Rights rights) {
-    return Stream.ofNullable(job.wish().optionsOrNone().batch())
+    return Optional.ofNullable(job.wish().optionsOrNone().batch()).stream()
         .flatMap(details -> details.nodes().stream())
         .map(range ->
             BatchCall.object()

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the fields that a submission takes from its job definition, unless it has its own. */
@@ -71,7 +71,7 @@ record JobTerms(
   /** A single attempt leaves nothing to decide, but clients send rules for it too. */
   List<RetryRule> rules() {
     List<RetryRule> rules =
-        Stream.ofNullable(retryStrategy)
+        Optional.ofNullable(retryStrategy).stream()
             .flatMap(each -> ApiRequest.orEmpty(each.evaluateOnExit).stream())
             .map(OnExit::rule)
             .toList();
