@@ -117,6 +117,7 @@ class ProductionGuidesIT {
         .replace("--server", "--server" + options)
         .replace("join 127.0.1.1", "join 127.0.1.1:" + chosen.get(Port.JOIN))
         .replace("ordinal node token create", "./ordinal node token create --dir one")
+        .replaceAll("\\w+_TOKEN=", "export $0")
         .replace("/var/lib/ordinal-node", "one");
   }
 
