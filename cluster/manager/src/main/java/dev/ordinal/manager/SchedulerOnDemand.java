@@ -1,17 +1,21 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.batch.BatchScheduler;
+import dev.ordinal.batch.ImageDefinitions;
+import dev.ordinal.batch.model.Schedule;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.JobDefinition;
 import dev.ordinal.manager.model.Realm;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a job scheduler in a manager from the first job definition on, because a client of AWS Batch
- * has no other program to start.
+ * Runs a job scheduler in a manager from the first job definition, schedule or job with an image
+ * on. Callers without the store cannot start one.
  */
 final class SchedulerOnDemand implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SchedulerOnDemand.class);
@@ -27,9 +31,17 @@ final class SchedulerOnDemand implements AutoCloseable {
   }
 
   private void look(ClusterStore store) {
-    if (!isNeeded.isDone() && JobDefinition.SHELF.names(store.latest(), "").findAny().isPresent()) {
+    if (!isNeeded.isDone() && hasDemand(store.latest())) {
       isNeeded.complete(true);
     }
+  }
+
+  private static boolean hasDemand(Catalog seen) {
+    return Stream.of(JobDefinition.SHELF, Schedule.SHELF)
+            .anyMatch(shelf -> shelf.names(seen, "").findAny().isPresent())
+        || seen.familiesFrom(ImageDefinitions.FAMILY)
+            .limit(1)
+            .anyMatch(family -> family.startsWith(ImageDefinitions.FAMILY));
   }
 
   private static Optional<BatchScheduler> start(ClusterStore store, Realm realm) {

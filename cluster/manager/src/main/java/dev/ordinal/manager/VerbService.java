@@ -2,6 +2,8 @@ package dev.ordinal.manager;
 
 import com.google.common.primitives.Bytes;
 import dev.ordinal.batch.BatchMain;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -35,6 +37,9 @@ final class VerbService implements CallerService {
   /** A character takes up to three bytes of a message. */
   private static final int PIECE_CHARS = 16_000;
 
+  /** Only a file of jobs is longer, so other callers cannot use up the room for inputs. */
+  private static final int SECRET_BYTES = 128 << 10;
+
   private final ClusterStore store;
   private final Optional<Path> secretKey;
 
@@ -56,7 +61,7 @@ final class VerbService implements CallerService {
                 EcsException.client("This manager has no verb '%s'; upgrade it.", call.verb()));
     ByteArrayOutputStream input = new ByteArrayOutputStream();
     try {
-      receive(channel, input);
+      receive(channel, input, caller.rights().get());
       channel.send(new byte[] {VerbCall.OUTPUT});
       VerbContext context =
           new VerbContext(
@@ -90,9 +95,12 @@ final class VerbService implements CallerService {
         line.getSubcommands().values().stream().distinct().flatMap(VerbService::withSubcommands));
   }
 
-  private void receive(MessageChannel channel, ByteArrayOutputStream input)
+  private void receive(MessageChannel channel, ByteArrayOutputStream input, Rights rights)
       throws ChannelException, InterruptedException {
     for (var piece = channel.receive(); piece.isPresent(); piece = channel.receive()) {
+      if (input.size() > SECRET_BYTES) {
+        rights.requireSome(ClusterRight.WRITE_CLUSTER);
+      }
       if (input.size() + piece.get().length > VerbCall.INPUT_BYTES_MAX
           || !inputBytes.tryAcquire(piece.get().length)) {
         throw new ChannelException(

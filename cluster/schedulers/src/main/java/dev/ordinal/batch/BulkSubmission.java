@@ -43,7 +43,8 @@ final class BulkSubmission {
       JobRows.prefetch(seen, some.stream());
       some.forEach(name -> JobRows.head(seen, name).ifPresent(job -> stored.put(name, job)));
     }
-    jobs.requireRoom(wishes.size() - stored.size());
+    long kept = stored.values().stream().filter(job -> !reruns || !job.isOver()).count();
+    jobs.requireRoom(wishes.size() - (int) kept);
     Moment now = jobs.now();
     wishes.forEach((name, wish) -> {
       try {
@@ -77,7 +78,9 @@ final class BulkSubmission {
     Set<String> later = new HashSet<>();
     for (Job job : fresh.reversed()) {
       later.add(job.name());
-      if (job.waitsFor().stream().map(Dependency::job).anyMatch(later::contains)) {
+      if (job.wish().optionsOrNone().dependencies().stream()
+          .map(Dependency::job)
+          .anyMatch(later::contains)) {
         throw EcsException.client(
             "Nothing was submitted, because job %s stands before a job that it depends on.",
             job.name());

@@ -9,9 +9,10 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.DefinitionRules;
-import dev.ordinal.manager.placement.MainContainer;
 import dev.ordinal.manager.placement.RequiredAttributes;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -19,6 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ImageDefinitions {
   /** A request has this and the image in the place of its definition. No family has the sign. */
   private static final String MARK = "image=";
+
+  /** The names of their families begin with this text. */
+  public static final String FAMILY = "image-";
 
   private static final int HASH_DIGITS = 16;
 
@@ -44,15 +48,24 @@ public final class ImageDefinitions {
   static TaskDefinition of(Catalog seen, JobRequest wish) {
     String image = wish.taskDefinition().substring(MARK.length());
     String family =
-        "image-"
+        FAMILY
             + Hashing.sha256()
                 .hashString(image, StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, HASH_DIGITS)
             + (wish.gang() ? "-gang" : "");
+    TaskDefinition next = next(seen, wish, family, image);
     return seen.definition(family)
-        .filter(stored -> MainContainer.of(stored).image().equals(image))
-        .orElseGet(() -> next(seen, wish, family, image));
+        .filter(stored -> content(stored).equals(content(next)))
+        .orElse(next);
+  }
+
+  /** All clusters share the family, so a revision that somebody has edited must not be used. */
+  private static JsonNode content(TaskDefinition definition) {
+    return Times.MILLIS
+        .mapper()
+        .<ObjectNode>valueToTree(definition)
+        .without(List.of("taskDefinitionArn", "revision", "registeredAt"));
   }
 
   private static TaskDefinition next(Catalog seen, JobRequest wish, String family, String image) {
@@ -87,10 +100,7 @@ public final class ImageDefinitions {
     if (draft.lastRevision(next.family()) < next.revision()) {
       draft.setLastRevision(next.family(), next.revision());
       draft.put(next);
-    } else if (!draft
-        .usableDefinition(next.name())
-        .containerDefinitions()
-        .equals(next.containerDefinitions())) {
+    } else if (!content(draft.usableDefinition(next.name())).equals(content(next))) {
       throw EcsException.client("The family %s has changed meanwhile; try again.", next.family());
     }
     return next;

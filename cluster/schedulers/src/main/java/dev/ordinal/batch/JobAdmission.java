@@ -1,6 +1,8 @@
 package dev.ordinal.batch;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.batch.model.Dependency;
+import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
@@ -12,6 +14,7 @@ import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
+import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -19,12 +22,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Checks the jobs of one submission, and their caller's rights. Every way in passes here. */
 final class JobAdmission {
   private final Catalog seen;
   private final Rights rights;
+  private final Supplier<Boolean> hasNoOldManager;
 
   /** Later jobs of the submission may depend on these. So dependencies form no cycle. */
   private final Map<String, JobRequest> earlier = new HashMap<>();
@@ -34,6 +39,7 @@ final class JobAdmission {
   JobAdmission(Catalog seen, Rights rights) {
     this.seen = seen;
     this.rights = rights;
+    this.hasNoOldManager = Suppliers.memoize(() -> Archiver.isSupported(seen));
   }
 
   /** Returns the job with the ARN of its definition, or throws why it cannot run. */
@@ -43,8 +49,15 @@ final class JobAdmission {
     Jobs.requireActive(seen, wish.cluster());
     TaskDefinition definition = definition(wish);
     requireUse(rights, wish, definition);
+    if (wish.options() != null && !hasNoOldManager.get()) {
+      throw EcsException.client(
+          "A server of release 0.4.0 would ignore the options of this job. Upgrade it first.");
+    }
     wish.optionsOrNone().dependencies().forEach(each -> check(each, wish));
-    Job job = asked.with(wish.of(definition.taskDefinitionArn()));
+    Job job =
+        asked
+            .with(wish.of(definition.taskDefinitionArn()))
+            .waitingFor(asked.waitsFor().stream().filter(this::isOpen).toList());
     Candidate candidate = new Candidate(JobState.of(job), Shape.of(job, definition));
     // The last task has the longest overrides, unless the ranks have their own.
     int first = wish.gang() && wish.optionsOrNone().batch() != null ? 0 : wish.count() - 1;
@@ -71,6 +84,15 @@ final class JobAdmission {
       newImages.put(definition.family(), definition);
     }
     return definition;
+  }
+
+  /** A job that has succeeded may be deleted at any time. */
+  private boolean isOpen(Dependency dependency) {
+    return earlier.containsKey(dependency.job())
+        || JobRows.head(Archive.including(seen), dependency.job())
+            .map(Job::end)
+            .filter(end -> end.result() == End.Result.SUCCEEDED)
+            .isEmpty();
   }
 
   private void check(Dependency dependency, JobRequest wish) {

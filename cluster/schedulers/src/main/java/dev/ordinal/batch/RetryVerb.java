@@ -20,6 +20,7 @@ final class RetryVerb extends JobVerb {
   @Override
   int run(Jobs jobs, VerbContext context) {
     for (String name : names) {
+      requireNamed(name, jobs.job(name).job().wish().cluster());
       out()
           .printf(
               "retrying %s of %s%n", Phrases.count(new JobChanges(jobs).retry(name), "task"), name);

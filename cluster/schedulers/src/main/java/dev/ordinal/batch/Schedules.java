@@ -31,7 +31,7 @@ public record Schedules(Jobs jobs) {
         .toList();
   }
 
-  /** Creates or changes a schedule. A time that is due stays so. */
+  /** Creates or changes a schedule. */
   public Schedule put(String name, Schedule.Timing timing, JobRequest wish) {
     Moment now = jobs.now();
     Schedule asked =
@@ -56,15 +56,7 @@ public record Schedules(Jobs jobs) {
             throw EcsException.client(
                 "Another cluster has a schedule %s. Choose another name.", name);
           }
-          Schedule next =
-              new Schedule(
-                  name,
-                  timing,
-                  checked,
-                  old.map(Schedule::next)
-                      .filter(time -> time.millis() <= now.millis())
-                      .orElse(asked.next()),
-                  old.map(Schedule::log).orElse(asked.log()));
+          Schedule next = old.orElse(asked).changed(timing, checked, now);
           draft.put(Schedule.SHELF, name, next);
           return next;
         });
@@ -116,7 +108,8 @@ public record Schedules(Jobs jobs) {
   }
 
   private static ScheduleStep step(Catalog seen, Schedule schedule, Moment now) {
-    return ScheduleStep.of(schedule, openRun(seen, schedule).isPresent(), now);
+    return ScheduleStep.of(
+        schedule, openRun(seen, schedule).map(Job::submittedAt).orElse(null), now);
   }
 
   private static Optional<Job> openRun(Catalog seen, Schedule schedule) {

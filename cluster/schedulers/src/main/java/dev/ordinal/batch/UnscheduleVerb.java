@@ -12,6 +12,7 @@ final class UnscheduleVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
+    requireNamed(name, Schedules.known(jobs.store().current(), name).job().cluster());
     out().printf("deleted schedule %s%n", new Schedules(jobs).delete(name).name());
     return 0;
   }

@@ -10,15 +10,18 @@ import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import dev.ordinal.testkit.junit.Seeds;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -131,5 +134,35 @@ class PipelinesIT {
     cluster.advanceUntil(() -> jobs.job("only").job().isOver() && jobs.job("but").job().isOver());
     assertThat(jobs.job("only").job().parts()).map(JobTask::starts).containsExactly(3, 1);
     assertThat(jobs.job("but").job().parts()).map(JobTask::starts).containsExactly(1, 3);
+  }
+
+  @Test
+  void aDependencyThatHasSucceededMayBeDeleted() {
+    cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(1)));
+    jobs.submit("first", request(1, 0));
+    awaitEnd();
+    cluster.schedulers().forEach(SimulatedScheduler::stop);
+    jobs.submit(
+        "second",
+        request(101, 0).with(JobOptions.of(false, List.of("first"), List.of(), List.of())));
+    jobs.forget(List.of(jobs.job("first")), Jobs.Progress.NONE);
+    cluster.batchScheduler();
+    awaitEnd();
+    assertThat(jobs.job("second").status()).isEqualTo(JobState.Status.SUCCEEDED);
+  }
+
+  @Test
+  void anImageNeverRunsWithARevisionThatSomebodyHasEdited() {
+    JobRequest plain = request(1, 0).of(ImageDefinitions.reference("any"));
+    String first = jobs.submit("a", plain).wish().taskDefinition();
+    assertThat(jobs.submit("b", plain).wish().taskDefinition()).isEqualTo(first);
+    cluster.call(
+        "RegisterTaskDefinition",
+        Map.of(
+            "family",
+            DefinitionRights.family(first),
+            "containerDefinitions",
+            List.of(Map.of("name", "main", "image", "any", "memory", 512, "privileged", true))));
+    assertThat(jobs.submit("c", plain).wish().taskDefinition()).endsWith(":3");
   }
 }

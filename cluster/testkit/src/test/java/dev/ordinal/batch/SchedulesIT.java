@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -121,6 +122,29 @@ class SchedulesIT {
       assertThat(runs(cluster, "s"))
           .map(each -> each.status().name())
           .containsExactly(states.split(" "));
+    }
+  }
+
+  @Test
+  void allMissedTimesRunAfterAShortOutageToo() {
+    try (SimulatedCluster cluster = start(1, NOON, Duration.ofSeconds(5))) {
+      put(cluster, "s", "1-3 * * * *", Schedule.Missed.ALL, Schedule.Overlap.SKIP);
+      cluster.advance(Duration.ofMinutes(3));
+      cluster.batchScheduler();
+      cluster.advance(Duration.ofMinutes(1));
+      assertThat(runs(cluster, "s")).hasSize(3);
+    }
+  }
+
+  @Test
+  void newTimesBeginAtTheirChange() {
+    try (SimulatedCluster cluster = start(1, NOON, Duration.ofSeconds(5))) {
+      put(cluster, "s", "1 * * * *", Schedule.Missed.ALL, Schedule.Overlap.ALLOW);
+      cluster.advance(Duration.ofMinutes(5));
+      put(cluster, "s", "* * * * *", Schedule.Missed.ALL, Schedule.Overlap.ALLOW);
+      Schedule changed = Schedules.known(cluster.catalog(), "s");
+      assertThat(changed.nextJob()).isEqualTo("s-20270101-1206");
+      assertThat(changed.log().skips()).isOne();
     }
   }
 }

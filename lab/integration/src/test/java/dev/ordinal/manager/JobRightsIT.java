@@ -202,4 +202,11 @@ class JobRightsIT {
           .containsIgnoringCase("unknown option");
     }
   }
+
+  @Test
+  void aVerbSparesWhatIsInAnotherClusterThanTheNamedOne() {
+    for (String verb : List.of("batch unschedule", "batch retry")) {
+      assertThat(run(Rights.ALL, verb, "job", "--cluster=other")).contains("not in cluster other");
+    }
+  }
 }

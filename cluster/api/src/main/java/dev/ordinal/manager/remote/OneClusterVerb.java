@@ -3,6 +3,7 @@ package dev.ordinal.manager.remote;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.EcsException;
 import picocli.CommandLine.Option;
 
 /** A {@link ClusterVerb} that concerns one cluster. */
@@ -18,5 +19,13 @@ public abstract class OneClusterVerb extends ClusterVerb {
     String name = Cluster.nameIn(cluster);
     rights.require(needed, name);
     return name;
+  }
+
+  /** Refuses a thing of another cluster than the one that the caller has named, if any. */
+  protected final void requireNamed(String thing, String itsCluster) {
+    if (spec().commandLine().getParseResult().hasMatchedOption("--cluster")
+        && !Cluster.nameIn(cluster).equals(itsCluster)) {
+      throw EcsException.client("%s is not in cluster %s. Check --cluster.", thing, cluster);
+    }
   }
 }

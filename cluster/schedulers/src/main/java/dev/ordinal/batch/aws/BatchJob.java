@@ -66,9 +66,9 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
 
   Status status() {
     JobTask part = state.part(index());
-    if (number == null
-        ? state.status() == JobState.Status.SUCCEEDED
-        : part.is(JobTask.State.SUCCEEDED)) {
+    if (state.status() == JobState.Status.SUCCEEDED
+        ? !part.is(JobTask.State.FAILED)
+        : number != null && part.is(JobTask.State.SUCCEEDED)) {
       return Status.SUCCEEDED;
     } else if (state.job().isOver()) {
       return Status.FAILED;
@@ -117,7 +117,7 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
     End end = job.end();
     if (end != null && (number == null || !fields.hasNonNull("stoppedAt"))) {
       fields.put("stoppedAt", end.at().millis());
-      if (status == Status.FAILED) {
+      if (status == Status.FAILED && end.result() != End.Result.SUCCEEDED) {
         fields.put("statusReason", end.reason().isEmpty() ? end.result().name() : end.reason());
       }
     } else if (status == Status.FAILED && !fields.hasNonNull("statusReason")) {

@@ -50,6 +50,13 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
 
   /** Says when it runs. */
   public record Timing(String cron, String timeZone, Missed missed, Overlap overlap) {
+    public Timing {
+      if (missed == Missed.ALL && overlap == Overlap.REPLACE) {
+        throw new IllegalArgumentException(
+            "all missed times cannot run if each replaces the one before; change one setting");
+      }
+    }
+
     public CronTimes times() {
       return new CronTimes(cron, timeZone);
     }
@@ -73,6 +80,22 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
               latest.stream().skip(latest.size() < OUTCOMES_MAX ? 0 : 1), Stream.of(outcome))
           .toList();
     }
+  }
+
+  /**
+   * Returns the schedule with new settings. A time that is due stays so, unless the times change.
+   */
+  public Schedule changed(Timing other, JobRequest request, Moment now) {
+    long from =
+        log.latest.stream().mapToLong(each -> each.time.millis()).reduce(now.millis(), Math::max);
+    Schedule kept = new Schedule(name, other, request, next, log);
+    if (other.cron.equals(timing.cron) && other.timeZone.equals(timing.timeZone)) {
+      return kept;
+    }
+    Moment first = other.times().after(new Moment(from));
+    return next.millis() <= from
+        ? kept.skipped("the times were changed", first)
+        : new Schedule(name, other, request, first, log);
   }
 
   /** Returns the name of the job for the next time. */

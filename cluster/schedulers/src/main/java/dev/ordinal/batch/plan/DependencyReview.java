@@ -29,7 +29,9 @@ public record DependencyReview(Function<Slice.Id, Optional<Slice>> slices) {
     List<Optional<Slice>> peers = new ArrayList<>();
     for (Dependency dependency : before.job().waitsFor()) {
       Optional<Slice> other =
-          slices.apply(new Slice.Id(dependency.job(), dependency.sameIndex() ? before.index() : 0));
+          slices
+              .apply(new Slice.Id(dependency.job(), dependency.sameIndex() ? before.index() : 0))
+              .filter(slice -> slice.job().wish().cluster().equals(before.job().wish().cluster()));
       Optional<End.Result> result = other.map(slice -> slice.job().end()).map(End::result);
       if (result.equals(Optional.of(End.Result.SUCCEEDED))) {
         continue;

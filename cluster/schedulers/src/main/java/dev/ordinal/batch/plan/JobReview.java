@@ -47,7 +47,13 @@ public record JobReview(
     }
     if (hasMainNodeSucceeded(before)) {
       return before
-          .with(before.parts().stream().map(part -> continued(part, now)).toList())
+          .with(
+              before.parts().stream()
+                  .map(part ->
+                      part.is(State.STARTED) && breaksGang(part)
+                          ? part.in(State.FAILED)
+                          : continued(part, now))
+                  .toList())
           .ended(new End(End.Result.SUCCEEDED, "", now));
     }
     List<JobTask> parts = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.ordinal.batch.model.CronTimes;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what becomes of the due times of a schedule.
@@ -17,10 +18,10 @@ public record ScheduleStep(Schedule schedule, boolean runs) {
 
   private static final int SKIPS_MAX = 1_000;
 
-  /** {@code isBusy} says whether the last run goes on. */
-  public static ScheduleStep of(Schedule before, boolean isBusy, Moment now) {
+  /** {@code busySince} is the submission of the last run, or null if that has ended. */
+  public static ScheduleStep of(Schedule before, @Nullable Moment busySince, Moment now) {
     Schedule.Timing timing = before.timing();
-    if (isBusy && waits(before, now)) {
+    if (busySince != null && waits(before, busySince, now)) {
       return new ScheduleStep(before, false);
     }
     CronTimes times = timing.times();
@@ -36,7 +37,7 @@ public record ScheduleStep(Schedule schedule, boolean runs) {
           };
       if (isDropped) {
         schedule = schedule.skipped("it was missed", following);
-      } else if (isBusy && timing.overlap() == Schedule.Overlap.SKIP) {
+      } else if (busySince != null && timing.overlap() == Schedule.Overlap.SKIP) {
         schedule = schedule.skipped(before.log().lastJob() + " had not ended", following);
       } else {
         return new ScheduleStep(schedule, true);
@@ -45,13 +46,14 @@ public record ScheduleStep(Schedule schedule, boolean runs) {
     return new ScheduleStep(schedule, false);
   }
 
-  /** Missed times that must all run take turns, or each would skip or replace the one before. */
-  private static boolean waits(Schedule schedule, Moment now) {
+  /** Missed times that must all run take turns, or the first would make the others skip. */
+  private static boolean waits(Schedule schedule, Moment busySince, Moment now) {
     return switch (schedule.timing().overlap()) {
       case WAIT -> true;
-      case ALLOW -> false;
-      case SKIP, REPLACE ->
-          schedule.timing().missed() == Schedule.Missed.ALL && isLate(schedule, now);
+      case ALLOW, REPLACE -> false;
+      case SKIP ->
+          schedule.timing().missed() == Schedule.Missed.ALL
+              && (schedule.next().millis() <= busySince.millis() || isLate(schedule, now));
     };
   }
 
