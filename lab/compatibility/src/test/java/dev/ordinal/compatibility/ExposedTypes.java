@@ -28,12 +28,13 @@ import java.util.stream.Stream;
  * that their signatures expose, transitively. What is marked {@link Internal} is left out.
  */
 final class ExposedTypes {
-  /** With their subpackages. */
+  /** Names a class, or a package with its subpackages. */
   private static final List<String> DOCUMENTED =
       List.of(
           "dev.ordinal.client.",
           "dev.ordinal.embedded.",
           "dev.ordinal.kit.",
+          "dev.ordinal.manager.catalog.Archive",
           "dev.ordinal.scheduler.chain.",
           "dev.ordinal.testkit.");
 

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.aws;
 
 import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
 
 /** A refusal with an error code that ECS does not have. */
 final class AwsException extends RuntimeException {
@@ -9,7 +10,7 @@ final class AwsException extends RuntimeException {
   private final String code;
 
   @FormatMethod
-  AwsException(String code, String message, Object... words) {
+  AwsException(String code, @FormatString String message, Object... words) {
     super(message.formatted(words));
     this.code = code;
   }
