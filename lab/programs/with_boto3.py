@@ -4,7 +4,6 @@ import json
 import time
 
 import boto3
-import botocore.session
 from botocore.exceptions import ClientError
 
 ecs, ec2, sqs, batch = (boto3.client(name) for name in ("ecs", "ec2", "sqs", "batch"))
@@ -49,15 +48,6 @@ def run_job():
     return status
 
 
-def cbor_client(service):
-    """boto3 would choose JSON, where other SDKs use CBOR."""
-    session = botocore.session.get_session()
-    session.get_service_data(service)["metadata"]["protocols"] = ["smithy-rpc-v2-cbor"]
-    client = session.create_client(service)
-    assert client.meta.service_model.resolved_protocol == "smithy-rpc-v2-cbor"
-    return client
-
-
 def print_refusals():
     """Tries a service of each protocol."""
     for client, call in [
@@ -67,7 +57,6 @@ def print_refusals():
         (boto3.client("s3"), "list_buckets"),
         (boto3.client("eks"), "list_clusters"),
         (boto3.client("route53"), "list_hosted_zones"),
-        (cbor_client("cloudwatch"), "list_metrics"),
     ]:
         try:
             getattr(client, call)()

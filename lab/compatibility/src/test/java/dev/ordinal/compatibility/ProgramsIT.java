@@ -43,8 +43,7 @@ class ProgramsIT {
                       "iam:ListRoles",
                       "s3:GET /",
                       "eks:GET /clusters",
-                      "route53:GET /2013-04-01/hostedzone",
-                      "monitoring:ListMetrics")
+                      "route53:GET /2013-04-01/hostedzone")
                   .map(call -> "UnsupportedOperation: Ordinal does not offer " + call)
                   .toList());
 

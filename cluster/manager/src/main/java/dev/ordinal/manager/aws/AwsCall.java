@@ -29,10 +29,9 @@ public record AwsCall(
     String resource = line.split("\\?", 2)[0];
     boolean isForm = header.apply("content-type").startsWith("application/x-www-form-urlencoded");
     Matcher action = ACTION.matcher(isForm ? body : line);
-    if (header.apply("smithy-protocol").equals("rpc-v2-cbor")) {
-      return new AwsCall(service, after('/', resource), AwsProtocol.CBOR, body, endpoint);
-    } else if (!target.isEmpty()) {
-      return new AwsCall(service, after('.', target), AwsProtocol.JSON, body, endpoint);
+    if (!target.isEmpty()) {
+      String operation = target.substring(target.lastIndexOf('.') + 1);
+      return new AwsCall(service, operation, AwsProtocol.JSON, body, endpoint);
     } else if (action.find()) {
       AwsProtocol query = service.equals("ec2") ? AwsProtocol.EC2 : AwsProtocol.QUERY;
       String form = isForm ? body : line.substring(line.indexOf('?') + 1);
@@ -47,10 +46,6 @@ public record AwsCall(
       return AwsProtocol.S3;
     }
     return REST_XML.contains(service) ? AwsProtocol.QUERY : AwsProtocol.JSON;
-  }
-
-  private static String after(char separator, String text) {
-    return text.substring(text.lastIndexOf(separator) + 1);
   }
 
   /** The name that IAM has for it, such as {@code ec2:DescribeVpcs}. */

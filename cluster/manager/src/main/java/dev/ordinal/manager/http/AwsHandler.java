@@ -5,10 +5,8 @@ import dev.ordinal.manager.aws.AwsCall;
 import dev.ordinal.manager.aws.AwsReply;
 import dev.ordinal.manager.aws.AwsServices;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
-import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
 import java.util.Set;
 
 /** Answers the requests that are signed for a service of AWS that {@link ApiHandler} lacks. */
@@ -34,10 +32,9 @@ record AwsHandler(AwsServices services, Authorizer authorizer) {
             request.endpoint());
     AwsReply reply = services.answer(call, () -> authorizer.admit(request).rights());
     FullHttpResponse response =
-        HttpListener.answer(HttpResponseStatus.valueOf(reply.status()), "", "")
-            .replace(Unpooled.wrappedBuffer(reply.body()));
-    reply.headers().forEach(response.headers()::set);
-    HttpUtil.setContentLength(response, response.content().readableBytes());
+        HttpListener.answer(
+            HttpResponseStatus.valueOf(reply.status()), reply.contentType(), reply.body());
+    response.headers().set("x-amzn-RequestId", reply.requestId());
     return response;
   }
 }
