@@ -91,8 +91,8 @@ class ProgramsIT {
   @Tag("long")
   void torchxRunsAJobOfTwoNodesAndShowsItsOutput() throws Exception {
     String run =
-        "timeout 600 torchx run -s aws_batch -cfg queue=default --workspace '' --wait --log utils.sh"
-            + " --num_replicas 2 expr 4000 + 242";
+        "timeout 600 torchx run -s aws_batch -cfg queue=default --workspace '' --wait --log"
+            + " utils.sh --num_replicas 2 expr 4000 + 242";
 
     assertThat(onANode(programs() + run))
         .contains("SUCCEEDED")

@@ -41,18 +41,22 @@ record EventQueues(ApiContext site) {
             .changeIf(
                 present -> present.on(ROWS, row).isEmpty(),
                 draft -> {
-                  if (ROWS.names(draft, prefix(rights)).count() >= QUEUES_MAX) {
-                    throw new AwsException(
-                        "OverLimit",
-                        "An access key has at most %d queues. Use one of them, or delete a key %s* in the store.",
-                        QUEUES_MAX,
-                        ROWS.key(prefix(rights)).text());
-                  }
+                  requireRoom(draft, rights);
                   draft.put(
                       ROWS,
                       row,
                       new QueueState(EventPosition.after(seen.order()), List.of(), site.now()));
                 });
+  }
+
+  private static void requireRoom(Catalog seen, Rights rights) {
+    if (ROWS.names(seen, prefix(rights)).count() >= QUEUES_MAX) {
+      throw new AwsException(
+          "OverLimit",
+          "An access key has at most %d queues. Use one of them, or delete a key %s* in the store.",
+          QUEUES_MAX,
+          ROWS.key(prefix(rights)).text());
+    }
   }
 
   /** It looks in the local copy first, so that it does not conflict with the busy queues. */
