@@ -170,10 +170,14 @@ public final class AgentOptions {
 
   /**
    * Kills and deletes the tasks that the stopped agent of {@code folder} has left. It knows them by
-   * their output, because other agents may share the engine. It waits until the engine answers.
+   * a label, and those of 0.4.0 by their output, because other agents may share the engine. It
+   * waits until the engine answers.
    */
   public void evictTasks(Path folder) throws InterruptedException {
     try (ContainerRuntime runtime = runtime(folder)) {
+      for (String arn : runtime.ownTasks()) {
+        runtime.evict(arn);
+      }
       Set<String> own = runtime.output().tasks();
       for (String arn : own.isEmpty() ? own : runtime.keptTasks()) {
         if (own.contains(arn.substring(arn.lastIndexOf('/') + 1))) {

@@ -79,6 +79,7 @@ class DockerExecIT extends ExecContract {
                 "container-name"))
         .map(label -> own.at("/Labels/com.amazonaws.ecs." + label).asString())
         .containsExactly("default", task, engine.name(), "1", "app");
+    assertThat(own.at("/Labels/ordinal.agent-folder").asString()).startsWith("/");
     assertThat(own.at("/Networks/0/IPv4Addresses/0").asString())
         .isEqualTo(cluster.exec(task, "app", "hostname -i").output().strip());
     assertThat(

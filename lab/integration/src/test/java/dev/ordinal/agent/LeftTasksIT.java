@@ -23,6 +23,14 @@ class LeftTasksIT {
         String label = "com.amazonaws.ecs.task-arn=arn:aws:ecs:r:1:task/" + task;
         TestEngine.docker("create", "--name", task, "--label", label, TestEngine.IMAGE, "true");
       }
+      String silent = engine.name() + "-silent";
+      TestEngine.docker(
+          "create",
+          "--name=" + silent,
+          "--label=com.amazonaws.ecs.task-arn=arn:aws:ecs:r:1:task/" + silent,
+          "--label=ordinal.agent-folder=" + folder,
+          TestEngine.IMAGE,
+          "true");
       Files.createDirectories(folder.resolve("logs").resolve(own).resolve("main"));
 
       AgentOptions.parse(List.of("--docker")).evictTasks(folder);

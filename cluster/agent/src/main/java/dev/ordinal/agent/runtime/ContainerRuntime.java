@@ -57,6 +57,11 @@ public interface ContainerRuntime extends AutoCloseable {
     return Set.of();
   }
 
+  /** Those of {@link #keptTasks} that an agent with this folder has marked as its own. */
+  default Set<String> ownTasks() throws InterruptedException {
+    return Set.of();
+  }
+
   /** Deletes the files and images that have been unused for long enough. Call it regularly. */
   default void sweep(Instant now) throws InterruptedException {}
 

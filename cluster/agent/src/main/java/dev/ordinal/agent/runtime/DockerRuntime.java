@@ -24,6 +24,9 @@ import tools.jackson.databind.JsonNode;
  * this process; the next agent finds them by their names.
  */
 public final class DockerRuntime implements ContainerRuntime {
+  /** The label that tells the containers of agents apart that share an engine. */
+  static final String OWNER = "ordinal.agent-folder";
+
   private static final Logger LOG = LoggerFactory.getLogger(DockerRuntime.class);
 
   private final Engine engine = new Engine();
@@ -179,8 +182,21 @@ public final class DockerRuntime implements ContainerRuntime {
 
   @Override
   public Set<String> keptTasks() throws InterruptedException {
+    return tasksWith(EcsLabels.TASK);
+  }
+
+  @Override
+  public Set<String> ownTasks() throws InterruptedException {
+    return tasksWith(OWNER + "=" + owner());
+  }
+
+  String owner() {
+    return folder.toAbsolutePath().normalize().toString();
+  }
+
+  private Set<String> tasksWith(String label) throws InterruptedException {
     Set<String> tasks = new TreeSet<>();
-    for (JsonNode container : containers(EcsLabels.TASK)) {
+    for (JsonNode container : containers(label)) {
       tasks.add(container.path("Labels").path(EcsLabels.TASK).asString());
     }
     return tasks;

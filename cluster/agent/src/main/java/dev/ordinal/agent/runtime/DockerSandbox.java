@@ -114,6 +114,7 @@ final class DockerSandbox implements TaskSandbox {
     String name = Engine.escape(ContainerShape.name(task, container));
     try {
       if (engine.inspect(path(task, container) + "/json").isEmpty()) {
+        request.withObjectProperty("Labels").put(DockerRuntime.OWNER, runtime.owner());
         JsonNode _ = engine.post("/containers/create?name=" + name, request);
       }
     } catch (Engine.Refused refused) {
