@@ -308,18 +308,77 @@ class MachinesIT {
       s1.run("ordinal node profile create ann --out new");
       eventually(() -> w1.run(". new" + use));
       w1.run("ordinal node stop");
-      s1.run("ordinal node rotate --force");
+      assertThat(s1.run("ordinal node rotate --force")).contains("an earlier rotation is finished");
       w1.run(". new" + use);
       w1.run(". old/env; ! ordinal get a");
       w1.run("ordinal node start; ordinal node stop");
 
-      s1.run("ordinal node rotate --force");
+      assertThat(s1.run("ordinal node rotate --force"))
+          .contains("waiting for w1", "reconnect': w1");
       assertThat(s1.run("ordinal node profile list")).contains("outdated");
       w1.run(3, "ordinal node reconnect 10.0.0.1");
       w1.run(
           "ordinal node reconnect 10.0.0.1 --token " + s1.run("ordinal node token create --quiet"));
       w1.run("ordinal node start");
       awaitTasks(2, s1, w1);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aRotationKeepsProcessesAndLocksOutACopyOfAServersKeys() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer w1 = lan.add("w1");
+      w1.run(command(s1.run(INIT + " --agent"), "worker"));
+      startService(s1);
+      awaitTasks(2, s1, w1);
+      String list = "pgrep -fx 'sleep 3600'";
+      List<String> before = List.of(s1.run(list), w1.run(list));
+      String fetchKeys =
+          """
+          curl -sS --cacert s1/keys/ca.pem https://10.0.0.1:7501/v1/credentials \\
+            -d '{"name": "s1", "machineKey": "%s", "agentSecret": "%s"}'
+          """
+              .formatted(
+                  s1.run("cat s1/keys/machine.key"), s1.run("cut -d= -f2 s1/keys/agent.key"));
+      assertThat(s1.run(fetchKeys)).contains("clusterKey");
+      s1.asAdmin("ordinal put ecs-secrets/damaged text");
+
+      assertThat(s1.run("ordinal node rotate"))
+          .contains("cannot be decrypted: damaged", "the keys are replaced");
+
+      assertThat(s1.run(fetchKeys)).contains("are outdated");
+      assertThat(List.of(s1.run(list), w1.run(list))).isEqualTo(before);
+      // The service replaces this task only if the agent can report its end.
+      w1.run("kill -9 " + before.getLast());
+      awaitTasks(2, s1, w1);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void aRestoreReachesAnEarlierMomentAndARefusedRotationKeepsTheTokens() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Computer s1 = lan.add("s1");
+      Computer fresh = lan.add("fresh");
+      JoinToken token = token(command(s1.run(INIT), "worker"));
+      String saved = " saved --passphrase-file passphrase";
+      s1.run("echo a passphrase of some length >passphrase; ordinal node backup set" + saved);
+      String moment = s1.asAdmin("ordinal put a early | grep -o '[0-9,]*$'");
+      s1.asAdmin("ordinal put a late");
+      awaitBackup(s1);
+      s1.switchOff();
+
+      fresh.run(
+          "ordinal node init --address 10.0.0.2 --to " + moment + SMALL + " --restore" + saved);
+      assertThat(fresh.asAdmin("ordinal get a")).contains("early");
+
+      fresh.run("mv saved/keys moved; touch saved/keys");
+      assertThat(fresh.run(1, "ordinal node rotate")).contains("cannot use the backup");
+      assertThat(fresh.run("ordinal node token list")).contains(token.id());
+      fresh.run("ordinal node backup off; ordinal node rotate");
+      assertThat(fresh.run("ordinal node token list")).doesNotContain(token.id());
     }
   }
 
@@ -345,11 +404,7 @@ class MachinesIT {
       awaitTasks(2, w1);
       String tasks = w1.run("pgrep -fx 'sleep 3600'");
       s2.asAdmin("ordinal put late kept");
-      Instant written = Instant.now();
-      eventually(() ->
-          assertThat(
-                  JsonMapper.shared().readTree(s2.file("backup.json")).path("reached").asString())
-              .isGreaterThan(written.toString()));
+      awaitBackup(s2);
 
       String restore = "DEST=saved; " + advice("ordinal node init") + " --name s1 --agent" + SMALL;
       assertThat(fresh.run(1, restore)).contains("still runs");
@@ -369,6 +424,14 @@ class MachinesIT {
       assertThat(fresh.run("ordinal node backup off; ordinal node status"))
           .doesNotContain("backup:");
     }
+  }
+
+  private static void awaitBackup(Computer server) {
+    Instant written = Instant.now();
+    eventually(() ->
+        assertThat(
+                JsonMapper.shared().readTree(server.file("backup.json")).path("reached").asString())
+            .isGreaterThan(written.toString()));
   }
 
   /** The command with this {@code start} on the page "When things go wrong". */

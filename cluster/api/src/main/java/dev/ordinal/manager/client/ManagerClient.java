@@ -54,7 +54,7 @@ public final class ManagerClient {
   private final Host host;
   private final HttpClient http;
   private final Supplier<List<URI>> managers;
-  private final Optional<Signer> signer;
+  private final Supplier<Optional<Signer>> signer;
   private final Optional<Duration> limit;
 
   /**
@@ -82,14 +82,14 @@ public final class ManagerClient {
 
   /** The same for managers that come and go. */
   public ManagerClient(HttpClient http, Supplier<List<URI>> managers, Optional<Signer> signer) {
-    this(Host.system(), http, managers, signer, Optional.empty());
+    this(Host.system(), http, managers, () -> signer, Optional.empty());
   }
 
   private ManagerClient(
       Host host,
       HttpClient http,
       Supplier<List<URI>> managers,
-      Optional<Signer> signer,
+      Supplier<Optional<Signer>> signer,
       Optional<Duration> limit) {
     this.host = host;
     this.http = http;
@@ -106,6 +106,11 @@ public final class ManagerClient {
   /** Returns the same with the clocks and randomness of {@code other}. */
   public ManagerClient on(Host other) {
     return new ManagerClient(other, http, managers, signer, limit);
+  }
+
+  /** Returns the same for a key that changes: it asks {@code present} for each request. */
+  public ManagerClient signedBy(Supplier<Optional<Signer>> present) {
+    return new ManagerClient(host, http, managers, present, limit);
   }
 
   /** The manager that gets the next call. */
@@ -248,13 +253,13 @@ public final class ManagerClient {
 
   /** Opens streams, such as logs, with the same managers and key. */
   public ManagerChannels channels() {
-    return new ManagerChannels(http, managers.get(), signer);
+    return new ManagerChannels(http, managers.get(), signer.get());
   }
 
   /** Prepares a websocket whose handshake is signed for {@code uri}. */
   public WebSocket.Builder webSocket(URI uri) {
     WebSocket.Builder socket = http.newWebSocketBuilder().connectTimeout(PATIENCE);
-    signer.ifPresent(known -> known.sign(uri, socket::header));
+    signer.get().ifPresent(known -> known.sign(uri, socket::header));
     return socket;
   }
 
@@ -266,7 +271,7 @@ public final class ManagerClient {
             .header("Content-Type", "application/x-amz-json-1.1")
             .header("X-Amz-Target", "AmazonEC2ContainerServiceV20141113." + operation)
             .POST(HttpRequest.BodyPublishers.ofString(content));
-    signer.ifPresent(known -> known.sign(manager, content, request::header));
+    signer.get().ifPresent(known -> known.sign(manager, content, request::header));
     return request;
   }
 

@@ -173,7 +173,7 @@ public final class JoinClient implements AutoCloseable {
   }
 
   private Messages.Holder holder(String name) {
-    return new Messages.Holder(name, PrivateFiles.read(folder.machineKey()));
+    return new Messages.Holder(name, PrivateFiles.read(folder.machineKey()), caller(name).secret());
   }
 
   void announce(List<Endpoints> servers, String ownName, String host, String version)

@@ -247,9 +247,15 @@ final class JoinService {
 
   private Machine recognise(Messages.Holder holder) {
     NodeSettings.requireName(holder.name());
-    return Machines.named(server.client().snapshot(), holder.name())
-        .filter(known -> known.id().equals(Machine.idOf(holder.machineKey())))
-        .orElseThrow(() -> Machines.unlisted(holder.name()));
+    Machine machine =
+        Machines.named(server.client().snapshot(), holder.name())
+            .filter(known -> known.id().equals(Machine.idOf(holder.machineKey())))
+            .orElseThrow(() -> Machines.unlisted(holder.name()));
+    if (machine.role() == Role.SERVER && !server.key().identifies(machine, holder.agentSecret())) {
+      throw EcsException.client(
+          "the keys of the server %s are outdated; remove it, and join it again", machine.name());
+    }
+    return machine;
   }
 
   private Optional<Machine> identify(ReadView view, Messages.Caller caller) {

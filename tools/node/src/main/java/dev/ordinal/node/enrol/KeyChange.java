@@ -28,6 +28,11 @@ public record KeyChange(ServerAccess server) {
 
   /** Gives {@code next} to every server, and then puts it in force. */
   public void commit(KeyBundle next) throws InterruptedException {
+    commit(next, () -> {});
+  }
+
+  /** The same, and runs {@code whenAccepted} between the two. */
+  void commit(KeyBundle next, Runnable whenAccepted) throws InterruptedException {
     Snapshot view = server.client().snapshot();
     List<Machine> servers = Machines.servers(view);
     Map<String, String> versions = Upgrades.versions(view);
@@ -44,6 +49,7 @@ public record KeyChange(ServerAccess server) {
         client.offer(each.endpoints(), next, each.equals(servers.getFirst()));
       }
     }
+    whenAccepted.run();
     new KeyRevisions(server.client()).commit(next, servers);
   }
 }

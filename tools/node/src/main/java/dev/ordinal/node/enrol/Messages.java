@@ -53,8 +53,11 @@ public final class Messages {
       String secretKey,
       Optional<KeyBundle> bundle) {}
 
-  /** A machine, which proves itself by its own key. No key of the cluster reveals that. */
-  record Holder(String name, String machineKey) {}
+  /**
+   * A machine, which proves itself by its own key. No key of the cluster reveals that. That key is
+   * never replaced, so a server also needs a valid {@code agentSecret}: it misses no rotation.
+   */
+  record Holder(String name, String machineKey, String agentSecret) {}
 
   /** A machine's part of a revision of the keys. Only a server gets the {@code bundle}. */
   record Credentials(

@@ -46,9 +46,6 @@ final class NodeAgent implements AutoCloseable {
   private final Thread thread;
   private volatile Optional<String> problem = Optional.empty();
 
-  /** The access key of the last agent. */
-  private Map<String, String> key = Map.of();
-
   NodeAgent(NodeFolder folder, Enrolment enrolment) throws IOException {
     this.enrolment = enrolment;
     this.settings = folder.settings();
@@ -74,11 +71,7 @@ final class NodeAgent implements AutoCloseable {
     Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX);
     try {
       while (true) {
-        Map<String, String> former = key;
         String why = serve();
-        if (!key.equals(former)) {
-          backoff.reset();
-        }
         problem = Optional.of("the agent has ended: " + why);
         LOG.atWarn().addKeyValue("why", why).log("the agent has ended, and starts again");
         Thread.sleep(backoff.next());
@@ -102,8 +95,6 @@ final class NodeAgent implements AutoCloseable {
       while (!Host.system().await(refusal, LOOK_PAUSE)) {
         if (!enrolment.host().equals(host)) {
           return "this machine has a new address";
-        } else if (!folder.agentKey().equals(key)) {
-          return "it has a new access key";
         }
       }
       return refusal.get();
@@ -112,12 +103,11 @@ final class NodeAgent implements AutoCloseable {
     }
   }
 
+  /** It follows a rotation, because a new agent would end the tasks that are processes. */
   private ManagerClient managers() {
-    key = folder.agentKey();
-    return new ManagerClient(
-        http,
-        enrolment::managers,
-        AwsEnvironment.ofProcess().signer(key, settings.realm().region()));
+    AwsEnvironment aws = AwsEnvironment.ofProcess();
+    return new ManagerClient(http, enrolment::managers, Optional.empty())
+        .signedBy(() -> aws.signer(folder.agentKey(), settings.realm().region()));
   }
 
   /** DNS publishes IP addresses, also for a machine that has joined by its name. */
