@@ -31,6 +31,10 @@ final class FutilePreemptions {
     int wantedTasks;
     long reservedMillis;
     boolean hasLostRoom;
+
+    /** A turn counts when further tasks are preempted, which a later plan may do. */
+    boolean hasTurned;
+
     int turns;
     long pausedUntilMillis;
   }
@@ -74,14 +78,19 @@ final class FutilePreemptions {
 
   /** Takes a plan that has been committed. */
   void note(PreemptionRequest request, PreemptionPlan plan, long millis) {
+    Owner owner = owners.getOrDefault(request.owner(), new Owner());
+    owner.hasTurned =
+        turnsAway(request, plan) || (owner.hasTurned && owner.wantedTasks == request.count());
     if (plan.written().stream().allMatch(Reservation::waits)) {
       return;
     }
-    Owner owner = owners.getOrDefault(request.owner(), new Owner());
     owner.wantedTasks = request.count();
     owner.reservedMillis = millis;
-    if (turnsAway(request, plan) && ++owner.turns >= TURNS_MAX) {
-      owner.pausedUntilMillis = millis + PAUSE_MILLIS;
+    if (owner.hasTurned && !plan.victims().isEmpty()) {
+      owner.hasTurned = false;
+      if (++owner.turns >= TURNS_MAX) {
+        owner.pausedUntilMillis = millis + PAUSE_MILLIS;
+      }
     }
     owners.putLast(request.owner(), owner);
   }
@@ -89,7 +98,6 @@ final class FutilePreemptions {
   private static boolean turnsAway(PreemptionRequest request, PreemptionPlan plan) {
     Set<String> kept = plan.slots().stream().map(Slot::instance).collect(Collectors.toSet());
     return request.where() instanceof Where.Chosen
-        && !plan.victims().isEmpty()
         && plan.dropped().stream()
             .anyMatch(each ->
                 each.owner().equals(request.owner())

@@ -15,6 +15,7 @@ import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
+import dev.ordinal.testkit.junit.Seeds;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -140,7 +141,7 @@ class LostWorkTest {
     assertThat(teams.victims()).containsExactlyInAnyOrder("a0", "a1");
   }
 
-  @Test
+  @Seeds(6)
   void aPolicyThatKeepsChangingItsMindStopsPreempting() {
     fillRacks();
     String family = teams.size(4, 0);
