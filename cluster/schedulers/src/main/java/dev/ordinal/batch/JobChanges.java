@@ -1,11 +1,13 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Bundle;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
@@ -48,6 +50,16 @@ public record JobChanges(Jobs jobs) {
       throw EcsException.client("The deadline of job %s has passed. Submit a new job.", job.name());
     }
     Jobs.requireActive(seen, job.wish().cluster());
+    for (Dependency dependency : job.waitsFor()) {
+      Optional<End> end = JobRows.head(Archive.including(seen), dependency.job()).map(Job::end);
+      if (!dependency.sameIndex()
+          && end.isPresent()
+          && end.get().result() != End.Result.SUCCEEDED) {
+        throw EcsException.client(
+            "Job %s needs %s, which has not succeeded. Run 'ordinal batch retry %2$s %1$s'.",
+            job.name(), dependency.job());
+      }
+    }
     // A stop is final, so these reads need not be part of the transaction.
     Stream<String> last =
         IntStream.range(0, job.wish().count())

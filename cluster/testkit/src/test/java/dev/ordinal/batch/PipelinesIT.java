@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
@@ -82,6 +83,8 @@ class PipelinesIT {
     }
     assertThat(jobs.job("sum").job().end()).extracting(End::reason).asString().contains("map");
     assertThat(cluster.tasks()).hasSize(2 * size - 1);
+    assertThatThrownBy(() -> new JobChanges(jobs).retry("sum"))
+        .hasMessageContaining("retry map sum");
 
     cluster.advance(Duration.ofMinutes(minutesLater));
     cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(1)));

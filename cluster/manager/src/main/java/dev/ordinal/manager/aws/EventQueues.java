@@ -9,6 +9,7 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -81,10 +82,15 @@ record EventQueues(ApiContext site) {
     do {
       QueueState queue = find(site.store().current(), name, rights);
       Optional<EventPosition> due = queue.due(site.now());
-      messages =
-          due.isPresent()
-              ? repeat(name, rights, poll, due.get(), deadline)
-              : advance(name, rights, poll, queue, deadline);
+      messages = new ArrayList<>();
+      if (due.isPresent()) {
+        messages.addAll(repeat(name, rights, poll, due.get(), deadline));
+      }
+      // New messages fill the page, or one that its receiver never deletes would block them.
+      Poll rest = new Poll(poll.messagesMax() - messages.size(), poll.patience(), poll.hidden());
+      if (due.isEmpty() || (!messages.isEmpty() && rest.messagesMax() > 0 && queue.room() > 0)) {
+        messages.addAll(advance(name, rights, rest, queue, deadline));
+      }
     } while (messages.isEmpty() && deadline - System.nanoTime() > 0);
     return messages;
   }

@@ -143,6 +143,17 @@ class AwsServicesIT {
   }
 
   @Test
+  void aMessageThatIsNeverDeletedBlocksNoOther() throws Exception {
+    open("stuck");
+    newInstance();
+    receive(aws, "stuck", 0);
+    String later = newInstance();
+    String request = "{'QueueUrl': 'stuck', 'VisibilityTimeout': 0, 'MaxNumberOfMessages': 2}";
+    await()
+        .untilAsserted(() -> assertThat(aws.call("sqs:ReceiveMessage", request)).contains(later));
+  }
+
+  @Test
   void aQueueContinuesAfterEventsThatTheStoreHasDropped() throws Exception {
     open("late");
     newInstance();

@@ -30,7 +30,7 @@ public final class PageTable {
     pages.put("jobs", work::jobs);
     pages.put("job", work::job);
     pages.put("shares", work::shares);
-    pages.put("usage", work::usage);
+    pages.put("past-use", work::usage);
     pages.put("archived-tasks", work::archivedTasks);
     pages.put("archived-jobs", work::archivedJobs);
     pages.put("diagnosis", work::diagnosis);

@@ -33,7 +33,7 @@ function plotter(report, days, resource) {
 export function Usage({ cluster }) {
   const [days, setDays] = useState(30);
   const [resource, setResource] = useState('cpu');
-  const view = useView('usage', { cluster, days }, 'never');
+  const view = useView('past-use', { cluster, days }, 'never');
   const tools = [segments('Resource', RESOURCES, resource, setResource), segments('Time', SPANS, days, setDays)];
   const about = view.data && `By day in UTC, since ${view.data.since}.`;
   return card({ title: 'Past use', about, tools, flush: true }, loaded(view, (report) => (report.shares.length === 0
