@@ -232,6 +232,10 @@ class OnePrefixIT {
     assertThat(snapshot.leaseOfAsync(KEY).join()).isEmpty();
     assertThat(snapshot.scan(KeyRange.prefix("app/"), 1)).isNotEmpty();
     assertThat(snapshot.infoAsync(KEY).join()).isPresent();
+    assertThat(snapshot.count(KeyRange.prefix("app/"))).isPositive();
+    try (Mirror partial = client.mirrorExcept(Key.of("app/"), Key.of("app/~"))) {
+      client.transact(partial, OnePrefixIT::readsAll).orThrow();
+    }
   }
 
   /** Asks for the order ID first, when no read has told it yet. */

@@ -17,6 +17,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CatalogRows;
 import dev.ordinal.manager.catalog.ClusterCounter;
@@ -317,10 +318,17 @@ class HistoryIndexIT {
     }
   }
 
-  /** The keys that the index finds without the store. */
+  /** The keys that the index finds if the store answers only for the archive. */
   private static List<Key> indexedKeys(HistoryIndex<?> history, ReadView snapshot) {
     Function<KeyRange, Optional<Key>> first =
-        range -> history.firstKey(snapshot, range, _ -> Optional.empty());
+        range ->
+            history.firstKey(
+                snapshot,
+                range,
+                part ->
+                    part.start().startsWith(ArchiveKeys.ROOT)
+                        ? snapshot.scan(part).map(Row::key).findFirst()
+                        : Optional.empty());
     return Stream.iterate(
             first.apply(KeyRange.all()),
             Optional::isPresent,
