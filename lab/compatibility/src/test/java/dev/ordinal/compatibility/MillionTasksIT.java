@@ -27,6 +27,7 @@ import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.service.NodeProcess;
 import dev.ordinal.node.service.RunFiles;
+import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -205,9 +206,14 @@ class MillionTasksIT {
     Iterator<Integer> free = Ports.free(Port.values().length).iterator();
     String ports =
         Stream.of(Port.values())
+            .filter(port -> port != Port.DNS)
             .map(port ->
                 " --port %s=%d".formatted(port.name().toLowerCase(Locale.ROOT), free.next()))
             .collect(Collectors.joining());
+    // A reservation occupies the UDP port, which DNS needs.
+    try (ServerSocket any = new ServerSocket(0)) {
+      ports += " --port dns=" + any.getLocalPort();
+    }
     run("./ordinal node init --address 127.0.0.1 --name server --timeout 5m" + ports);
     return new NodeFolder(folder.resolve("node"));
   }
