@@ -92,7 +92,9 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
       update.changed(
           change.key(), content == null ? null : new Row(change.key(), content, view.order()));
     }
-    return new Known(view, update.finish(), update.touched());
+    Known next = new Known(view, update.finish(), update.touched());
+    changes.stream().filter(Change::isDeletion).map(Change::key).forEach(documents::forget);
+    return next;
   }
 
   private IndexUpdate update(

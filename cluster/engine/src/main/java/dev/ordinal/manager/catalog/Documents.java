@@ -95,6 +95,11 @@ public final class Documents {
     return value;
   }
 
+  /** Frees the task of a deleted row, so that the cache follows the live work. */
+  void forget(Key key) {
+    tasks.remove(key.hashCode());
+  }
+
   <T> T read(Row row, Class<T> type) {
     Value value = row.value();
     if (type == Task.class) {

@@ -45,14 +45,25 @@ final class ParsedValues<T> {
     slots[slot(hash)] = new Entry<>(hash, value, parsed);
   }
 
+  void remove(int hash) {
+    int slot = slot(hash);
+    Entry<T> entry = slots[slot];
+    if (entry != null && entry.hash() == hash) {
+      slots[slot] = null;
+    }
+  }
+
   private int slot(int hash) {
     int first = Math.floorMod(hash ^ (hash >>> 16), slots.length / WAYS) * WAYS;
+    int free = -1;
     for (int slot = first; slot < first + WAYS; slot++) {
       Entry<T> entry = slots[slot];
-      if (entry == null || entry.hash() == hash) {
+      if (entry == null) {
+        free = slot;
+      } else if (entry.hash() == hash) {
         return slot;
       }
     }
-    return first + ThreadLocalRandom.current().nextInt(WAYS);
+    return free >= 0 ? free : first + ThreadLocalRandom.current().nextInt(WAYS);
   }
 }
