@@ -312,13 +312,16 @@ public final class Agent implements AutoCloseable {
 
   /** The first sweep comes late, so that the tasks of an earlier agent are found before. */
   private void tidy() throws InterruptedException {
+    OutputRetention retention =
+        new OutputRetention(
+            OutputRetention.Describer.of(manager, machine.cluster()), runtime.output());
     for (long round = 1; ; round++) {
       clean(this::lookForLeftovers);
       host.sleep(TIDY_PAUSE);
       clean(runtime::reclaimDisk);
       if (round % ROUNDS_A_SWEEP == 0) {
         clean(() -> runtime.sweep(host.clock().instant()));
-        clean(new OutputRetention(manager, machine.cluster(), runtime.output())::sweep);
+        clean(retention::sweep);
       }
     }
   }

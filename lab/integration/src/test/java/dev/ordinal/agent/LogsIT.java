@@ -264,9 +264,10 @@ class LogsIT {
     for (String task : List.of(described, "forgotten")) {
       store.startCopier(task, "main", _ -> {}).join();
     }
-    new OutputRetention(cluster.calls(), "no-such-cluster", store).sweep();
+    new OutputRetention(OutputRetention.Describer.of(cluster.calls(), "no-such-cluster"), store)
+        .sweep();
     assertThat(store.tasks()).hasSize(2);
-    new OutputRetention(cluster.calls(), "default", store).sweep();
+    new OutputRetention(OutputRetention.Describer.of(cluster.calls(), "default"), store).sweep();
     assertThat(store.folder().toFile().list()).containsExactly(described);
   }
 

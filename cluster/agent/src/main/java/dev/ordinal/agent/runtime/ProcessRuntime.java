@@ -1,16 +1,11 @@
 package dev.ordinal.agent.runtime;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -20,9 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs containers as child processes. Images are not used. A container without a command just waits
@@ -32,16 +24,13 @@ import org.slf4j.LoggerFactory;
  * place of the container's port N.
  */
 public final class ProcessRuntime implements ContainerRuntime {
-  private static final Logger LOG = LoggerFactory.getLogger(ProcessRuntime.class);
-
-  /** The folder of a task stays for as long as the manager describes it by default. */
-  private static final Duration KEPT = Duration.ofDays(1);
 
   private final Path folder;
   private final Duration patience;
   private final OutputStore output;
   private final boolean hasGpus;
   private final ProcessTags tags;
+  private final TaskFolders folders;
 
   /** The latest processes of the containers of unfinished tasks, by the container's folder. */
   private final ConcurrentMap<Path, ProcessFamily> running = new ConcurrentHashMap<>();
@@ -75,6 +64,7 @@ public final class ProcessRuntime implements ContainerRuntime {
     this.output = output;
     this.folder = folder;
     this.patience = patience;
+    this.folders = new TaskFolders(folder, this::isInUse);
     closeOldFolders(folder);
   }
 
@@ -154,41 +144,18 @@ public final class ProcessRuntime implements ContainerRuntime {
 
   /** Keeps the task's folder for {@link #sweep}. */
   @Override
-  public void forget(String task) {}
+  public void forget(String task) {
+    folders.endReported(ContainerSettings.id(task));
+  }
 
-  /** Deletes the folders of all tasks that ended a day ago, also with an earlier agent. */
   @Override
   public void sweep(Instant now) {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (DirectoryStream<Path> tasks = Files.newDirectoryStream(folder, Files::isDirectory)) {
-      tasks.forEach(task -> deleteIfOld(task, now));
-    } catch (IOException | DirectoryIteratorException e) {
-      LOG.atWarn().setCause(e).log("the folders of ended tasks cannot be listed");
-    }
+    folders.sweep(now);
   }
 
-  private void deleteIfOld(Path task, Instant now) {
-    // Nearly all folders are young, and cost only this look.
-    if (task.toFile().lastModified() >= now.minus(KEPT).toEpochMilli()
-        || task.toAbsolutePath().equals(output.folder())) {
-      return;
-    }
-    try {
-      if (running.keySet().stream().noneMatch(home -> home.startsWith(task)) && isOld(task, now)) {
-        MoreFiles.deleteRecursively(task, RecursiveDeleteOption.ALLOW_INSECURE);
-      }
-    } catch (IOException | UncheckedIOException e) {
-      LOG.atWarn().setCause(e).log("the folder of an ended task cannot be deleted");
-    }
-  }
-
-  private static boolean isOld(Path task, Instant now) throws IOException {
-    long kept = now.minus(KEPT).toEpochMilli();
-    try (Stream<Path> files = Files.walk(task, 2)) {
-      return files.allMatch(file -> file.toFile().lastModified() < kept);
-    }
+  private boolean isInUse(Path task) {
+    return task.toAbsolutePath().equals(output.folder())
+        || running.keySet().stream().anyMatch(home -> home.startsWith(task));
   }
 
   @Override

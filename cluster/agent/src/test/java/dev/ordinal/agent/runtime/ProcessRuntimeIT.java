@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.output.OutputStore;
+import dev.ordinal.agent.output.PrivateFolders;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.HealthStatus;
@@ -25,6 +26,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -425,6 +427,21 @@ class ProcessRuntimeIT {
     runtime.sweep(Instant.now());
     assertThat(folder.toFile().list())
         .containsExactlyInAnyOrder("silent", "new", "running", "instance", ".logs");
+  }
+
+  @Test
+  void onlyTheLatestFoldersStayThatTheirTasksHaveNotUsed() throws Exception {
+    for (String id : List.of("unused", "used", "unreported", "latest")) {
+      start(runtime, task(id, "{}", container("{}", "true")));
+      runtime.sandbox(task(id, "{}", container("{}"))).release();
+    }
+    Files.createFile(
+        PrivateFolders.subfolders(folder.resolve("used")).getFirst().resolve("result"));
+    List.of("unused", "used", "latest").forEach(runtime::forget);
+    IntStream.range(1, TaskFolders.UNUSED_MAX).forEach(number -> runtime.forget("t" + number));
+    runtime.sweep(Instant.now());
+    assertThat(folder.toFile().list())
+        .containsExactlyInAnyOrder("used", "unreported", "latest", ".logs");
   }
 
   @Test
