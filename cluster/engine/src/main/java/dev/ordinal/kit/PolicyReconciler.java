@@ -23,12 +23,10 @@ import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.manager.waiting.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -48,16 +46,11 @@ final class PolicyReconciler implements Reconciler {
   private final Name group;
   private final QueueReader queue;
   private final QueueAttempts attempts;
+  private final FulfilledWishes fulfilled = new FulfilledWishes();
   private volatile Map<String, WaitReason> waiting = Map.of();
 
   /** When this copy records its reasons again; 0: in this pass. */
   private long recordAtMillis;
-
-  /** The wishes of the last pass whose tasks all exist. */
-  private Set<Tasks> fulfilled = Set.of();
-
-  /** The tasks that a wish asks for. */
-  private record Tasks(String wish, int count) {}
 
   PolicyReconciler(ClusterStore store, Scheduler.Identity self, Policy policy) {
     this.store = store;
@@ -79,7 +72,7 @@ final class PolicyReconciler implements Reconciler {
   @Override
   public List<Name> all(Catalog seen) {
     attempts.readAll(seen);
-    fulfilled = Set.of();
+    fulfilled.doubtSome();
     return List.of(group);
   }
 
@@ -89,7 +82,7 @@ final class PolicyReconciler implements Reconciler {
     if (change.groups().contains(group)
         && !change.others().contains(ArchiveKeys.BYTES)
         && change.tasks().stream().anyMatch(task -> !seen.hasTask(task.cluster(), task.name()))) {
-      fulfilled = Set.of();
+      fulfilled.doubtAll();
       return List.of(group);
     }
     return hasAttempts || policy.isAffectedBy(change) || queue.isAffectedBy(change)
@@ -109,7 +102,7 @@ final class PolicyReconciler implements Reconciler {
     ArchiveAware.declare(store, self.cluster(), self.group());
     List<Task> unwanted = new ArrayList<>();
     List<Wish.Run> open = new ArrayList<>();
-    Set<Tasks> done = new HashSet<>();
+    List<Wish.Run> done = new ArrayList<>();
     Map<String, WaitReason> reasons = new LinkedHashMap<>();
     List<WaitingTask> queued =
         queue.read(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
@@ -121,16 +114,14 @@ final class PolicyReconciler implements Reconciler {
     started.prefetch(
         wishes.stream()
             .flatMap(wish ->
-                wish instanceof Wish.Run run
-                        && !isOfQueue(run)
-                        && !fulfilled.contains(new Tasks(run.name(), run.count()))
+                wish instanceof Wish.Run run && !isOfQueue(run) && !fulfilled.contains(run)
                     ? Stream.of(run)
                     : Stream.empty()));
     for (Wish wish : wishes) {
       switch (wish) {
         case Wish.Stop(Task task) -> unwanted.add(task);
         case Wish.Run run when isFulfilled(started, run) -> {
-          done.add(new Tasks(run.name(), run.count()));
+          done.add(run);
           if (!run.changes().stream().allMatch(change -> change.isDoneIn(seen))) {
             reasons.put(run.name(), WishRound.NAME_IS_USED);
           }
@@ -138,7 +129,7 @@ final class PolicyReconciler implements Reconciler {
         case Wish.Run run -> open.add(run);
       }
     }
-    fulfilled = done;
+    fulfilled.replace(done);
     WishRound round =
         new WishRound(
             engine, seen, self, shares, preemption, !(policy instanceof UnexplainedPolicy));
@@ -157,7 +148,7 @@ final class PolicyReconciler implements Reconciler {
     if (isOfQueue(wish)) {
       return false; // Its start would have taken it out of the queue.
     }
-    return fulfilled.contains(new Tasks(wish.name(), wish.count()))
+    return fulfilled.contains(wish)
         || IntStream.range(0, wish.count())
             .allMatch(index -> started.contains(self.taskId(wish.name(), index)));
   }
