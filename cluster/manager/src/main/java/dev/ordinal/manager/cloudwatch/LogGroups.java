@@ -85,17 +85,39 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
 
   /** The group that a request names in one of two ways. */
   String require(@Nullable String name, @Nullable String identifier) {
+    return require(name, identifier, "");
+  }
+
+  /** The same for a request about one stream, whose task may be too old for a search. */
+  String require(@Nullable String name, @Nullable String identifier, String stream) {
     if ((name == null) == (identifier == null)) {
       throw EcsException.invalid("Give either logGroupName or logGroupIdentifier.");
     }
     String group = name == null ? name(Objects.requireNonNull(identifier)) : name;
-    if (!creationMillis().containsKey(group)) {
+    if (!isVisible(group, stream)) {
       throw new EcsException(
           EcsException.Kind.RESOURCE_NOT_FOUND,
           "The specified log group does not exist: no task definition has the awslogs-group %s.",
           group);
     }
     return group;
+  }
+
+  /** Decides as {@link #creationMillis} does, but reads no more tasks than it must. */
+  private boolean isVisible(String group, String stream) {
+    List<TaskDefinition> naming =
+        catalog
+            .definitions()
+            .filter(each -> namedBy(each).anyMatch(named -> named.getKey().equals(group)))
+            .toList();
+    if (naming.stream().anyMatch(each -> rights.has(ClusterRight.READ_FAMILY, each.family()))) {
+      return true;
+    }
+    Set<String> arns =
+        naming.stream().map(TaskDefinition::taskDefinitionArn).collect(Collectors.toSet());
+    Predicate<Task> logsThere = task -> arns.contains(task.taskDefinitionArn());
+    return !arns.isEmpty()
+        && (named(stream).anyMatch(logsThere) || tasksSince(0).anyMatch(logsThere));
   }
 
   String arn(String group) {
@@ -152,8 +174,10 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
     return Stream.concat(
         tasks(),
         clusters()
-            .flatMap(
-                cluster -> Archive.newest(catalog, cluster, null, millis).limit(ARCHIVED_MAX)));
+            .flatMap(cluster ->
+                Archive.newest(catalog, cluster, null, millis)
+                    .limit(ARCHIVED_MAX)
+                    .filter(Task::isPlaced)));
   }
 
   private Stream<Task> tasks() {

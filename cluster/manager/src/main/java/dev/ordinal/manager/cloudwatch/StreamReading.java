@@ -39,7 +39,9 @@ record StreamReading(LogGroups groups, AgentChannels agents) {
   record Events(List<Event> events, String nextForwardToken, String nextBackwardToken) {}
 
   Events get(Request request) throws InterruptedException {
-    String group = groups.require(request.logGroupName(), request.logGroupIdentifier());
+    String group =
+        groups.require(
+            request.logGroupName(), request.logGroupIdentifier(), request.logStreamName());
     ContainerRef container =
         groups.stream(group, request.logStreamName())
             .orElseThrow(() ->

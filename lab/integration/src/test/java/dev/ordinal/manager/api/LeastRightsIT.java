@@ -346,6 +346,10 @@ class LeastRightsIT {
     assertThat(post("reader", "/", groups, "{}").path("logGroups")).hasSize(1);
     assertThat(post("staging", "/", groups, "{}").path("logGroups")).hasToString("[]");
     assertThat(post("thief", "/", groups, "{}").toString()).contains(DENIED);
+    String streams = "Logs_20140328.DescribeLogStreams";
+    String group = "{\"logGroupName\": \"prod\"}";
+    assertThat(post("viewer", "/", streams, group).path("logStreams")).isNotEmpty();
+    assertThat(post("staging", "/", streams, group).toString()).contains("does not exist");
   }
 
   @Test
