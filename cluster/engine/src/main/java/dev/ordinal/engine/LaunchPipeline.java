@@ -183,6 +183,7 @@ public final class LaunchPipeline {
     batch.judgedAt = LaunchTransaction.judgedAt(outcome);
     List<Optional<List<Task>>> placed = transaction.placed(outcome);
     countConflicts(transaction, placed);
+    Set<String> archived = LaunchTransaction.archivedIds(outcome);
     for (int index = 0; index < placed.size(); index++) {
       Entry entry = batch.entries.get(index);
       Optional<List<Task>> tasks = placed.get(index);
@@ -191,6 +192,8 @@ public final class LaunchPipeline {
         output.ended(
             entry.number(),
             new ItemResult.Committed(entry.item(), entry.attempts(), tasks.get(), batch.judgedAt));
+      } else if (entry.item().tasks().stream().anyMatch(task -> archived.contains(task.id()))) {
+        output.ended(entry.number(), new ItemResult.Obsolete(entry.item(), entry.attempts()));
       } else if (entry.attempts() < settings.attemptsMax()) {
         batch.refused.add(entry);
       } else {

@@ -1,21 +1,29 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.primitives.Ints;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.client.Key;
-import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Value;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Bundle;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves ended jobs to the archive. Each is a bundle of its own, so that it can be deleted by name.
@@ -23,9 +31,19 @@ import java.util.stream.Stream;
 final class JobArchive {
   private JobArchive() {}
 
-  /** Returns how many archived jobs a cluster has in a state. It reads none of them. */
-  static long count(Catalog seen, String cluster, JobState.Status status) {
-    return Archive.size(seen, counter(cluster, status));
+  /** Counts the archived jobs of a share in each state, or of all if it is null. It reads none. */
+  static Multiset<JobState.Status> count(Catalog seen, String cluster, @Nullable String share) {
+    Multiset<JobState.Status> counts = EnumMultiset.create(JobState.Status.class);
+    KeyRange counters =
+        share == null
+            ? Keys.ARCHIVE_SIZE.under("jobs", cluster)
+            : Keys.ARCHIVE_SIZE.under("jobs", cluster, share);
+    for (Row row : seen.view().scan(counters).filter(each -> each.counter().value() > 0).toList()) {
+      counts.add(
+          JobState.Status.valueOf(Keys.last(row.key()).toUpperCase(Locale.ROOT)),
+          Ints.saturatedCast(row.counter().value()));
+    }
+    return counts;
   }
 
   /** Archives the first of these jobs, and returns their number. The draft has no mirror. */
@@ -53,8 +71,10 @@ final class JobArchive {
           .flatMap(row -> draft.documents().tryRead(row, Job.class))
           .ifPresent(earlier -> Bundle.delete(draft, bundle(earlier)));
       JobRows.delete(draft, job);
-      Bundle.write(
-          draft, bundle(job), Map.of(key, Documents.write(state.archived())), counter(state), 1);
+      Map<Key, Value> rows = new LinkedHashMap<>();
+      rows.put(key, Documents.write(state.archived()));
+      rows.put(ArchiveKeys.definitionUse(job.wish().taskDefinition(), job.group()), Value.of(""));
+      Bundle.write(draft, bundle(job), rows, counter(state), 1);
     }
   }
 
@@ -83,10 +103,8 @@ final class JobArchive {
   }
 
   private static Key counter(JobState state) {
-    return counter(state.job().wish().cluster(), state.status());
-  }
-
-  private static Key counter(String cluster, JobState.Status status) {
-    return Keys.ARCHIVE_SIZE.key("jobs", cluster, status.name().toLowerCase(Locale.ROOT));
+    JobRequest wish = state.job().wish();
+    return Keys.ARCHIVE_SIZE.key(
+        "jobs", wish.cluster(), wish.share(), state.status().name().toLowerCase(Locale.ROOT));
   }
 }

@@ -3,12 +3,10 @@ package dev.ordinal.batch;
 import com.google.common.collect.EnumMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
-import com.google.common.primitives.Ints;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.catalog.Archive;
-import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
 import java.util.ArrayList;
@@ -51,7 +49,7 @@ final class JobFilter {
   /** Returns the jobs by name, archived ones too. */
   Stream<JobState> select(Catalog seen, String cluster) {
     return inStates(
-        heads(mayBeArchived() ? Archive.including(seen) : seen, cluster)
+        heads(mayBeArchived(seen, cluster) ? Archive.including(seen) : seen, cluster)
             .flatMap(job -> JobRows.withSlices(seen, job).stream()));
   }
 
@@ -63,15 +61,14 @@ final class JobFilter {
             .flatMap(job -> JobRows.withSlices(seen, job).stream()));
   }
 
-  /** Counts the jobs in each state. Without a prefix or a share, it reads no archived job. */
+  /** Counts the jobs in each state. Without a prefix, it reads no archived job. */
   Multiset<JobState.Status> count(Catalog seen, String cluster) {
     Multiset<JobState.Status> counts = EnumMultiset.create(JobState.Status.class);
-    boolean usesCounters = prefix == null && share == null;
-    if (usesCounters && Archive.size(seen, ArchiveKeys.BYTES) > 0) {
-      ENDED.forEach(status ->
-          counts.add(status, Ints.saturatedCast(JobArchive.count(seen, cluster, status))));
+    boolean usesCounters = prefix == null;
+    if (usesCounters) {
+      counts.addAll(JobArchive.count(seen, cluster, share));
     }
-    heads(usesCounters || !mayBeArchived() ? seen : Archive.including(seen), cluster)
+    heads(usesCounters || !mayBeArchived(seen, cluster) ? seen : Archive.including(seen), cluster)
         .flatMap(job ->
             job.isOver() ? Stream.of(JobState.of(job)) : JobRows.withSlices(seen, job).stream())
         .forEach(job -> counts.add(job.status()));
@@ -81,8 +78,9 @@ final class JobFilter {
     return counts;
   }
 
-  private boolean mayBeArchived() {
-    return states.isEmpty() || states.stream().anyMatch(ENDED::contains);
+  private boolean mayBeArchived(Catalog seen, String cluster) {
+    return JobArchive.count(seen, cluster, share).elementSet().stream()
+        .anyMatch(status -> states.isEmpty() || states.contains(status));
   }
 
   private Stream<JobState> inStates(Stream<JobState> jobs) {

@@ -95,11 +95,13 @@ final class JobItems {
 
   /** A later attempt waits from the end of the one before. */
   private static Moment queuedAt(Catalog seen, Slice slice, int number) {
-    String last = slice.part(number).task();
-    return last == null
+    int starts = slice.part(number).starts();
+    return starts == 0
         ? slice.job().submittedAt()
         : Archive.including(seen)
-            .tasks(slice.job().wish().cluster(), Stream.of(last))
+            .tasks(
+                slice.job().wish().cluster(),
+                Stream.of(JobRows.taskId(slice.job(), number, starts - 1)))
             .findAny()
             .map(task -> task.progress().stoppedAt())
             .orElseGet(seen.documents()::now);

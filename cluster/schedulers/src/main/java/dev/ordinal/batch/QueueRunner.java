@@ -1,8 +1,10 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.Iterables;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.DependencyReview;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
@@ -42,6 +45,9 @@ final class QueueRunner {
 
   /** Each start causes several reviews, which must not fall behind. */
   private static final int REVIEWS_MAX = 5 * STARTS_MAX;
+
+  /** Their tasks fit into the cache of the archive. */
+  private static final int SLICES_A_READ = 32;
 
   private final Engine engine;
   private final ClusterStore store;
@@ -96,20 +102,36 @@ final class QueueRunner {
 
   /** Returns whether a slice had to change. */
   private boolean review(Moment now) {
-    Catalog seen = Archive.including(store.latest());
+    Catalog live = store.latest();
+    Catalog seen = Archive.including(live);
     Map<Slice.Id, WorkItem> changes = new LinkedHashMap<>();
-    for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
-      Candidate job = known(id.job());
-      Slice before = job.state().slice(id.index());
-      Slice after = reviewed(seen, job, before, now);
-      if (after.equals(before)) {
-        index.agenda().reviewed(id);
-      } else {
-        changes.put(id, JobItems.changing(before, after, List.of()));
+    for (List<Slice.Id> some :
+        Iterables.partition(index.agenda().due(now, REVIEWS_MAX), SLICES_A_READ)) {
+      prefetchArchived(live, some);
+      for (Slice.Id id : some) {
+        Candidate job = known(id.job());
+        Slice before = job.state().slice(id.index());
+        Slice after = reviewed(seen, job, before, now);
+        if (after.equals(before)) {
+          index.agenda().reviewed(id);
+        } else {
+          changes.put(id, JobItems.changing(before, after, List.of()));
+        }
       }
     }
     commit(changes);
     return !changes.isEmpty();
+  }
+
+  /** A scheduler that was away finds many ends in the archive, and reads them together. */
+  private void prefetchArchived(Catalog live, List<Slice.Id> slices) {
+    Stream<String> missing =
+        slices.stream()
+            .flatMap(id -> known(id.job()).state().slice(id.index()).parts().stream())
+            .filter(JobTask::isPresent)
+            .flatMap(part -> Stream.ofNullable(part.task()))
+            .filter(task -> !live.hasTask(cluster, task));
+    Archive.prefetch(live, cluster, missing);
   }
 
   /** A task whose row is unreadable may still run, so its slice waits until that row changes. */

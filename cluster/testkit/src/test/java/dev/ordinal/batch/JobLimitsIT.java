@@ -8,6 +8,7 @@ import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /**
  * Jobs that are large for a transaction or for their cluster. Two instances take two tasks each.
@@ -137,14 +139,19 @@ class JobLimitsIT {
     assertThat(new JobFilter().select(direct.store().current(), "default")).hasSize(1_101);
     assertThat(summary()).isEqualTo("1101 jobs: 1 CANCELLED, 1100 LATE");
 
+    assertThat(summary("--share=x", "--state=CANCELLED")).isEqualTo("1 job: 1 CANCELLED");
+    assertThat(summary("--share=y")).isEqualTo(Lines.summary(List.of()));
+
     direct.forget(List.of(direct.job("large")), Jobs.Progress.NONE);
     submitGang("large", "huge", 1);
     assertThat(summary()).isEqualTo("1101 jobs: 1 WAITING, 1100 LATE");
     cluster.advance(Duration.ofDays(2));
     assertThat(summary()).isEqualTo("1 job: 1 WAITING");
+    assertThat(cluster.catalog().view().scan(Keys.ARCHIVE_SIZE.under("jobs"))).isEmpty();
   }
 
-  private String summary() {
-    return Lines.summary(new JobFilter().count(cluster.catalog(), "default"));
+  private String summary(String... options) {
+    return Lines.summary(
+        CommandLine.populateCommand(new JobFilter(), options).count(cluster.catalog(), "default"));
   }
 }

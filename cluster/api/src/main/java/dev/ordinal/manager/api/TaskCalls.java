@@ -86,6 +86,8 @@ record TaskCalls(ApiContext site) {
     List<String> wanted = ApiRequest.given(asked.tasks(), "tasks", DESCRIBED_MAX);
     Catalog catalog = Archive.including(site.read(request));
     String cluster = catalog.activeCluster(asked.cluster());
+    Archive.prefetch(
+        catalog, cluster, wanted.stream().map(task -> Realm.name(Realm.Kind.TASK, task)));
     Found<Versioned<Task>> found =
         Found.in(
             catalog.arnFormat(site.realm()),

@@ -1,11 +1,15 @@
 package dev.ordinal.engine.commit;
 
 import dev.ordinal.client.GroupOutcome;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.Mode;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
+import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.catalog.TransactionSize;
@@ -139,6 +143,25 @@ public final class LaunchTransaction {
       placed.add(isAccepted ? Optional.of(tasks) : Optional.empty());
     }
     return placed;
+  }
+
+  /** Returns the IDs that were refused because the archive has them. No catalog will show these. */
+  public static Set<String> archivedIds(Outcome outcome) {
+    List<GroupOutcome> groups =
+        switch (outcome) {
+          case Outcome.Committed committed -> committed.groups();
+          case Outcome.Refused refused -> refused.groups();
+          default -> List.of();
+        };
+    Set<String> ids = new HashSet<>();
+    for (GroupOutcome group : groups) {
+      if (group instanceof GroupOutcome.Refused(Refusal why)
+          && why.key() instanceof Key key
+          && key.startsWith(ArchiveKeys.ROOT)) {
+        ids.add(Keys.last(key));
+      }
+    }
+    return ids;
   }
 
   /**

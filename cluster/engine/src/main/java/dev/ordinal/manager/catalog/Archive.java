@@ -3,6 +3,8 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Key;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Task;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * latest ends. Older ends stay in the store until they expire.
  */
 public final class Archive {
+  private static final int IDS_A_READ = 128;
+
+  /** A request may name anything, also what is no valid key. */
+  private static final Pattern ID = Pattern.compile("[\\w-]{1,64}");
+
   private Archive() {}
 
   /**
@@ -38,8 +45,29 @@ public final class Archive {
   @Internal
   public static Stream<Task> newest(
       Catalog seen, String cluster, @Nullable String group, long sinceMillis) {
-    return including(seen)
-        .tasks(cluster, ArchiveIndex.newestIds(seen, cluster, group, sinceMillis));
+    return tasks(seen, cluster, ArchiveIndex.newestIds(seen, cluster, group, sinceMillis));
+  }
+
+  /** Returns the tasks with these IDs in their order, also those that never had an instance. */
+  @Internal
+  public static Stream<Task> tasks(Catalog seen, String cluster, Stream<String> ids) {
+    Catalog all = including(seen);
+    return ids.gather(Gatherers.windowFixed(IDS_A_READ))
+        .flatMap(some -> UnplacedRows.anyTasks(all, cluster, some));
+  }
+
+  /** Reads these tasks into the cache with one request, for a caller that asks for each in turn. */
+  @Internal
+  public static void prefetch(Catalog seen, String cluster, Stream<String> ids) {
+    Catalog all = including(seen);
+    if (isIncludedIn(all)) {
+      var _ =
+          all.view()
+              .getAll(
+                  ids.filter(ID.asMatchPredicate())
+                      .map(id -> Keys.TASKS.key(cluster, id))
+                      .toList());
+    }
   }
 
   /** Returns a counter of {@link Keys#ARCHIVE_SIZE}, or 0 if it is missing. */

@@ -5,6 +5,7 @@ import com.google.common.primitives.Bytes;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Realm;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -68,6 +69,11 @@ public final class ArchiveKeys {
             : UUID.nameUUIDFromBytes(group.getBytes(StandardCharsets.UTF_8)).toString(),
         sortable(Long.MAX_VALUE - Math.max(0, endMillis)),
         name);
+  }
+
+  /** Returns the key of the empty row by which a bundle keeps a task definition from removal. */
+  public static Key definitionUse(String definition, String bundle) {
+    return key("definition-uses", Realm.name(Realm.Kind.TASK_DEFINITION, definition), bundle);
   }
 
   static String sortable(long number) {

@@ -36,7 +36,16 @@ final class DeletedDefinitions {
     // A service's history can name a revision for ever. That must not cost a full scan each time.
     removeNamed(seen, Keys.SERVICES.under(), due);
     removeNamed(seen, KeyRange.prefix(Keys.ROOT.text()), due);
+    due.keySet().removeIf(name -> isNamedInArchive(seen, name));
     return List.copyOf(due.values());
+  }
+
+  private static boolean isNamedInArchive(Catalog seen, String definition) {
+    KeyRange uses = KeyRange.prefix(ArchiveKeys.definitionUse(definition, ""));
+    return seen.documents()
+        .archive()
+        .flatMap(archive -> archive.scan(seen.view(), uses, 1).findAny())
+        .isPresent();
   }
 
   /** Reads {@code range} only while some revision is still due. */

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import com.google.common.collect.Streams;
+import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Row;
 import dev.ordinal.manager.model.Moment;
@@ -38,6 +39,8 @@ record Leftovers(Catalog seen) {
                 rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
                 rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
                 rows(Keys.GPUS).filter(row -> Gpus.freeMilli(row) == Gpu.WHOLE), // idle counters
+                rows(Keys.ARCHIVE_SIZE, "jobs")
+                    .filter(row -> row.content() instanceof Counter jobs && jobs.value() == 0),
                 rows(Keys.TAGS).filter(this::lacksResource))
             .flatMap(Function.identity())
             .map(Row::key);

@@ -6,15 +6,19 @@ import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.UnplacedTask;
 import dev.ordinal.manager.usage.UsageLedger;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,15 +93,19 @@ public record TaskRemoval(DirectStore store) {
     UsageLedger usage = new UsageLedger(draft.documents().now(), UsageLedger.DAYS_MAX);
     Map<Key, Value> moved = new LinkedHashMap<>();
     List<EndedTask> removed = new ArrayList<>();
+    Set<String> definitions = new TreeSet<>();
     long bytes = 0;
     int done = 0;
     while (done < tasks.size() && bytes < BYTES_MAX && usage.sums().size() < SUMS_MAX) {
       EndedTask task = tasks.get(done++);
       Row row = stored.get(task.key());
       Row archived = stored.get(ArchiveKeys.of(task.key()));
-      if (row != null && archived != null && row.content().equals(archived.content())) {
+      if (row != null && archived != null && isSameAttempt(draft, task, row, archived)) {
         draft.writes().delete(row.key()); // An import or a revert has brought it back.
-      } else if (row != null && count(draft, task, row, usage)) {
+      } else if (row != null && EndedTask.of(draft, row).equals(Optional.of(task))) {
+        Optional<Task> whole = read(draft, task, row);
+        whole.filter(Task::isPlaced).ifPresent(placed -> UsageRows.count(draft, placed, usage));
+        whole.map(Task::taskDefinitionArn).ifPresent(definitions::add);
         removed.add(task);
         bytes +=
             take(draft, row, moved)
@@ -108,20 +116,22 @@ public record TaskRemoval(DirectStore store) {
       UsageRows.add(draft, tasks.getFirst().cluster(), usage);
     }
     if (mode == Mode.ARCHIVE && !removed.isEmpty()) {
-      bundle(draft, removed, moved);
+      bundle(draft, removed, definitions, moved);
     }
     return done;
   }
 
-  /** Returns false, and counts nothing, if another task has got the ID meanwhile. */
-  private static boolean count(Draft draft, EndedTask expected, Row row, UsageLedger usage) {
-    Optional<Task> whole =
-        expected.isPlaced() ? draft.documents().tryRead(row, Task.class) : Optional.empty();
-    boolean isSame = EndedTask.of(draft, row).equals(Optional.of(expected));
-    if (isSame) {
-      whole.ifPresent(task -> UsageRows.count(draft, task, usage));
-    }
-    return isSame;
+  /** A task that came back as a running one has ended anew, but keeps its time of creation. */
+  private static boolean isSameAttempt(Draft draft, EndedTask task, Row row, Row archived) {
+    return read(draft, task, row)
+        .map(Task::createdAt)
+        .equals(read(draft, task, archived).map(Task::createdAt));
+  }
+
+  private static Optional<Task> read(Draft draft, EndedTask task, Row row) {
+    return task.isPlaced()
+        ? draft.documents().tryRead(row, Task.class)
+        : draft.documents().tryRead(row, UnplacedTask.class).map(UnplacedTask::task);
   }
 
   /** Deletes a row, notes it under its key in the archive, and returns its size. */
@@ -134,12 +144,17 @@ public record TaskRemoval(DirectStore store) {
     return value.size();
   }
 
-  private static void bundle(Draft draft, List<EndedTask> tasks, Map<Key, Value> rows) {
+  private static void bundle(
+      Draft draft, List<EndedTask> tasks, Set<String> definitions, Map<Key, Value> rows) {
     EndedTask last = tasks.getLast();
     String name = last.cluster() + "." + draft.order() + "." + last.id();
     Map<Key, List<String>> index = new TreeMap<>();
-    for (EndedTask task : tasks.reversed().stream().filter(EndedTask::isPlaced).toList()) {
-      for (String group : Arrays.asList(null, task.group())) {
+    for (EndedTask task : tasks.reversed()) {
+      // A group lists only placed tasks, as it does in memory.
+      for (String group :
+          task.isPlaced()
+              ? Arrays.asList(null, task.group())
+              : Collections.<String>singletonList(null)) {
         index
             .computeIfAbsent(
                 ArchiveKeys.index(last.cluster(), group, last.endMillis(), name),
@@ -148,6 +163,7 @@ public record TaskRemoval(DirectStore store) {
       }
     }
     index.forEach((key, ids) -> rows.put(key, Documents.write(new ArchiveIndex.Ids(ids))));
+    definitions.forEach(each -> rows.put(ArchiveKeys.definitionUse(each, name), Value.of("")));
     Key counter = ArchiveKeys.taskCount(last.cluster());
     Bundle.createCounters(draft, Stream.of(counter));
     Bundle.write(draft, Bundle.Kind.TASKS.key(last.endMillis(), name), rows, counter, tasks.size());

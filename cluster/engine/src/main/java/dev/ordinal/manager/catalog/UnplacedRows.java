@@ -1,6 +1,7 @@
 package dev.ordinal.manager.catalog;
 
 import com.google.common.collect.Iterators;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -12,6 +13,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.UnplacedTask;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,6 +48,26 @@ public final class UnplacedRows {
   /** Finds a task, whether it has an instance or not. */
   public static Optional<Versioned<Task>> anyTask(Catalog seen, String cluster, String id) {
     return seen.task(cluster, id).or(() -> find(seen, cluster, id).map(UnplacedRows::taskOf));
+  }
+
+  /**
+   * Finds many tasks, in the order of their IDs. It reads the placed and the stopped ones at once.
+   */
+  static Stream<Task> anyTasks(Catalog seen, String cluster, List<String> ids) {
+    Map<String, Task> placed =
+        Maps.uniqueIndex(seen.tasks(cluster, ids.stream().distinct()).toList(), Task::id);
+    var _ =
+        seen.view()
+            .getAll(
+                ids.stream()
+                    .filter(id -> !placed.containsKey(id))
+                    .map(id -> stoppedKey(cluster, id))
+                    .toList());
+    return ids.stream()
+        .flatMap(id ->
+            Optional.ofNullable(placed.get(id))
+                .or(() -> find(seen, cluster, id).map(row -> row.value().task()))
+                .stream());
   }
 
   /** Returns the tags of a task that {@link #anyTask} has found. */

@@ -30,6 +30,7 @@ public final class ArchiveMigration {
   private static final Logger LOG = LoggerFactory.getLogger(ArchiveMigration.class);
 
   private static final int ATTEMPTS_MAX = 5;
+  private static final int LEASE_SECONDS_MAX = 25;
   private static final int PAGE_ROWS = 4_000;
   private static final int PAGES_BETWEEN_REPORTS = 10;
 
@@ -77,13 +78,13 @@ public final class ArchiveMigration {
   }
 
   private void migrate(long tasks) {
-    Catalog first = store.current();
-    if (!Archiver.isSupported(first)) {
+    if (!awaitSupport()) {
       LOG.atWarn()
           .addKeyValue("tasks", tasks)
           .log("loading all stopped tasks, because a manager of 0.4.0 still runs; upgrade it");
       return;
     }
+    Catalog first = store.current();
     Moment now = first.documents().now();
     RecentEnds recent = new RecentEnds(ArchiveAware.groups(first), now);
     long bytesMax = ArchiveLimit.of(first).effectiveBytes(client);
@@ -107,6 +108,21 @@ public final class ArchiveMigration {
       boolean _ = new ArchiveTrimmer(store).shrink(bytesMax);
       rest = new KeyRange(Key.of(rows.getLast().key().text() + "\0"), rest.end());
     }
+  }
+
+  /** A manager of 0.4.0 that was just killed is listed until its lease ends. */
+  private boolean awaitSupport() {
+    try {
+      for (int second = 0; second < LEASE_SECONDS_MAX; second++) {
+        if (Archiver.isSupported(store.current())) {
+          return true;
+        }
+        client.host().sleep(Duration.ofSeconds(1));
+      }
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
+    }
+    return false;
   }
 
   private void remove(List<EndedTask> tasks, long expiredUntil) {

@@ -4,9 +4,11 @@ import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.workload.JobWorkloads;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -22,6 +24,9 @@ final class RecentEnds {
 
   /** So many stay of the schedulers that are not {@link ArchiveAware}. */
   private static final int KEPT_FOR_OLD_SCHEDULERS = 100_000;
+
+  /** Any other group may belong to a scheduler of a user. */
+  private static final List<String> OWN_GROUPS = List.of(JobWorkloads.GROUP, "family:", "task:");
 
   /** Whoever waits for an end mostly finds it in the mirror. */
   private static final Duration AGE_MIN = Duration.ofSeconds(10);
@@ -53,7 +58,7 @@ final class RecentEnds {
       return Optional.empty(); // Blox derives an ID from all earlier tasks of the instance.
     } else if (owner.equals(Entitlement.OF_SERVICE)) {
       return offer(task, ofServices, KEPT, SERVICE_AGE_MIN);
-    } else if (task.group().startsWith(Entitlement.KIT_GROUP)
+    } else if (OWN_GROUPS.stream().noneMatch(task.group()::startsWith)
         && !aware.contains(new Touched.Name(task.cluster(), task.group()))) {
       return offer(task, ofOldSchedulers, KEPT_FOR_OLD_SCHEDULERS, AGE_MIN);
     }

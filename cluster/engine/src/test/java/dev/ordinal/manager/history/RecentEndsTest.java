@@ -28,6 +28,7 @@ class RecentEndsTest {
     "service:a, 7200, 200",
     "daemon:a, 7200, 0",
     "scheduler:new, 60, 200",
+    "of-a-reconciler, 60, 0",
     "scheduler:old, 60, 0"
   })
   void aTaskStaysWhileItsOwnerMayNeedIt(String group, long ageSeconds, int leaving) {

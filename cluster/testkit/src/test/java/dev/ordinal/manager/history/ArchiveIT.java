@@ -3,11 +3,20 @@ package dev.ordinal.manager.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.batch.JobChanges;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.Round;
+import dev.ordinal.engine.work.ItemResult;
+import dev.ordinal.engine.work.NewTask;
+import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.engine.work.Where;
+import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Archive;
@@ -25,6 +34,8 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.usage.Usage;
 import dev.ordinal.manager.usage.UsageReport;
 import dev.ordinal.scheduler.chain.Choice;
@@ -48,6 +59,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ended work leaves memory, and everything that asks for it still finds it. */
 class ArchiveIT {
@@ -274,13 +286,18 @@ class ArchiveIT {
         .map(row -> row.key().text());
   }
 
-  @Test
-  void aTaskThatAnImportBringsBackCountsOnce() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTaskThatAnImportBringsBackCountsOnce(boolean endsAnew) {
     cluster.jobs().submit("one", JobSpec.of("short", 1));
     finish("one");
     Row row = cluster.catalog().view().scan(Keys.TASKS.under()).findAny().orElseThrow();
     archiveAll();
-    cluster.store().update(draft -> draft.writes().put(row.key(), row.value()));
+    Value back =
+        endsAnew
+            ? Value.of(row.value().text().replaceAll("(?<=stoppedAt\":)\\d+", "" + now().millis()))
+            : row.value();
+    cluster.store().update(draft -> draft.writes().put(row.key(), back));
     assertThat(cluster.tasks()).hasSize(1);
     archiveAll();
     assertThat(usage().attempts()).isOne();
@@ -296,5 +313,70 @@ class ArchiveIT {
         .commit(Transaction.blind().deleteRange(KeyRange.prefix(ArchiveKeys.ROOT)).build());
     cluster.advance(Duration.ofSeconds(10));
     assertThat(Archive.size(cluster.catalog(), ArchiveKeys.BYTES)).isZero();
+  }
+
+  @Test
+  void anItemWhoseTaskIsArchivedIsObsolete() {
+    TaskDefinition definition = cluster.catalog().usableDefinition("short");
+    TaskTemplate template =
+        TaskTemplate.of(CLUSTER, definition, PlacementRules.of("mine", definition), null);
+    Where where = new Where.Planned(cluster.instances().getFirst().id());
+    WorkItem item =
+        WorkItem.of("once", List.of(new NewTask(template, TaskTemplate.id("once", 0), where)));
+    for (Class<?> result : List.of(ItemResult.Committed.class, ItemResult.Obsolete.class)) {
+      Round round = new Engine(cluster.store(), cluster.realm()).round(CLUSTER);
+      var _ = round.offer(item);
+      assertThat(round.finish()).singleElement().isInstanceOf(result);
+      cluster.advance(Duration.ofSeconds(10));
+      archiveAll();
+    }
+  }
+
+  @Test
+  void anArchivedTaskKeepsItsDeletedDefinition() {
+    cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofHours(30)));
+    cluster.call("RunTask", Map.of("taskDefinition", "short"));
+    cluster.call("DeregisterTaskDefinition", Map.of("taskDefinition", "short:1"));
+    cluster.call("DeleteTaskDefinitions", Map.of("taskDefinitions", List.of("short:1")));
+    cluster.advance(Duration.ofHours(31));
+    archiveAll();
+    assertThat(cluster.store().forget(new Moment(now().millis() - Duration.ofDays(1).toMillis())))
+        .isZero();
+    assertThat(cluster.catalog().definitions()).hasSize(1);
+    assertThat(cluster.store().forget(now())).isOne();
+    assertThat(cluster.catalog().definitions()).isEmpty();
+  }
+
+  @Test
+  void aListingHasArchivedTasksThatWereNeverPlaced() {
+    cluster.define("whole", 32 * 1_024, 16);
+    cluster
+        .call("RunTask", Map.of("taskDefinition", "whole", "count", 5, "launchType", "FARGATE"))
+        .path("tasks")
+        .valueStream()
+        .toList()
+        .reversed()
+        .forEach(task -> cluster.call("StopTask", Map.of("task", task.path("taskArn").asString())));
+    cluster.advance(Duration.ofSeconds(10));
+    archiveAll();
+    assertThat(list(null, 10).rows())
+        .hasSize(5)
+        .filteredOn(row -> row.instance().isEmpty())
+        .hasSize(1);
+  }
+
+  @Test
+  void theFirstRunOfARetriedJobIsNoWait() {
+    cluster.taskBehavior(_ -> TaskBehavior.endless());
+    cluster.jobs().submit("train", JobSpec.of("short", 1));
+    cluster.advance(Duration.ofHours(10));
+    Jobs jobs = new Jobs(cluster.store(), cluster::now);
+    jobs.cancel("train");
+    cluster.advance(Duration.ofMinutes(1));
+    assertThat(new JobChanges(jobs).retry("train")).isOne();
+    cluster.advance(Duration.ofMinutes(1));
+    assertThat(usage().attempts()).isEqualTo(2);
+    assertThat(UsageReport.of(UsageRows.read(cluster.catalog(), CLUSTER, now(), 7)).days())
+        .allMatch(day -> day.waitSeconds() < 120);
   }
 }

@@ -3,7 +3,10 @@ package dev.ordinal.manager.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
@@ -14,14 +17,21 @@ import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.TaskRemoval;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +44,7 @@ class ArchiveMigrationIT {
   @TempDir private Path folder;
 
   @Test
-  void theTasksAreArchivedBeforeTheMirrorLoadsAndStayVisible() {
+  void theTasksAreArchivedBeforeTheMirrorLoadsAndStayVisible() throws Exception {
     try (TestManager first = TestManager.start(folder);
         OrdinalClient client = OrdinalClient.connect(first.storeAddresses())) {
       Row row = runOneTask(first, client);
@@ -53,7 +63,7 @@ class ArchiveMigrationIT {
                     Value.of(old.replace(Keys.last(row.key()), id))));
         assertThat(client.commit(copies.build())).isInstanceOf(Outcome.Committed.class);
       }
-      try (Manager second = first.another();
+      try (Manager second = startWhileAnOldManagerIsListed(first, client);
           ClusterStore store = new ClusterStore(client)) {
         assertThat(store.current().tasks("default").count()).isEqualTo(1_000);
         assertThat(new ArchiveViews(store.latest(), "default").tasks("family:short", 500).items())
@@ -67,6 +77,23 @@ class ArchiveMigrationIT {
         assertThat(cluster("usage", "--format=json", "--by=day", manager)).contains("21001");
       }
     }
+  }
+
+  /** The row of the old one goes while the new one waits, as it does at the end of its lease. */
+  private static Manager startWhileAnOldManagerIsListed(TestManager first, OrdinalClient client)
+      throws Exception {
+    Key old = Keys.MANAGERS.key("old");
+    String row = "{'id': 'old', 'url': 'http://old.invalid', 'publicKey': ''}".replace('\'', '"');
+    client.commit(Transaction.blind().put(old, Value.of(row)).build());
+    FutureTask<Manager> start = new FutureTask<>(first::another);
+    Thread starting = Thread.ofPlatform().start(start);
+    await()
+        .until(() ->
+            start.isDone()
+                || Stream.of(starting.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("sleep")));
+    client.commit(Transaction.blind().deleteRange(KeyRange.prefix(old)).build());
+    return start.get();
   }
 
   private static String id(int number) {
@@ -93,5 +120,44 @@ class ArchiveMigrationIT {
     StringWriter out = new StringWriter();
     int _ = ClusterMain.line().setOut(new PrintWriter(out, true)).execute(words);
     return out.toString();
+  }
+
+  @Test
+  void aFullStoreStillDeletesExpiredTasksInAndOutsideTheArchive() {
+    try (TestManager manager = TestManager.start(folder);
+        OrdinalClient client = OrdinalClient.connect(manager.storeAddresses());
+        ClusterStore store = new ClusterStore(client)) {
+      Row row = runOneTask(manager, client);
+      manager.stopManager();
+      new TaskRemoval(new DirectStore(client))
+          .archive(EndedTask.in(store.current(), "default").toList());
+      Value copy = Value.of(row.value().text().replace(Keys.last(row.key()), id(0)));
+      store.update(draft -> draft.writes().put(Keys.TASKS.key("default", id(0)), copy));
+      fill(client);
+
+      assertThat(store.forget(new Moment(Long.MAX_VALUE))).isEqualTo(2);
+      assertThat(Archive.including(store.current()).tasks("default")).isEmpty();
+    }
+  }
+
+  private static void fill(OrdinalClient client) {
+    Random random = new Random(1);
+    byte[] bytes = new byte[128 << 10];
+    for (int number = 0; number < 256; number++) {
+      random.nextBytes(bytes);
+      assertThat(
+              client
+                  .commit(
+                      Transaction.blind().put(Key.of("data/" + number), Value.of(bytes)).build())
+                  .isCommitted())
+          .isTrue();
+    }
+    await()
+        .ignoreExceptionsInstanceOf(OrdinalException.class)
+        .untilAsserted(() -> client.retention().setQuota(16L << 20));
+    Transaction probe = Transaction.blind().put(Key.of("probe"), Value.of("")).build();
+    await()
+        .until(() ->
+            client.commit(probe) instanceof Outcome.NotAccepted refused && refused.isStoreFull());
   }
 }

@@ -20,8 +20,7 @@ public record ArchiveViews(Catalog catalog, String cluster) {
         Paged.ofFirst(
             ArchiveIndex.newestIds(catalog, cluster, Strings.emptyToNull(group), 0), offset);
     return ids.with(
-        Archive.including(catalog)
-            .tasks(cluster, ids.items().stream())
+        Archive.tasks(catalog, cluster, ids.items().stream())
             .map(task -> TaskLine.of(task, catalog))
             .toList());
   }
