@@ -26,7 +26,10 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   private final List<Consumer<OrdinalException>> refusalListeners = new ArrayList<>();
   private final TreeMap<OrderId, List<CompletableFuture<View>>> waiting = new TreeMap<>();
   private final Promises promises;
-  private final CompletableFuture<View> firstLoad;
+
+  /** It has no view, which would keep the rows of that time for ever. */
+  private final CompletableFuture<Boolean> firstLoad;
+
   private final CoalescedRequest<OrderId> current;
   private final Runnable onClose;
   private volatile MirrorView published = MirrorView.EMPTY;
@@ -76,7 +79,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
 
   @Override
   public CompletableFuture<View> awaitLoaded() {
-    return firstLoad.isDone() ? firstLoad.copy() : awaitOrder(OrderId.NONE);
+    return firstLoad.isDone() ? firstLoad.thenApply(loaded -> published) : awaitOrder(OrderId.NONE);
   }
 
   @Override
@@ -171,7 +174,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
     }
     published = state.view();
     if (state.isLoaded()) {
-      firstLoad.complete(published);
+      firstLoad.complete(true);
       completeReached();
     }
   }

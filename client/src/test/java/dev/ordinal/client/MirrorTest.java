@@ -14,6 +14,7 @@ import dev.ordinal.proto.store.v1.SnapshotRequired;
 import dev.ordinal.proto.store.v1.StateRows;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -283,5 +284,18 @@ class MirrorTest {
     state.accept(reply().setState(StateRows.newBuilder().setOrder(10).setLast(true)).build());
     state.accept(record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)));
     assertThat(contents(state.view())).containsExactly("node/a=1");
+  }
+
+  @Test
+  void aMirrorFreesItsFirstView() {
+    WeakReference<Mirror.View> first = new WeakReference<>(mirror.view());
+    store.publish(record(11, put("node/a", "3", 4)));
+    await()
+        .until(() -> {
+          events.clear();
+          System.gc();
+          return first.refersTo(null);
+        });
+    assertThat(mirror.awaitLoaded().join().order().value()).isEqualTo(11);
   }
 }
