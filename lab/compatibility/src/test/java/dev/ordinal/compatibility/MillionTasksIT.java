@@ -21,6 +21,7 @@ import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.UsageRows;
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.usage.Usage;
 import dev.ordinal.node.folder.NodeFolder;
@@ -32,11 +33,13 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,6 +65,7 @@ class MillionTasksIT {
   private static final int ROUNDS = 10;
   private static final int JOB_TASKS = 1_000;
   private static final int AGENTS = 10;
+  private static final int READINGS = 3;
   private static final int TASK_CPU = 128;
   private static final long GROWTH_MIB_MAX = 32;
 
@@ -134,13 +138,15 @@ class MillionTasksIT {
       long all = (round + 1L) * size;
       await().atMost(Duration.ofMinutes(10)).until(() -> ends.get() >= all);
       run("./ordinal batch wait --prefix r%d-".formatted(round));
-      System.out.printf("%,d tasks; this round took %s%n", all, took);
+      System.out.printf(
+          "%,d tasks, %,d of them in memory; this round took %s; resident KiB %s%n",
+          all, client.snapshot().count(Keys.TASKS.under()), took, residentKib());
       if (round == victims.size() || round == ROUNDS - 1) {
         await()
             .atMost(Duration.ofMinutes(3))
             .pollInterval(Duration.ofSeconds(2))
             .until(() -> client.snapshot().count(Keys.TASKS.under()) < 2_000);
-        heaps.add(liveHeapMib());
+        heaps.add(settledHeapMib());
       }
     }
     return heaps;
@@ -184,11 +190,31 @@ class MillionTasksIT {
     long _ = liveHeapMib();
   }
 
+  /**
+   * Returns the least of some readings, because a pass that still runs keeps its older snapshot.
+   */
+  private long settledHeapMib() {
+    List<Long> readings = new CopyOnWriteArrayList<>();
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Archiver.PAUSE)
+        .until(() -> readings.add(liveHeapMib()) && readings.size() == READINGS);
+    return Collections.min(readings);
+  }
+
+  /** Returns that of the programs, and that of the replica. */
+  private List<String> residentKib() throws Exception {
+    return run("ps -o rss= %d; ps -o rss= %d"
+            .formatted(process(NodeProcess.PROGRAMS).pid(), process(NodeProcess.REPLICA).pid()))
+        .lines()
+        .toList();
+  }
+
   private long liveHeapMib() throws Exception {
     long pid = process(NodeProcess.PROGRAMS).pid();
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-    String resident =
-        run("ps -o rss= %d; ps -o rss= %d".formatted(pid, process(NodeProcess.REPLICA).pid()));
+
     long mib =
         Long.parseLong(
                 run(
@@ -196,8 +222,7 @@ class MillionTasksIT {
                         .formatted(jcmd, pid)))
             >> 20;
     System.out.printf(
-        "live heap %d MiB; resident KiB of programs and replica %s%n",
-        mib, resident.lines().toList());
+        "live heap %d MiB; resident KiB of programs and replica %s%n", mib, residentKib());
     return mib;
   }
 
