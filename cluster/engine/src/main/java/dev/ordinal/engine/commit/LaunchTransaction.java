@@ -1,7 +1,6 @@
 package dev.ordinal.engine.commit;
 
 import dev.ordinal.client.GroupOutcome;
-import dev.ordinal.client.Key;
 import dev.ordinal.client.Mode;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
@@ -156,9 +155,9 @@ public final class LaunchTransaction {
     Set<String> ids = new HashSet<>();
     for (GroupOutcome group : groups) {
       if (group instanceof GroupOutcome.Refused(Refusal why)
-          && why.key() instanceof Key key
-          && key.startsWith(ArchiveKeys.ROOT)) {
-        ids.add(Keys.last(key));
+          && why.key() != null
+          && why.key().startsWith(ArchiveKeys.ROOT)) {
+        ids.add(Keys.last(why.key()));
       }
     }
     return ids;

@@ -348,7 +348,18 @@ class LeastRightsIT {
     assertThat(post("thief", "/", groups, "{}").toString()).contains(DENIED);
     String streams = "Logs_20140328.DescribeLogStreams";
     String group = "{\"logGroupName\": \"prod\"}";
-    assertThat(post("viewer", "/", streams, group).path("logStreams")).isNotEmpty();
+    assertThat(post("viewer", "/", streams, group).toString()).contains("does not exist");
+    String driver = "{'name': 'com.amazonaws.ecs.capability.logging-driver.awslogs'}";
+    String logging =
+        arn(
+            ok(
+                "wide",
+                "RegisterContainerInstance",
+                "{'cluster': 'prod', 'attributes': [%s], %s}".formatted(driver, ROOM)));
+    connect("wide", logging);
+    String start = "{'cluster': 'prod', 'taskDefinition': 'prod:1', 'containerInstances': ['%s']}";
+    assertThat(ok("wide", "StartTask", start.formatted(logging)).path("failures")).isEmpty();
+    assertThat(post("viewer", "/", streams, group).toString()).contains("logStreamName");
     assertThat(post("staging", "/", streams, group).toString()).contains("does not exist");
   }
 
