@@ -21,7 +21,6 @@ import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.UsageRows;
 import dev.ordinal.manager.client.ManagerClient;
-import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.usage.Usage;
 import dev.ordinal.node.folder.NodeFolder;
@@ -33,13 +32,11 @@ import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,7 +62,7 @@ class MillionTasksIT {
   private static final int ROUNDS = 10;
   private static final int JOB_TASKS = 1_000;
   private static final int AGENTS = 10;
-  private static final int READINGS = 3;
+
   private static final int TASK_CPU = 128;
   private static final long GROWTH_MIB_MAX = 32;
 
@@ -146,7 +143,7 @@ class MillionTasksIT {
             .atMost(Duration.ofMinutes(3))
             .pollInterval(Duration.ofSeconds(2))
             .until(() -> client.snapshot().count(Keys.TASKS.under()) < 2_000);
-        heaps.add(settledHeapMib());
+        heaps.add(liveHeapMib());
       }
     }
     return heaps;
@@ -188,19 +185,6 @@ class MillionTasksIT {
     await().until(files()::isReady);
     System.out.printf("%s, start of the programs: %s%n", when, start);
     long _ = liveHeapMib();
-  }
-
-  /**
-   * Returns the least of some readings, because a pass that still runs keeps its older snapshot.
-   */
-  private long settledHeapMib() {
-    List<Long> readings = new CopyOnWriteArrayList<>();
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Archiver.PAUSE)
-        .until(() -> readings.add(liveHeapMib()) && readings.size() == READINGS);
-    return Collections.min(readings);
   }
 
   /** Returns that of the programs, and that of the replica. */

@@ -61,6 +61,11 @@ final class ArchiveReader {
         : mirrored.get(ArchiveKeys.BYTES).map(Row::modifiedAt).orElse(OrderId.NONE);
   }
 
+  /** Returns whether there is a mirror, and it lacks this key. */
+  boolean isOutsideMirror(Key key) {
+    return mirror != null && mirror.view().get(key).isEmpty();
+  }
+
   boolean mayHaveRows(ReadView view) {
     return !version(view).equals(OrderId.NONE);
   }

@@ -44,6 +44,9 @@ public final class Documents {
       new ParsedValues<>(
           Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_A_TASK, TASKS_MIN, TASKS_MAX));
 
+  /** No deletion frees these, and a search of the archive must not displace the live tasks. */
+  private final ParsedValues<Task> archivedTasks = new ParsedValues<>(TASKS_MIN);
+
   private final UnreadableRows unreadable = new UnreadableRows();
 
   /** Holds what readers have derived from each instance, by the type of the result. */
@@ -103,13 +106,23 @@ public final class Documents {
   <T> T read(Row row, Class<T> type) {
     Value value = row.value();
     if (type == Task.class) {
-      return type.cast(tasks.get(row.key().hashCode(), value, any -> whole(any, Task.class)));
+      return type.cast(task(row));
     } else if (type == Placed.class) {
       return type.cast(placed.get(value.hashCode(), value, any -> parse(any, Placed.class)));
     }
     Object known = read.get(row, _ -> whole(value, type));
     // Another reader may have taken the row for another type.
     return type.isInstance(known) ? type.cast(known) : whole(value, type);
+  }
+
+  private Task task(Row row) {
+    int hash = row.key().hashCode();
+    Task known = tasks.find(hash, row.value());
+    if (known != null) {
+      return known;
+    }
+    boolean hasLeft = archive != null && archive.isOutsideMirror(row.key());
+    return (hasLeft ? archivedTasks : tasks).get(hash, row.value(), any -> whole(any, Task.class));
   }
 
   /** Empty if the row is unreadable, which is logged once. */
