@@ -12,9 +12,8 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Deletes the output of the tasks that managers no longer describe. Managers forget the oldest ends
- * first, so it asks about a stopped task once, and again only when its turn has come. For one
- * thread.
+ * Deletes the output of the tasks that managers no longer describe. The oldest ends expire first,
+ * so it asks about a stopped task once, and again only when its turn has come. For one thread.
  */
 final class OutputRetention {
   private static final int TASKS_A_CALL = 100;
@@ -44,10 +43,10 @@ final class OutputRetention {
     ends.keySet().retainAll(stored);
     List<String> stopped =
         ends.entrySet().stream()
-            .sorted(Map.Entry.comparingByValue())
+            .sorted(Map.Entry.<String, Double>comparingByValue().thenComparing(Map.Entry::getKey))
             .map(Map.Entry::getKey)
             .toList();
-    List<String> others = stored.stream().filter(task -> !ends.containsKey(task)).toList();
+    List<String> others = stored.stream().filter(task -> !ends.containsKey(task)).sorted().toList();
     try {
       for (List<String> tasks : Lists.partition(stopped, TASKS_A_CALL)) {
         if (!deleteForgotten(tasks)) {

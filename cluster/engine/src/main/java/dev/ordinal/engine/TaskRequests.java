@@ -43,6 +43,9 @@ import java.util.stream.Stream;
  * twice.
  */
 public final class TaskRequests {
+  /** A turn makes no progress if a task expires in it, or if the archive was edited by hand. */
+  private static final int SPARE_TURNS = 10;
+
   /** A request waits this long for its victims. Clients give up after a minute. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(45);
 
@@ -203,7 +206,7 @@ public final class TaskRequests {
     ClientToken token = request == null ? null : request.clientToken();
     Round round = engine.round(template.cluster());
     Map<String, NoPlace> unplaced = new LinkedHashMap<>();
-    while (true) {
+    for (int turn = 0; turn <= wanted.size() + SPARE_TURNS; turn++) {
       Set<String> present = present(wanted);
       List<NewTask> open =
           wanted.stream()
@@ -227,6 +230,9 @@ public final class TaskRequests {
       }
       round.finish().forEach(result -> note(result, open, unplaced));
     }
+    throw EcsException.client(
+        "The store has the task %s, but the archive does not show it. Use another clientToken.",
+        wanted.getFirst().id());
   }
 
   /** A task that fits nowhere takes nothing from a long queue, and need not read it. */

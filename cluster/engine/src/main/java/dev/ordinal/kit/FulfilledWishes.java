@@ -1,10 +1,12 @@
 package dev.ordinal.kit;
 
 import com.google.common.collect.Lists;
+import dev.ordinal.client.HistoryId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the wishes whose tasks all exist, so that a pass need not read these. For one thread.
@@ -22,6 +24,8 @@ final class FulfilledWishes {
   /** The one that was checked longest ago comes first. */
   private final SequencedSet<Tasks> known = new LinkedHashSet<>();
 
+  private @Nullable HistoryId history;
+
   boolean contains(Wish.Run wish) {
     return known.contains(new Tasks(wish));
   }
@@ -33,8 +37,15 @@ final class FulfilledWishes {
     known.addAll(now);
   }
 
-  /** Has the next pass check some wishes again. Repeated calls go round all of them. */
-  void doubtSome() {
+  /**
+   * Has the next pass check some wishes again. Repeated calls go round all of them. A restored
+   * store may have lost any task.
+   */
+  void doubtSome(HistoryId now) {
+    if (!now.equals(history)) {
+      history = now;
+      doubtAll();
+    }
     int tasks = 0;
     while (tasks < DOUBTED_TASKS_MAX && !known.isEmpty()) {
       tasks += known.removeFirst().count();

@@ -72,7 +72,7 @@ final class PolicyReconciler implements Reconciler {
   @Override
   public List<Name> all(Catalog seen) {
     attempts.readAll(seen);
-    fulfilled.doubtSome();
+    fulfilled.doubtSome(seen.view().history());
     return List.of(group);
   }
 

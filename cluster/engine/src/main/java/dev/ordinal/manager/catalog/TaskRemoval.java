@@ -100,9 +100,12 @@ public record TaskRemoval(DirectStore store) {
       EndedTask task = tasks.get(done++);
       Row row = stored.get(task.key());
       Row archived = stored.get(ArchiveKeys.of(task.key()));
-      if (row != null && archived != null && isSameAttempt(draft, task, row, archived)) {
+      if (row == null || !EndedTask.of(draft, row).equals(Optional.of(task))) {
+        continue;
+      }
+      if (archived != null && isSameAttempt(draft, task, row, archived)) {
         draft.writes().delete(row.key()); // An import or a revert has brought it back.
-      } else if (row != null && EndedTask.of(draft, row).equals(Optional.of(task))) {
+      } else {
         Optional<Task> whole = read(draft, task, row);
         whole.filter(Task::isPlaced).ifPresent(placed -> UsageRows.count(draft, placed, usage));
         whole.map(Task::taskDefinitionArn).ifPresent(definitions::add);

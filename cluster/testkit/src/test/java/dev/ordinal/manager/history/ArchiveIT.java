@@ -3,6 +3,7 @@ package dev.ordinal.manager.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Sets;
 import dev.ordinal.batch.JobChanges;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Queue;
@@ -51,6 +52,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -378,5 +380,27 @@ class ArchiveIT {
     assertThat(usage().attempts()).isEqualTo(2);
     assertThat(UsageReport.of(UsageRows.read(cluster.catalog(), CLUSTER, now(), 7)).days())
         .allMatch(day -> day.waitSeconds() < 120);
+  }
+
+  @Test
+  void aSearchOfTheArchiveLeavesFewTasksInMemory() {
+    cluster.jobs().submit("sweep", JobSpec.of("short", 1_500));
+    finish("sweep");
+    archiveAll();
+    Set<Task> parsed = Sets.newIdentityHashSet();
+    parsed.addAll(cluster.tasks());
+    assertThat(cluster.tasks().stream().filter(parsed::contains).count())
+        .isLessThanOrEqualTo(1_024);
+  }
+
+  @Test
+  void aRepeatedTokenGetsAnAnswerIfTheCounterOfTheArchiveIsDeleted() {
+    Map<String, ?> request = Map.of("taskDefinition", "short", "clientToken", "once");
+    cluster.call("RunTask", request);
+    cluster.advance(Duration.ofSeconds(10));
+    archiveAll();
+    cluster.store().update(draft -> draft.writes().delete(ArchiveKeys.BYTES));
+    assertThatThrownBy(() -> cluster.call("RunTask", request))
+        .hasMessageContaining("another clientToken");
   }
 }

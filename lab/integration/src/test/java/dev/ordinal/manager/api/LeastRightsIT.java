@@ -357,8 +357,10 @@ class LeastRightsIT {
                 "RegisterContainerInstance",
                 "{'cluster': 'prod', 'attributes': [%s], %s}".formatted(driver, ROOM)));
     connect("wide", logging);
-    String start = "{'cluster': 'prod', 'taskDefinition': 'prod:1', 'containerInstances': ['%s']}";
-    assertThat(ok("wide", "StartTask", start.formatted(logging)).path("failures")).isEmpty();
+    String start =
+        "{'cluster': 'prod', 'taskDefinition': 'prod:1', 'containerInstances': ['%s']}"
+            .formatted(logging);
+    assertThat(ok("wide", "StartTask", start).path("failures")).isEmpty();
     assertThat(post("viewer", "/", streams, group).toString()).contains("logStreamName");
     assertThat(post("staging", "/", streams, group).toString()).contains("does not exist");
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.console.view;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.HealthStatus;
@@ -32,8 +33,7 @@ public record TaskDetail(
       List<String> ports) {}
 
   public static Optional<TaskDetail> of(Catalog catalog, String cluster, String id) {
-    return catalog
-        .task(cluster, id)
+    return UnplacedRows.anyTask(catalog, cluster, id)
         .map(Versioned::value)
         .map(task ->
             new TaskDetail(

@@ -15,7 +15,7 @@ const STATES = ['RUNNING', 'PENDING', 'STOPPING', 'STOPPED', 'FAILED'];
 export const taskLink = ({ id }) => a({ class: 'mono', href: link('/task', { id }) }, shortId(id));
 
 export const instanceLink = (task) =>
-  a({ class: 'mono', href: link('/cluster', { instance: task.instance }) }, shortId(task.instanceName));
+  task.instance ? a({ class: 'mono', href: link('/cluster', { instance: task.instance }) }, shortId(task.instanceName)) : NONE;
 
 /** A group, linked to its service or job if it has one. */
 export function groupLink(group) {
