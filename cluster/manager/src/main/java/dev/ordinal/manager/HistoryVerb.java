@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.history.ArchiveLimit;
+import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.Within;
@@ -51,6 +52,7 @@ final class HistoryVerb extends ClusterVerb {
             Math.ceilDiv(Archive.size(seen, ArchiveKeys.BYTES), 1 << 20),
             effective >> 20,
             effective < limit.bytes() ? ", lowered by the store's quota" : "");
+    EarlyDeletion.warning(seen).ifPresent(err()::println);
     return 0;
   }
 

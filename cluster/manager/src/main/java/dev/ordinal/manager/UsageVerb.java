@@ -4,9 +4,9 @@ import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.manager.usage.UsageLedger;
 import dev.ordinal.manager.usage.UsageReport;
-import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.Verb;
-import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +17,8 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = "Shows the CPU, memory and GPU hours, the waits and the lost work of each share.")
 final class UsageVerb extends Verb {
+  private static final Pattern DAYS = Pattern.compile("(\\d{1,9})[dD]?");
+
   enum Grouping {
     SHARE,
     DAY
@@ -30,11 +32,10 @@ final class UsageVerb extends Verb {
 
   @Option(
       names = "--since",
-      paramLabel = "DURATION",
+      paramLabel = "DAYS",
       defaultValue = "7d",
-      converter = Durations.Converter.class,
       description = "Whole days in UTC, today included (default: ${DEFAULT-VALUE}).")
-  private Duration since = Duration.ZERO;
+  private String since = "";
 
   @Option(
       names = "--by",
@@ -52,17 +53,18 @@ final class UsageVerb extends Verb {
 
   @Override
   public Integer call() throws InterruptedException {
-    long days = since.toDays();
-    if (!since.equals(Duration.ofDays(days)) || days < 1 || days > UsageLedger.DAYS_MAX) {
+    Matcher number = DAYS.matcher(since);
+    int days = number.matches() ? Integer.parseInt(number.group(1)) : 0;
+    if (days < 1 || days > UsageLedger.DAYS_MAX) {
       throw usage(
-          "--since takes whole days from 1d to %dd, not %d hours"
-              .formatted(UsageLedger.DAYS_MAX, since.toHours()));
+          "--since takes whole days from 1d to %dd, not '%s'"
+              .formatted(UsageLedger.DAYS_MAX, since));
     }
     try (RemoteCluster cluster = manager.connect()) {
       UsageReport report =
           cluster.call(
               UsageReport.OPERATION,
-              new UsageReport.Query(cluster.name(), (int) days),
+              new UsageReport.Query(cluster.name(), days),
               UsageReport.class);
       UsageText text = new UsageText(report, by == Grouping.DAY);
       out()

@@ -34,7 +34,7 @@ public record JobChanges(Jobs jobs) {
           JobAdmission.requireUse(
               jobs.rights(), job.wish(), draft.usableDefinition(job.wish().taskDefinition()));
           Bundle.delete(draft, JobArchive.bundle(job));
-          JobRows.putAll(draft, state.slices().map(Slice::reopened).toList());
+          JobRows.putAll(draft, state.slices().map(slice -> slice.reopened(jobs.now())).toList());
           return job.wish().count()
               - (job.wish().gang() ? 0 : state.count(JobTask.State.SUCCEEDED));
         });

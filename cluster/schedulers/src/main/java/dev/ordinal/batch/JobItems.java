@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -95,13 +96,11 @@ final class JobItems {
 
   /** A later attempt waits from the end of the one before. */
   private static Moment queuedAt(Catalog seen, Slice slice, int number) {
-    int starts = slice.part(number).starts();
-    return starts == 0
-        ? slice.job().submittedAt()
+    String last = slice.part(number).task();
+    return last == null
+        ? Objects.requireNonNullElse(slice.job().retriedAt(), slice.job().submittedAt())
         : Archive.including(seen)
-            .tasks(
-                slice.job().wish().cluster(),
-                Stream.of(JobRows.taskId(slice.job(), number, starts - 1)))
+            .tasks(slice.job().wish().cluster(), Stream.of(last))
             .findAny()
             .map(task -> task.progress().stoppedAt())
             .orElseGet(seen.documents()::now);

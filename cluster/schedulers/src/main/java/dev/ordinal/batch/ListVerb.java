@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.remote.VerbContext;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,6 +35,7 @@ final class ListVerb extends JobVerb {
     } else {
       list(jobs, seen, context);
     }
+    EarlyDeletion.warning(seen).ifPresent(err()::println);
     return 0;
   }
 

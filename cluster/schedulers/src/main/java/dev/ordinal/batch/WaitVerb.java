@@ -17,6 +17,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.Durations;
 import java.time.Duration;
@@ -86,6 +87,7 @@ final class WaitVerb extends JobVerb {
     Multiset<JobState.Status> states = EnumMultiset.create(JobState.Status.class);
     Set<String> open = new HashSet<>(names);
     if (names.isEmpty()) {
+      EarlyDeletion.warning(first).ifPresent(err()::println);
       states.addAll(
           Multisets.filter(filter.count(first, readableCluster(jobs)), JobFilter.ENDED::contains));
       filter.open(first, readableCluster(jobs)).forEach(each -> open.add(each.job().name()));

@@ -178,7 +178,7 @@ class ConsoleWalkIT {
   void jobsAndSchedulersShowTheirWork() {
     browser.open("/jobs", "nightly");
     browser.type("[type=search]", "weekly");
-    browser.see("No job matches");
+    browser.see("No recent job matches");
     browser.type("[type=search]", "NIGHT");
     check("nightly", "Succeeded", "2 of 2 done");
     browser.click("nightly");

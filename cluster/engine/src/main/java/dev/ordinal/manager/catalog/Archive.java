@@ -70,6 +70,14 @@ public final class Archive {
     }
   }
 
+  /** Returns where a task is stored. {@code live} does not include the archive. */
+  @Internal
+  public static Key keyOf(Catalog live, Task task) {
+    Key key =
+        task.isPlaced() ? Keys.TASKS.key(task.clusterName(), task.id()) : UnplacedRows.key(task);
+    return live.view().get(key).isPresent() ? key : ArchiveKeys.of(key);
+  }
+
   /** Returns a counter of {@link Keys#ARCHIVE_SIZE}, or 0 if it is missing. */
   @Internal
   public static long size(Catalog seen, Key counter) {

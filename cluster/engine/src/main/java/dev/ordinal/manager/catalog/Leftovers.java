@@ -39,12 +39,17 @@ record Leftovers(Catalog seen) {
                 rows(Keys.ALONE).filter(row -> lacksTask(row, row.value().text())),
                 rows(Keys.PROTECTED).filter(row -> lacksTask(row, Keys.last(row.key()))),
                 rows(Keys.GPUS).filter(row -> Gpus.freeMilli(row) == Gpu.WHOLE), // idle counters
-                rows(Keys.ARCHIVE_SIZE, "jobs")
-                    .filter(row -> row.content() instanceof Counter jobs && jobs.value() == 0),
+                rows(Keys.ARCHIVE_SIZE).filter(Leftovers::countsNoRecords),
                 rows(Keys.TAGS).filter(this::lacksResource))
             .flatMap(Function.identity())
             .map(Row::key);
     return Streams.concat(keys, WaitRecords.orphans(seen), ArchiveAware.orphans(seen)).toList();
+  }
+
+  private static boolean countsNoRecords(Row row) {
+    return !row.key().equals(ArchiveKeys.BYTES)
+        && row.content() instanceof Counter records
+        && records.value() == 0;
   }
 
   private boolean lacksTask(Row row, String task) {

@@ -167,6 +167,10 @@ public final class UnplacedRows {
     return ALL_WAITING.contains(key) || ALL_STOPPED.contains(key);
   }
 
+  static Key key(Task task) {
+    return (task.progress().isStopped() ? STOPPED : WAITING).in(task.clusterName()).key(task.id());
+  }
+
   public static Key stoppedKey(String cluster, String id) {
     return STOPPED.in(cluster).key(id);
   }

@@ -105,7 +105,9 @@ public final class ArchiveMigration {
               .flatMap(row -> EndedTask.of(first, row).flatMap(recent::offer).stream())
               .toList(),
           now.millis() - kept.toMillis());
-      boolean _ = new ArchiveTrimmer(store).shrink(bytesMax);
+      if (new ArchiveTrimmer(store).shrink(bytesMax)) {
+        EarlyDeletion.record(store, bytesMax);
+      }
       rest = new KeyRange(Key.of(rows.getLast().key().text() + "\0"), rest.end());
     }
   }

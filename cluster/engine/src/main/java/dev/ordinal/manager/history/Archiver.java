@@ -15,8 +15,6 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.workload.JobWorkloads;
 import java.time.Duration;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Moves stopped tasks to the archive, and keeps that within its bounds. Every manager runs one. */
 public final class Archiver {
@@ -26,11 +24,7 @@ public final class Archiver {
   /** Fewer tasks are not worth a transaction. */
   private static final int TASKS_MIN = 100;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
-  private static final Duration WARNING_PAUSE = Duration.ofHours(1);
-
   private final ClusterStore store;
-  private long warnedAtMillis;
 
   public Archiver(ClusterStore store) {
     this.store = store;
@@ -59,11 +53,8 @@ public final class Archiver {
     trimmer.resetIfEmpty();
     int _ =
         trimmer.expire(Bundle.Kind.JOBS, new Moment(now.millis() - JobWorkloads.KEPT.toMillis()));
-    if (trimmer.shrink(bytesMax) && now.millis() - warnedAtMillis > WARNING_PAUSE.toMillis()) {
-      warnedAtMillis = now.millis();
-      LOG.atWarn()
-          .addKeyValue("limitBytes", bytesMax)
-          .log("the archive is full, and forgets ended work early; see 'ordinal cluster history'");
+    if (trimmer.shrink(bytesMax)) {
+      EarlyDeletion.record(store, bytesMax);
     }
   }
 

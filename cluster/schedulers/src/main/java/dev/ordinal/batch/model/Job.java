@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param end null while the job waits or runs
  * @param runs stand for the slices of a large job in the archive; otherwise null
  * @param waitsFor the dependencies that have not succeeded yet. So the others may expire
+ * @param retriedAt when a user last had it run again; null: never
  */
 public record Job(
     String name,
@@ -33,7 +34,8 @@ public record Job(
     List<JobTask> parts,
     @Nullable End end,
     @Nullable List<Run> runs,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dependency> waitsFor) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dependency> waitsFor,
+    @Nullable Moment retriedAt) {
   /** Stands for so many successive tasks that are equal. */
   public record Run(JobTask each, int count) {}
 
@@ -77,7 +79,8 @@ public record Job(
         parts,
         null,
         null,
-        wish.optionsOrNone().dependencies());
+        wish.optionsOrNone().dependencies(),
+        null);
   }
 
   static JobTask newPart(JobRequest wish) {
@@ -101,11 +104,15 @@ public record Job(
   }
 
   public Job with(JobRequest other) {
-    return new Job(name, other, submittedAt, position, parts, end, runs, waitsFor);
+    return new Job(name, other, submittedAt, position, parts, end, runs, waitsFor, retriedAt);
   }
 
   public Job waitingFor(List<Dependency> open) {
-    return new Job(name, wish, submittedAt, position, parts, end, runs, open);
+    return new Job(name, wish, submittedAt, position, parts, end, runs, open, retriedAt);
+  }
+
+  Job retried(Moment now) {
+    return new Job(name, wish, submittedAt, position, parts, end, runs, waitsFor, now);
   }
 
   /** Returns the text from which the ID of a start of a task is derived. Both count from 0. */

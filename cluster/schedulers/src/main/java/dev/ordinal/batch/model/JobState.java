@@ -93,7 +93,8 @@ public final class JobState {
         job.parts(),
         job.end(),
         job.isLarge() ? runs() : null,
-        job.waitsFor());
+        job.waitsFor(),
+        job.retriedAt());
   }
 
   private List<Job.Run> runs() {

@@ -150,16 +150,17 @@ public record Slice(Job job, int index, List<JobTask> parts) {
   /**
    * Returns the slice of an ended job that runs again what has not succeeded. A gang runs whole.
    */
-  public Slice reopened() {
+  public Slice reopened(Moment now) {
     JobTask.State next = job.waitsFor().isEmpty() ? JobTask.State.WAITING : JobTask.State.HELD;
-    return with(
-        parts.stream()
-            .map(part ->
-                part.is(JobTask.State.SUCCEEDED) && !job.wish().gang()
-                    ? part
-                    : new JobTask(next, null, part.starts(), 0, 0, 0, null))
-            .toList(),
-        null);
+    return new Slice(job.retried(now), index, parts)
+        .with(
+            parts.stream()
+                .map(part ->
+                    part.is(JobTask.State.SUCCEEDED) && !job.wish().gang()
+                        ? part
+                        : new JobTask(next, null, part.starts(), 0, 0, 0, null))
+                .toList(),
+            null);
   }
 
   /** Returns the slice in which one task of an array is given up. */
@@ -184,7 +185,8 @@ public record Slice(Job job, int index, List<JobTask> parts) {
             inRow,
             end,
             end == null ? null : job.runs(),
-            job.waitsFor()),
+            job.waitsFor(),
+            job.retriedAt()),
         index,
         other);
   }

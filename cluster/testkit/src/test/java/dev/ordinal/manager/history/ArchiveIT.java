@@ -211,10 +211,14 @@ class ArchiveIT {
       archiveAll();
     }
     long bytes = Archive.size(cluster.catalog(), ArchiveKeys.BYTES);
+    assertThat(EarlyDeletion.warning(cluster.catalog())).isEmpty();
     var _ = cluster.store().change(new ArchiveLimit(bytes - 1)::writeTo);
     cluster.advance(Duration.ofSeconds(20));
     assertThat(cluster.tasks()).hasSize(10).allMatch(task -> task.group().equals("job:new"));
     assertThat(usage().attempts()).isEqualTo(20);
+    assertThat(EarlyDeletion.warning(cluster.catalog())).isPresent();
+    cluster.advance(Duration.ofHours(26));
+    assertThat(EarlyDeletion.warning(cluster.catalog())).isEmpty();
   }
 
   @Test
@@ -368,13 +372,13 @@ class ArchiveIT {
   }
 
   @Test
-  void theFirstRunOfARetriedJobIsNoWait() {
+  void aRetriedJobWaitsFromItsRetry() {
     cluster.taskBehavior(_ -> TaskBehavior.endless());
     cluster.jobs().submit("train", JobSpec.of("short", 1));
     cluster.advance(Duration.ofHours(10));
     Jobs jobs = new Jobs(cluster.store(), cluster::now);
     jobs.cancel("train");
-    cluster.advance(Duration.ofMinutes(1));
+    cluster.advance(Duration.ofHours(5));
     assertThat(new JobChanges(jobs).retry("train")).isOne();
     cluster.advance(Duration.ofMinutes(1));
     assertThat(usage().attempts()).isEqualTo(2);

@@ -12,6 +12,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.console.view.ArchiveViews;
+import dev.ordinal.console.view.TaskDetail;
 import dev.ordinal.manager.ClusterMain;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.Archive;
@@ -68,12 +69,18 @@ class ArchiveMigrationIT {
         assertThat(store.current().tasks("default").count()).isEqualTo(1_000);
         assertThat(new ArchiveViews(store.latest(), "default").tasks("family:short", 500).items())
             .hasSize(25);
+        assertThat(TaskDetail.of(store.latest(), "default", id(0)).orElseThrow().key())
+            .isEqualTo("ecs/~archive/tasks/default/" + id(0));
         String manager = "--manager=http://127.0.0.1:" + second.port();
         assertThat(cluster("usage", "--format=csv", manager)).contains("default,21001,");
+        assertThat(cluster("usage", "--since=2", "--format=csv", manager))
+            .contains("default,21001,");
+        assertThat(cluster("usage", "--since=36h", manager)).contains("1d to 400d, not '36h'");
         assertThat(cluster("why", id(0), manager)).contains("stopped");
         String addresses = "--addresses=" + String.join(",", first.storeAddresses());
         assertThat(cluster("history", "--mib=5", addresses)).contains("20,001", "limit   5 MiB");
         await().until(() -> Archive.size(store.latest(), ArchiveKeys.BYTES) <= 5 << 20);
+        await().until(() -> cluster("history", addresses).contains("The archive was full"));
         assertThat(cluster("usage", "--format=json", "--by=day", manager)).contains("21001");
       }
     }
@@ -118,7 +125,11 @@ class ArchiveMigrationIT {
 
   private static String cluster(String... words) {
     StringWriter out = new StringWriter();
-    int _ = ClusterMain.line().setOut(new PrintWriter(out, true)).execute(words);
+    int _ =
+        ClusterMain.line()
+            .setOut(new PrintWriter(out, true))
+            .setErr(new PrintWriter(out, true))
+            .execute(words);
     return out.toString();
   }
 

@@ -76,7 +76,7 @@ record WorkPages(Sources sources) {
   TaskDetail task(PageRequest request) {
     String cluster = request.readableCluster();
     String id = request.required("id");
-    return TaskDetail.of(Archive.including(scene(request).catalog()), cluster, id)
+    return TaskDetail.of(scene(request).catalog(), cluster, id)
         .orElseThrow(() -> Denied.missing("task", id));
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.console.view;
 
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record TaskDetail(
     TaskLine task,
     String arn,
+    String key,
     @Nullable String startedBy,
     @Nullable String cpu,
     @Nullable String memory,
@@ -32,13 +34,15 @@ public record TaskDetail(
       @Nullable String reason,
       List<String> ports) {}
 
-  public static Optional<TaskDetail> of(Catalog catalog, String cluster, String id) {
+  public static Optional<TaskDetail> of(Catalog live, String cluster, String id) {
+    Catalog catalog = Archive.including(live);
     return UnplacedRows.anyTask(catalog, cluster, id)
         .map(Versioned::value)
         .map(task ->
             new TaskDetail(
                 TaskLine.of(task, catalog),
                 task.taskArn(),
+                Archive.keyOf(live, task).text(),
                 task.startedBy(),
                 task.cpu(),
                 task.memory(),

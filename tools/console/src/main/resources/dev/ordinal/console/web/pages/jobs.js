@@ -33,7 +33,7 @@ export function JobsPage({ cluster, params, pulse }) {
   const { at, text, offset } = params;
   const view = useView('jobs', { cluster, at, text, offset });
   const none = text
-    ? h(Empty, { title: 'No job matches' }, 'Clear the search.')
+    ? h(Empty, { title: 'No recent job matches' }, 'Archived jobs appear below if their names begin like this.')
     : h(Empty, { title: at ? 'No jobs at this moment' : 'No jobs' }, 'Submit one with `./ordinal batch submit`.');
   return [
     h(Heading, { title: 'Jobs', about: `Work that runs to its end in the cluster “${cluster}”.` }, search('text', 'Search jobs', params)),

@@ -55,7 +55,7 @@ const amounts = (used, reserved, unit) =>
   [used !== undefined && `${used} ${unit} used`, reserved && `${reserved} ${unit} reserved`].filter(Boolean).join(', ') || null;
 
 export const TasksPage = ({ cluster, params, pulse }) => [
-  h(Heading, { title: 'Tasks', about: `All tasks of the cluster “${cluster}”, the newest first.` }),
+  h(Heading, { title: 'Tasks', about: `The tasks of the cluster “${cluster}”, the newest first. Archived ones follow below.` }),
   h(TimeBar, { params, pulse }),
   !params.at && h(Diagnosis, { cluster, name: 'scheduler:run-task' }),
   h(TaskList, { cluster, params }),
@@ -72,7 +72,7 @@ export function TaskPage(page) {
       (state === 'RUNNING' || state === 'PENDING')
         && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ task, startedBy, cpu, memory, gpus, containers }) => [
+    loaded(view, ({ task, key, startedBy, cpu, memory, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([
         ['Definition', task.definition],
@@ -87,7 +87,7 @@ export function TaskPage(page) {
         ['Started', task.startedAt && time(task.startedAt)],
         ['Stopped', task.stoppedAt && time(task.stoppedAt)],
         ['Stop reason', task.reason],
-        ['Record and history', keyLink(`ecs/tasks/${cluster}/${id}`, id)],
+        ['Record and history', keyLink(key, id)],
       ])),
       card({ title: 'Containers', flush: true }, table('Containers', CONTAINERS, containers)),
       !at && h(Logs, { cluster, name: `task:${id}` }),

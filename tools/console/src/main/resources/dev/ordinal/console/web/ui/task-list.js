@@ -49,8 +49,8 @@ export function TaskList({ cluster, params, group }) {
     search('text', 'Search by ID, group or definition', params),
   ];
   const none = text || state
-    ? h(Empty, { title: 'No task matches' }, 'Clear the search, or choose another state.')
-    : h(Empty, { title: 'No tasks' }, group ? 'None has been started.' : 'Start one with `aws ecs run-task`.');
+    ? h(Empty, { title: 'No recent task matches' }, 'Clear the search, or choose another state.')
+    : h(Empty, { title: 'No recent tasks' }, group ? 'None has started, or all are archived or expired.' : 'Start one with `aws ecs run-task`.');
   const recent = card({ title: group && 'Tasks', tools, flush: true }, loaded(view, ({ tasks }) =>
     (tasks.total ? [table('Tasks', columns(group, tasks.items), tasks.items, (task) => task.id), pager(tasks)] : none)));
   return [recent, h(Archived, {

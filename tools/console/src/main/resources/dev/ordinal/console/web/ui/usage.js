@@ -12,7 +12,7 @@ const { div, span } = tags;
 const DAY_MILLIS = 86_400_000;
 const SPANS = [[7, 'Week'], [30, 'Month'], [365, 'Year']];
 const RESOURCES = [['cpu', 'CPU'], ['memory', 'Memory'], ['gpu', 'GPU']];
-const UNITS = { cpu: 'Core hours', memory: 'GiB hours', gpu: 'GPU hours' };
+const UNITS = { cpu: 'CPU hours', memory: 'GiB hours', gpu: 'GPU hours' };
 
 /** All shares have the same scale, so that their columns compare. */
 function plotter(report, days, resource) {
