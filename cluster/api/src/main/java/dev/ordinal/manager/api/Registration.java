@@ -106,6 +106,9 @@ record Registration(ApiContext site) {
     String id =
         changeKeepingRoom(keepsRoom ->
             site.change(draft -> {
+              if (isDeregistered(draft, cluster, newId)) {
+                return newId; // This is a late copy of the request that has created it.
+              }
               String stored = store(draft, asked, newId, fresh);
               if (keepsRoom && draft.registered(cluster, stored).isEmpty()) {
                 new ReplacementReservations(seen, draft).onNewInstance(cluster, stored, fresh);
@@ -125,8 +128,11 @@ record Registration(ApiContext site) {
     }
     String cluster = Cluster.nameIn(asked.cluster());
     String id = TaskTemplate.id("instance/%s/%s".formatted(cluster, asked.clientToken()), 0);
-    boolean isSpent = seen.instance(cluster, id).filter(each -> !each.isRegistered()).isPresent();
-    return isSpent ? request.newId(0) : id;
+    return isDeregistered(seen, cluster, id) ? request.newId(0) : id;
+  }
+
+  private static boolean isDeregistered(Catalog seen, String cluster, String id) {
+    return seen.instance(cluster, id).filter(each -> !each.isRegistered()).isPresent();
   }
 
   /** Room for daemons takes a lease. An instance must register even if the store has none left. */
