@@ -776,7 +776,8 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial</arg>
+              <!-- No `path`: the manifests of libraries, such as cron-utils, name jars that Maven keeps elsewhere. -->
+              <arg>-Xlint:all,-processing,-serial,-path</arg>
               <arg>-Werror</arg>
               <!-- For a javac in a process of its own, as under a Maven on an older JDK: it ends before a better compiler pays. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
