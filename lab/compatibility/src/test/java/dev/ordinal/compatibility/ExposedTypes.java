@@ -2,7 +2,6 @@ package dev.ordinal.compatibility;
 
 import com.google.common.reflect.ClassPath;
 import dev.ordinal.common.Internal;
-import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
@@ -13,10 +12,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -45,12 +41,7 @@ final class ExposedTypes {
 
   /** Their binary names. */
   static Set<String> of(Release release) throws IOException {
-    List<URL> path = new ArrayList<>();
-    for (String entry : release.classPath().split(File.pathSeparator, -1)) {
-      path.add(Path.of(entry).toUri().toURL());
-    }
-    try (URLClassLoader loader =
-        new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+    try (URLClassLoader loader = release.classLoader()) {
       return of(documented(loader));
     }
   }
