@@ -7,6 +7,8 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Internal;
+import dev.ordinal.scheduler.chain.Rules;
+import dev.ordinal.scheduler.chain.Strategy;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;
@@ -19,11 +21,15 @@ import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.chrono.IsoEra;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -67,6 +73,41 @@ class ApiTest {
     assertThat(broken)
         .as(() -> new StdoutOutputGenerator(shown, new ArrayList<>(broken)).generate())
         .isEmpty();
+  }
+
+  static List<Release> releasesThatPromisePatterns() {
+    return Release.since("2788363f");
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesThatPromisePatterns")
+  void recordPatternsAndSwitchesStillCompile(Release release) throws Exception {
+    assertThat(changedShapes(release))
+        .as("promised types have other components or cases: add a new type or method instead")
+        .isEmpty();
+  }
+
+  @Test
+  void anotherComponentSubtypeOrConstantIsNoticed() throws Exception {
+    assertThat(changedShapes(Release.named("baeb13f2")))
+        .containsKeys(Rules.class.getName(), Strategy.class.getName())
+        .doesNotContainKey(Key.class.getName());
+    assertThat(PatternShape.of(IsoEra.class).cases()).containsExactly("BCE", "CE");
+  }
+
+  /** Describes each change since {@code release}, by the name of its type. */
+  private static Map<String, String> changedShapes(Release release) throws Exception {
+    Map<String, String> changes = new TreeMap<>();
+    try (URLClassLoader released = release.classLoader()) {
+      for (String name : ExposedTypes.of(release)) {
+        PatternShape before = PatternShape.of(released.loadClass(name));
+        PatternShape now = PatternShape.of(ApiTest.class.getClassLoader().loadClass(name));
+        if (!before.equals(now)) {
+          changes.put(name, "was %s, is %s".formatted(before, now));
+        }
+      }
+    }
+    return changes;
   }
 
   @Test

@@ -1,0 +1,31 @@
+package dev.ordinal.compatibility;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What record patterns and exhaustive switches rely on. A change of it breaks programs, although
+ * Java counts it as binary compatible.
+ *
+ * @param components of a record, in their order
+ * @param cases the subtypes of a sealed type or the constants of an enum, sorted
+ */
+record PatternShape(List<String> components, List<String> cases) {
+  static PatternShape of(Class<?> type) {
+    return new PatternShape(components(type).toList(), cases(type).sorted().toList());
+  }
+
+  private static Stream<String> components(Class<?> type) {
+    return Stream.ofNullable(type.getRecordComponents())
+        .flatMap(Stream::of)
+        .map(component -> component.getGenericType().getTypeName() + " " + component.getName());
+  }
+
+  private static Stream<String> cases(Class<?> type) {
+    if (type.isEnum()) {
+      return Stream.of(type.getFields()).filter(Field::isEnumConstant).map(Field::getName);
+    }
+    return Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Stream::of).map(Class::getName);
+  }
+}
