@@ -29,7 +29,7 @@ final class ScheduleVerb extends JobVerb {
   @Option(
       names = "--missed",
       paramLabel = "latest|all|skip",
-      description = "Which times run that have passed without a run. Default: latest.")
+      description = "Which missed runs start late: the latest, all or none. Default: latest.")
   private Schedule.Missed missed = Schedule.Missed.LATEST;
 
   @Option(
