@@ -32,7 +32,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
 
   private final CoalescedRequest<OrderId> current;
   private final Runnable onClose;
-  private volatile MirrorView published = MirrorView.EMPTY;
+  private volatile MirrorView published;
   private volatile boolean prefersLeader;
 
   /**
@@ -48,6 +48,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
     this.promises = new Promises(loop.host(), this::checkMayWait, "the mirror is closed");
     this.firstLoad = promises.make();
     this.state = state;
+    this.published = state.view();
     this.feed = new Feed(loop, replicas, "ordinal-mirror", this);
     this.current = current;
     this.onClose = () -> onClose.accept(this);

@@ -65,7 +65,11 @@ public interface Mirror extends AutoCloseable {
   @Override
   void close();
 
-  /** The rows of a mirror at one order ID: immutable, sorted and thread-safe. */
+  /**
+   * The rows of a mirror at one order ID: immutable, sorted and thread-safe. A view never asks the
+   * store, so it has no rows outside the mirror's prefixes. The first read that lies wholly outside
+   * them logs a warning.
+   */
   interface View extends ReadView {
     int size();
   }

@@ -21,20 +21,16 @@ final class MirrorState {
    * its key's previous version. If the mirror has another one, it missed a change and reloads.
    */
 
-  private final List<Key> prefixes;
-
-  /** Older replicas send these keys too, so they are also dropped here. */
-  private final @Nullable Key excluded;
-
+  private final MirrorScope scope;
   private final Duration delay;
-  private MirrorView view = MirrorView.EMPTY;
+  private MirrorView view;
   private boolean loaded;
   private @Nullable Loading loading;
 
-  MirrorState(List<Key> prefixes, @Nullable Key excluded, Duration delay) {
-    this.excluded = excluded;
+  MirrorState(MirrorScope scope, Duration delay) {
+    this.scope = scope;
     this.delay = delay;
-    this.prefixes = List.copyOf(prefixes);
+    this.view = MirrorView.empty(scope);
   }
 
   /** Rows that arrive before the state is complete. */
@@ -53,8 +49,9 @@ final class MirrorState {
     loading = null;
     SubscribeRequest.Builder request =
         SubscribeRequest.newBuilder()
-            .addAllPrefixes(RowCodec.bytes(prefixes))
+            .addAllPrefixes(RowCodec.bytes(scope.prefixes()))
             .setBatchMillis((int) delay.toMillis());
+    Key excluded = scope.excluded();
     if (excluded != null) {
       request.setExcludedPrefix(excluded.bytes());
     }
@@ -117,7 +114,7 @@ final class MirrorState {
     }
     loading = null;
     loaded = true;
-    view = new MirrorView(history, order, rows);
+    view = new MirrorView(scope, history, order, rows);
     return List.of(new MirrorEvent.Loaded(view));
   }
 
@@ -132,10 +129,10 @@ final class MirrorState {
             "record %s came after order ID %s".formatted(order, next.order()));
       }
       List<Change> changes = RowCodec.changes(record);
-      if (excluded != null) {
+      if (scope.excluded() != null) {
         changes = changes.stream().filter(change -> isWanted(change.key())).toList();
       }
-      next = new MirrorView(next.history(), order, changed(next.rows(), order, changes));
+      next = new MirrorView(scope, next.history(), order, changed(next.rows(), order, changes));
       events.add(new MirrorEvent.Changed(next, RowCodec.labels(record), changes));
     }
     view = next;
@@ -169,12 +166,13 @@ final class MirrorState {
       throw new StreamGapException(
           "a progress mark at %s came after order ID %s".formatted(order, view.order()));
     }
-    view = new MirrorView(view.history(), order, view.rows());
+    view = new MirrorView(scope, view.history(), order, view.rows());
     return List.of();
   }
 
+  /** Older replicas send the excluded keys too. */
   private boolean isWanted(Key key) {
-    return excluded == null || !key.startsWith(excluded);
+    return !scope.excludes(key);
   }
 
   private void checkLoaded(String what) throws StreamGapException {

@@ -8,17 +8,26 @@ import org.pcollections.TreePMap;
  * The rows of a mirror at one order ID, in a persistent tree that shares structure with later
  * views. So a view is free to take, and a slow reader never delays the feed.
  */
-record MirrorView(HistoryId history, OrderId order, TreePMap<Key, Row> rows)
+record MirrorView(MirrorScope scope, HistoryId history, OrderId order, TreePMap<Key, Row> rows)
     implements Mirror.View {
-  static final MirrorView EMPTY = new MirrorView(HistoryId.ANY, OrderId.NONE, TreePMap.empty());
+
+  /** The view before the first load. */
+  static MirrorView empty(MirrorScope scope) {
+    return new MirrorView(scope, HistoryId.ANY, OrderId.NONE, TreePMap.empty());
+  }
 
   @Override
   public Optional<Row> get(Key key) {
-    return Optional.ofNullable(rows.get(key));
+    Row row = rows.get(key);
+    if (row == null) {
+      scope.warnIfOutside(key);
+    }
+    return Optional.ofNullable(row);
   }
 
   @Override
   public Stream<Row> scan(KeyRange range) {
+    scope.warnIfOutside(range);
     TreePMap<Key, Row> from = rows.tailMap(range.start());
     Key end = range.end();
     return (end == null ? from : from.headMap(end)).values().stream();
@@ -27,6 +36,20 @@ record MirrorView(HistoryId history, OrderId order, TreePMap<Key, Row> rows)
   @Override
   public int size() {
     return rows.size();
+  }
+
+  /** Views of different mirrors are equal if they show the same state. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof MirrorView view
+        && history.equals(view.history)
+        && order.equals(view.order)
+        && rows.equals(view.rows);
+  }
+
+  @Override
+  public int hashCode() {
+    return order.hashCode();
   }
 
   @Override

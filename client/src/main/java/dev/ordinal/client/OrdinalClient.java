@@ -117,8 +117,8 @@ public interface OrdinalClient extends AutoCloseable {
   }
 
   /**
-   * As {@link #transact(Function)}, but reads from {@code mirror} instead of the store. The body
-   * must read only under the mirror's prefixes.
+   * As {@link #transact(Function)}, but reads from {@code mirror} what that holds. It reads all
+   * other keys and ranges from the store, at the order ID of the mirror's view.
    *
    * <p>The first attempt uses the mirror's present view, which is safe because the store validates
    * the reads. If that attempt throws, writes nothing or conflicts, the body runs again on a

@@ -158,7 +158,9 @@ final class StoreClient implements OrdinalClient {
           @Override
           public Optional<ReadView> cached() {
             Mirror.View view = mirror.view();
-            return view.order().equals(OrderId.NONE) ? Optional.empty() : Optional.of(view);
+            return view.order().equals(OrderId.NONE)
+                ? Optional.empty()
+                : Optional.of(ReadThroughView.of(view, calls));
           }
         },
         body);
@@ -183,7 +185,7 @@ final class StoreClient implements OrdinalClient {
     return calls.await(() ->
         mirror
             .awaitCurrent()
-            .thenApply(ReadView.class::cast)
+            .thenApply(view -> ReadThroughView.of(view, calls))
             .completeOnTimeout(asked, timeout, TimeUnit.NANOSECONDS));
   }
 
@@ -200,15 +202,16 @@ final class StoreClient implements OrdinalClient {
 
   @Override
   public Mirror mirror(List<Key> prefixes) {
-    return mirror(new MirrorState(prefixes, null, settings.wire().mirrorDelay()));
+    return mirror(new MirrorScope(prefixes, null));
   }
 
   @Override
   public Mirror mirrorExcept(Key prefix, Key excluded) {
-    return mirror(new MirrorState(List.of(prefix), excluded, settings.wire().mirrorDelay()));
+    return mirror(new MirrorScope(List.of(prefix), excluded));
   }
 
-  private Mirror mirror(MirrorState state) {
+  private Mirror mirror(MirrorScope scope) {
+    MirrorState state = new MirrorState(scope, settings.wire().mirrorDelay());
     LocalMirror mirror = new LocalMirror(loop, replicas, state, current, followers::remove);
     follow(mirror);
     return mirror;

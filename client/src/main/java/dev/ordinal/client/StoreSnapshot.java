@@ -68,18 +68,26 @@ final class StoreSnapshot implements Snapshot {
 
   /** A snapshot at the order ID of {@code reply}, which has the rows of {@code keys}. */
   StoreSnapshot(Calls calls, ReadReply reply, Collection<Key> keys) {
-    Pin at = Pin.of(reply);
+    this(calls, Pin.of(reply));
+    keys.forEach(key -> known.put(key, Optional.empty()));
+    reply.getRowsList().stream()
+        .map(RowCodec::row)
+        .forEach(row -> known.put(row.key(), Optional.of(row)));
+  }
+
+  private StoreSnapshot(Calls calls, Pin at) {
     this.calls = calls;
     this.consistency = Consistency.at(at.order());
     this.route = Calls.Route.LEADER;
     this.turns = any -> null;
     this.shared = null;
     this.known = new HashMap<>();
-    keys.forEach(key -> known.put(key, Optional.empty()));
-    reply.getRowsList().stream()
-        .map(RowCodec::row)
-        .forEach(row -> known.put(row.key(), Optional.of(row)));
     this.pin.set(CompletableFuture.completedFuture(at));
+  }
+
+  /** A snapshot at the history and order ID of {@code view}. */
+  static StoreSnapshot asOf(Calls calls, ReadView view) {
+    return new StoreSnapshot(calls, new Pin(view.history(), view.order()));
   }
 
   /** A snapshot for a read-modify-write transaction. It requests turns for hot keys. */

@@ -279,7 +279,8 @@ class MirrorTest {
   @Test
   void excludedKeysAreDroppedIfAnOlderReplicaSendsThem() throws StreamGapException {
     MirrorState state =
-        new MirrorState(List.of(Key.of("node/")), Key.of("node/old/"), Duration.ZERO);
+        new MirrorState(
+            new MirrorScope(List.of(Key.of("node/")), Key.of("node/old/")), Duration.ZERO);
     assertThat(state.next().getExcludedPrefix().toStringUtf8()).isEqualTo("node/old/");
     state.accept(reply().setState(StateRows.newBuilder().setOrder(10).setLast(true)).build());
     state.accept(record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)));

@@ -44,7 +44,11 @@ class TransactorTest {
   private static ReadView view(long order, String value) {
     OrderId at = OrderId.of(order);
     Row row = new Row(KEY, Value.of(value), at);
-    return new MirrorView(HistoryId.ANY, at, TreePMap.<Key, Row>empty().plus(KEY, row));
+    return new MirrorView(
+        new MirrorScope(List.of(), null),
+        HistoryId.ANY,
+        at,
+        TreePMap.<Key, Row>empty().plus(KEY, row));
   }
 
   private static String copy(TransactionView view) {

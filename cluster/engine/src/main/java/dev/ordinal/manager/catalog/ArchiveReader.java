@@ -63,7 +63,7 @@ final class ArchiveReader {
 
   /** Returns whether there is a mirror, and it lacks this key. */
   boolean isOutsideMirror(Key key) {
-    return mirror != null && mirror.view().get(key).isEmpty();
+    return mirror != null && (key.startsWith(ArchiveKeys.ROOT) || mirror.view().get(key).isEmpty());
   }
 
   boolean mayHaveRows(ReadView view) {
