@@ -38,6 +38,7 @@ final class NettyTransport implements Transport {
   private final SerialExecutor loop;
 
   NettyTransport() {
+    GrpcProviders.registerMissing();
     OneThread thread = new OneThread("ordinal-client");
     this.group = new MultiThreadIoEventLoopGroup(1, thread, NioIoHandler.newFactory());
     this.loop = new OnThread(thread, group.next(), this::shutDownLoop);

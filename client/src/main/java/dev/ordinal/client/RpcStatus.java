@@ -214,6 +214,8 @@ final class RpcStatus {
     // Subclasses have other causes, such as a timeout or a proxy.
     if (cause != null && Throwables.getRootCause(cause).getClass() == ConnectException.class) {
       text += ": Connection refused"; // The system translates its own message.
+    } else if (cause != null && description == null && status.getCode() == Status.Code.UNKNOWN) {
+      text += ": " + cause;
     } else if (cause != null && cause.getMessage() != null && !text.contains(cause.getMessage())) {
       text += ": " + cause.getMessage();
     }

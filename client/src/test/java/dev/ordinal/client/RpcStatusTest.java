@@ -176,4 +176,11 @@ class RpcStatusTest {
     Status denied = Status.UNAVAILABLE.withCause(new ConnectException("the proxy says 407") {});
     assertThat(new RpcStatus(denied, null).text("a:1")).endsWith("the proxy says 407 (a:1)");
   }
+
+  @Test
+  void anUnknownFailureNamesTheClassOfItsCause() {
+    Status unknown = Status.UNKNOWN.withCause(new UnsupportedOperationException());
+    assertThat(new RpcStatus(unknown, null).text("a:1"))
+        .isEqualTo("UNKNOWN: java.lang.UnsupportedOperationException (a:1)");
+  }
 }

@@ -33,9 +33,10 @@ public final class EmbeddedStore implements AutoCloseable {
       }
       parts.register(replicas::close);
       folder = StoreFolder.open(path, count);
-      folder.members().nodes().forEach(this::startReplica);
+      // The client comes first: in a fat jar, it registers parts of gRPC that replicas need too.
       client = OrdinalClient.connect(addresses());
       parts.register(client::close);
+      folder.members().nodes().forEach(this::startReplica);
       replicas.awaitFeatures();
     } catch (RuntimeException | Error failure) {
       closeAfter(failure);

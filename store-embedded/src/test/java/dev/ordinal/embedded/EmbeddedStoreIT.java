@@ -3,13 +3,17 @@ package dev.ordinal.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Splitter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,13 +96,36 @@ class EmbeddedStoreIT {
   @Test
   void aProgramWithoutJvmFlagsIsLeftWithNoThreadAndNoFile() throws Exception {
     Path temporary = Files.createDirectory(folder.resolve("tmp"));
+    runHost(System.getProperty("java.class.path"), temporary);
+    assertThat(temporary).isEmptyDirectory();
+  }
+
+  /** In a fat jar, the service files of gRPC's other jars may replace those of its core. */
+  @Test
+  void aProgramNeedsNoServiceFilesOfGrpcCore() throws Exception {
+    String classPath = System.getProperty("java.class.path");
+    String core =
+        Splitter.on(File.pathSeparator)
+            .splitToStream(classPath)
+            .filter(jar -> jar.contains("grpc-core-"))
+            .findFirst()
+            .orElseThrow();
+    Path copy = Files.copy(Path.of(core), folder.resolve("core.jar"));
+    try (FileSystem jar = FileSystems.newFileSystem(copy)) {
+      Files.delete(jar.getPath("META-INF/services/io.grpc.NameResolverProvider"));
+      Files.delete(jar.getPath("META-INF/services/io.grpc.LoadBalancerProvider"));
+    }
+    runHost(classPath.replace(core, copy.toString()), folder);
+  }
+
+  private void runHost(String classPath, Path temporary) throws Exception {
     Path output = folder.resolve("output");
     Process program =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Djava.io.tmpdir=" + temporary,
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 Host.class.getName())
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
@@ -108,7 +135,6 @@ class EmbeddedStoreIT {
     } finally {
       program.destroyForcibly();
     }
-    assertThat(temporary).isEmptyDirectory();
   }
 
   /** Embeds a store, and fails if a thread stays. */
