@@ -22,6 +22,9 @@ final class ClientLoop {
   /** The time for a ping while the loop is busy, as in the first handshake on a slow machine. */
   private static final Duration BUSY_MAX = Duration.ofSeconds(30);
 
+  /** The time for a ping while something is closed, whether the loop is busy or not. */
+  private static final Duration CLOSING_PING_MAX = Duration.ofSeconds(4);
+
   private final Transport transport;
   private final Host host;
   private final SerialExecutor loop;
@@ -133,15 +136,29 @@ final class ClientLoop {
   }
 
   /**
+   * Waits until something is closed. The caller often holds a monitor that a callback wants, so
+   * this gives up much sooner than {@link #await}.
+   *
+   * @throws OrdinalException if the loop is blocked
+   */
+  void awaitClosed(CompletableFuture<?> closed) throws InterruptedException {
+    while (!host.await(closed, GRACE)) {
+      if (!host.await(CompletableFuture.anyOf(ping(), closed), CLOSING_PING_MAX)) {
+        throw blocked();
+      }
+    }
+  }
+
+  /**
    * Waits for work that also finishes unattended. It does not wait on the loop, and an interrupt
    * ends the wait and leaves the flag set.
    */
-  void linger(CompletableFuture<?> future, Duration limit) {
+  void linger(CompletableFuture<?> future) {
     if (inLoop()) {
       return;
     }
     try {
-      var unused = await(future, limit);
+      awaitClosed(future);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (OrdinalException e) {
@@ -150,7 +167,7 @@ final class ClientLoop {
   }
 
   /** A ping: completes when the loop runs it. */
-  CompletableFuture<Void> ping() {
+  private CompletableFuture<Void> ping() {
     CompletableFuture<Void> sign = new CompletableFuture<>();
     later(() -> sign.complete(null));
     return sign;

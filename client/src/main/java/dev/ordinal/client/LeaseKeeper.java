@@ -91,6 +91,7 @@ final class LeaseKeeper {
       return calls.await(() -> granted);
     } catch (OrdinalException e) {
       granted.cancel(false);
+      var unused = granted.thenAccept(Lease::close); // It may have come just before that.
       throw e;
     }
   }
@@ -152,7 +153,7 @@ final class LeaseKeeper {
 
   /** Revokes the lease, and waits for the answer or the timeout. */
   void close(HeldLease lease) {
-    loop.linger(revoke(lease), calls.timeout());
+    loop.linger(revoke(lease));
   }
 
   /** The future never fails: a lease that cannot be revoked expires. */

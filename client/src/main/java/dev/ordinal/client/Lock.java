@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import java.util.concurrent.CompletableFuture;
+
 /**
  * A distributed lock: a key that one client at a time owns under a lease. It comes from {@link
  * OrdinalClient#lock} or {@link OrdinalClient#campaign}, and is released when it is closed or its
@@ -20,9 +22,21 @@ public interface Lock extends AutoCloseable {
 
   Lease lease();
 
-  /** Whether the lock is not closed and its lease is held; see {@link Lease#isHeld}. */
+  /**
+   * Whether the lock is not {@linkplain #lost lost}, and its lease {@linkplain Lease#isHeld is
+   * held}.
+   */
   default boolean isHeld() {
     return lease().isHeld();
+  }
+
+  /**
+   * Completes with the reason when the lock is closed, its lease is lost, or somebody has deleted
+   * or overwritten its key. The client reads the key once a second. Dependent actions must not
+   * block.
+   */
+  default CompletableFuture<String> lost() {
+    return lease().lost();
   }
 
   /**

@@ -1,33 +1,20 @@
 package dev.ordinal.client;
 
-import com.google.protobuf.ByteString;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Implements locks and elections. */
+/** Acquires locks and wins elections. */
 final class Locks {
-  /*
-   * Each acquisition writes something unique: the value of a lock, or an extra row beside a
-   * candidate's proposal. All its later transactions are guarded by that. So they are idempotent,
-   * and never touch the key of a later owner, even one with the same proposal and lease.
-   */
-
-  /**
-   * The prefix of the rows that identify campaigns. A random part, a slash and the election's key
-   * follow. The store checks access to such a row by the election's key.
-   */
-  private static final String CAMPAIGNS = "ordinal/campaign/";
-
   static final Duration FOREVER = Duration.ofDays(36_500);
 
   /** The polling interval, in case no change is reported. */
@@ -42,6 +29,9 @@ final class Locks {
   private final ClientLoop loop;
   private final Duration commitTimeout;
   private final Set<Acquisition> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
+
+  /** The held locks by the ID of their lease, until that is lost. Guarded by itself. */
+  private final Map<Long, Set<HeldLock>> held = new HashMap<>();
 
   Locks(OrdinalClient client, ClientLoop loop, Duration commitTimeout) {
     this.client = client;
@@ -58,20 +48,12 @@ final class Locks {
 
   /** Acquires {@code key} once it is free, within {@code timeout}. */
   Acquisition lock(Key key, Lease lease, Duration timeout) {
-    Value own = Value.of(String.format(Locale.ROOT, "lease %d, lock %s", lease.id(), unique()));
-    return new Acquisition(lease, List.of(put(key, own, lease)), timeout);
+    return new Acquisition(LockRows.ofLock(key, lease, nonce()), timeout);
   }
 
   /** As {@link #lock}, with a value that need not be unique. */
   Acquisition campaign(Key key, Value proposal, Lease lease) {
-    Operation.Put mark = put(campaignKey(key), Value.of(key.bytes()), lease);
-    return new Acquisition(lease, List.of(put(key, proposal, lease), mark), FOREVER);
-  }
-
-  /** A very long key is truncated. Its start still matches the same access prefixes. */
-  private Key campaignKey(Key election) {
-    ByteString whole = ByteString.copyFromUtf8(CAMPAIGNS + unique() + "/").concat(election.bytes());
-    return Key.of(whole.substring(0, Math.min(whole.size(), Key.BYTES_MAX)).toByteArray());
+    return new Acquisition(LockRows.ofCampaign(key, proposal, lease, nonce()), FOREVER);
   }
 
   /** Waits until the key is acquired. An interrupt ends the wait and releases the key. */
@@ -85,80 +67,64 @@ final class Locks {
     try {
       return loop.await(taking, commitTimeout);
     } catch (InterruptedException e) {
-      taking.cancel(false);
+      acquisition.abandon();
       acquisition.awaitGivenBack();
       throw e;
     } catch (OrdinalException e) {
-      taking.cancel(false);
+      acquisition.abandon();
       throw e;
     }
   }
 
-  private static Operation.Put put(Key key, Value value, Lease lease) {
-    return new Operation.Put(key, value, false, Tenure.leased(lease));
+  private long nonce() {
+    return loop.host().random().nextLong();
   }
 
-  private String unique() {
-    return "%016x".formatted(loop.host().random().nextLong());
+  /** Listens to each lease only once, because a future cannot forget a dependent action. */
+  private void loseWithLease(HeldLock lock) {
+    Lease lease = lock.lease();
+    Set<HeldLock> locks;
+    boolean isFirst;
+    synchronized (held) {
+      isFirst = !held.containsKey(lease.id());
+      locks =
+          held.computeIfAbsent(
+              lease.id(), id -> Collections.synchronizedSet(new LinkedHashSet<>()));
+      locks.add(lock);
+    }
+    var unused = lock.lost().thenRun(() -> locks.remove(lock));
+    if (isFirst) {
+      var unusedLoss =
+          lease
+              .lost()
+              .thenAccept(why -> {
+                synchronized (held) {
+                  held.remove(lease.id());
+                }
+                List.copyOf(locks).forEach(each -> each.lose("its lease is lost: " + why));
+              });
+    }
   }
 
-  /** One attempt to own a key, from the first try to its release. */
-  final class Acquisition implements Lock {
-    private final Lease lease;
-    private final List<Operation.Put> rows;
+  /** The attempts of one caller to own a key. */
+  final class Acquisition {
+    private final LockRows rows;
     private final Duration timeout;
     private final long beganNanos = loop.nanoTime();
     private final CompletableFuture<Lock> taking = loop.promise();
-    private final AtomicBoolean closed = new AtomicBoolean();
     private volatile CompletableFuture<Void> asked = GIVEN_BACK;
-    private volatile OrderId token = OrderId.NONE;
 
     /** False once the store has denied a subscription. The key is then polled every second. */
     private volatile boolean maySubscribe = true;
 
-    /**
-     * Begins with {@link #start}.
-     *
-     * @param rows what it puts; the first is the key that is wanted
-     */
-    private Acquisition(Lease lease, List<Operation.Put> rows, Duration timeout) {
-      this.lease = lease;
+    /** Begins with {@link #start}. */
+    private Acquisition(LockRows rows, Duration timeout) {
       this.rows = rows;
       this.timeout = timeout;
     }
 
-    @Override
-    public Key key() {
-      return rows.get(0).key();
-    }
-
-    @Override
-    public Value value() {
-      return rows.get(0).value();
-    }
-
-    @Override
-    public OrderId token() {
-      return token;
-    }
-
-    @Override
-    public Lease lease() {
-      return lease;
-    }
-
-    @Override
-    public boolean isHeld() {
-      return !closed.get() && lease.isHeld();
-    }
-
-    @Override
-    public <B extends GroupSteps<B>> B guards(B transaction) {
-      B guarded = transaction.require(lease.guard());
-      for (Operation.Put row : rows) {
-        guarded = guarded.require(Guard.valueEquals(row.key(), row.value()));
-      }
-      return guarded;
+    private Key key() {
+      return rows.key();
     }
 
     /** Starts acquiring. Completing or cancelling the future gives up. */
@@ -173,16 +139,16 @@ final class Locks {
       if (taking.isDone()) {
         return;
       }
-      Transaction.Builder take = Transaction.blind().require(Guard.absent(key()));
-      rows.forEach(take::operation);
-      asked = client.commitAsync(take.build()).thenCompose(this::answered);
+      asked = client.commitAsync(rows.acquire()).thenCompose(this::answered);
     }
 
     /** The future completes once an acquisition that is no longer wanted is released. */
     private CompletableFuture<Void> answered(Outcome outcome) {
-      if (outcome instanceof Outcome.Committed committed && lease.isHeld()) {
-        token = committed.order();
-        return taking.complete(this) ? GIVEN_BACK : release();
+      if (outcome instanceof Outcome.Committed committed && rows.lease().isHeld()) {
+        HeldLock lock = new HeldLock(client, loop, rows, committed.order());
+        loseWithLease(lock);
+        lock.watch();
+        return taking.complete(lock) ? GIVEN_BACK : lock.release();
       }
       OrdinalException.Kind why = whyNot(outcome);
       if (why == null && outcome instanceof Outcome.Refused refused) {
@@ -198,6 +164,12 @@ final class Locks {
       taking.completeExceptionally(new OrdinalException(why, key() + " " + what));
     }
 
+    /** Gives up, also if the key was acquired just after the caller stopped waiting. */
+    private void abandon() {
+      taking.cancel(false);
+      var unused = taking.thenAccept(Lock::close);
+    }
+
     /** Waits briefly, after an interrupt, for a possible acquisition to be released. */
     void awaitGivenBack() throws InterruptedException {
       try {
@@ -211,7 +183,7 @@ final class Locks {
       if (outcome.equals(Committer.CLOSED)) {
         return OrdinalException.Kind.CLOSED;
       }
-      if (!lease.isHeld()) {
+      if (!rows.lease().isHeld()) {
         return OrdinalException.Kind.LEASE_ENDED;
       }
       if (outcome instanceof Outcome.Refused refused) {
@@ -233,34 +205,8 @@ final class Locks {
     /** Releases the key if it may have been acquired. Completes after the first attempt. */
     private CompletableFuture<Void> giveBack(Outcome outcome) {
       return outcome instanceof Outcome.Committed || outcome instanceof Outcome.Unknown
-          ? release()
+          ? new HeldLock(client, loop, rows, OrderId.NONE).release()
           : GIVEN_BACK;
-    }
-
-    /** Releases the key, and retries in the background until that succeeds or the lease ends. */
-    private CompletableFuture<Void> release() {
-      Transaction.Builder release = guards(Transaction.blind());
-      rows.forEach(row -> release.delete(row.key()));
-      return client
-          .commitAsync(release.build())
-          .thenAccept(outcome -> {
-            boolean isOpen =
-                outcome instanceof Outcome.Unknown || outcome instanceof Outcome.NotAccepted;
-            if (isOpen && lease.isHeld()) {
-              loop.after(
-                  LOOK_AGAIN,
-                  () -> {
-                    var unused = release();
-                  });
-            }
-          });
-    }
-
-    @Override
-    public void close() {
-      if (closed.compareAndSet(false, true)) {
-        loop.linger(release(), commitTimeout);
-      }
     }
 
     /** Asks again when the key has changed after {@code order}, or after a while. */

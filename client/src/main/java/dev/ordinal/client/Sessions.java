@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Sessions {
   /** How long closing the client waits for the session to close. */
-  static final Duration CLOSE_MAX = Duration.ofSeconds(1);
+  private static final Duration CLOSE_MAX = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
 

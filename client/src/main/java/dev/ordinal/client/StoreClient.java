@@ -28,9 +28,6 @@ import org.slf4j.LoggerFactory;
 final class StoreClient implements OrdinalClient {
   private static final Logger LOG = LoggerFactory.getLogger(StoreClient.class);
 
-  /** On close, a callback that blocks the event loop for longer is abandoned. */
-  private static final Duration PING_MAX = Duration.ofSeconds(2);
-
   private final ClientSettings settings;
   private final ClientLoop loop;
   private final Replicas replicas;
@@ -385,8 +382,7 @@ final class StoreClient implements OrdinalClient {
       return;
     }
     try {
-      loop.await(CompletableFuture.anyOf(loop.ping(), ended), PING_MAX);
-      loop.await(ended, settings.commitTimeout().plus(Sessions.CLOSE_MAX));
+      loop.awaitClosed(ended);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       loop.run(this::end);

@@ -291,4 +291,33 @@ class ClosingIT {
     assertThat(callback).isNotDone();
     never.complete(null);
   }
+
+  @Test
+  void aCallbackThatWantsTheClosersMonitorKeepsNoCloseWaiting() throws InterruptedException {
+    Duration endless = Duration.ofDays(1);
+    OrdinalClient used =
+        OrdinalClient.builder(List.of(store.address()))
+            .commitTimeout(endless)
+            .readTimeout(endless)
+            .build();
+    Lease lease = used.lease(endless);
+    Lock lock = used.lock(KEY, lease);
+    CountDownLatch called = new CountDownLatch(1);
+    synchronized (this) {
+      CompletableFuture<Boolean> callback =
+          store.callback(
+              used,
+              () -> {
+                called.countDown();
+                synchronized (this) {
+                  return true;
+                }
+              });
+      called.await();
+      lock.close();
+      lease.close();
+      used.close();
+      assertThat(callback).isNotDone();
+    }
+  }
 }

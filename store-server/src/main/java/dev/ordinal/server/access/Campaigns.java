@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /**
  * The winner of an election also writes the row {@code ordinal/campaign/ID/KEY}, where {@code ID}
- * is 16 random characters and {@code KEY} is the key of the election. A right on {@code KEY} holds
- * for that row too, so an election takes no right outside its own prefix.
+ * is any 16 characters and {@code KEY} is the key of the election. A right on {@code KEY} holds for
+ * that row too, so an election takes no right outside its own prefix.
  */
 final class Campaigns {
   private static final byte[] PREFIX = "ordinal/campaign/".getBytes(StandardCharsets.US_ASCII);

@@ -352,6 +352,7 @@ class OnePrefixIT {
     Transaction guarded = lock.guards(Transaction.blind()).put(KEY, VALUE).build();
     client.commit(guarded).orThrow();
     lock.close();
+    assertThat(lock.lost()).isDone();
     assertThat(client.commit(guarded)).isInstanceOf(Outcome.Refused.class);
   }
 

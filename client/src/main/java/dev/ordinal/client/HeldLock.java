@@ -1,0 +1,151 @@
+package dev.ordinal.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** A lock from its acquisition to its release. */
+final class HeldLock implements Lock {
+  /** The pause between two checks of its rows, and between two attempts to release it. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final OrdinalClient client;
+  private final ClientLoop loop;
+  private final LockRows rows;
+  private final OrderId token;
+  private final CompletableFuture<String> lost;
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  /**
+   * @param token {@link OrderId#NONE} if the outcome of the acquisition is unknown
+   */
+  HeldLock(OrdinalClient client, ClientLoop loop, LockRows rows, OrderId token) {
+    this.client = client;
+    this.loop = loop;
+    this.rows = rows;
+    this.token = token;
+    this.lost = loop.promise();
+  }
+
+  @Override
+  public Key key() {
+    return rows.key();
+  }
+
+  @Override
+  public Value value() {
+    return rows.value();
+  }
+
+  @Override
+  public OrderId token() {
+    return token;
+  }
+
+  @Override
+  public Lease lease() {
+    return rows.lease();
+  }
+
+  @Override
+  public boolean isHeld() {
+    return !lost.isDone() && lease().isHeld();
+  }
+
+  @Override
+  public CompletableFuture<String> lost() {
+    return lost.copy();
+  }
+
+  @Override
+  public <B extends GroupSteps<B>> B guards(B transaction) {
+    return rows.guards(transaction);
+  }
+
+  void lose(String why) {
+    lost.complete(why);
+  }
+
+  /**
+   * Polls its rows until it is lost. A subscription would take a thread, another right and a place
+   * at a replica, even for a lock that is held for a millisecond.
+   */
+  void watch() {
+    loop.after(PAUSE, this::check);
+  }
+
+  private void check() {
+    if (!lost.isDone()) {
+      var unused =
+          client
+              .snapshot()
+              .getAllAsync(rows.keys())
+              .thenAccept(this::loseIfChanged)
+              .whenComplete((nothing, failure) -> watch());
+    }
+  }
+
+  private void loseIfChanged(Map<Key, Row> present) {
+    List<Key> intact = rows.intact(present, token);
+    for (Key key : rows.keys()) {
+      if (!intact.contains(key)) {
+        lose(
+            "the key %s was %s"
+                .formatted(key, present.containsKey(key) ? "overwritten" : "deleted"));
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    if (closed.compareAndSet(false, true)) {
+      loop.linger(release());
+    }
+  }
+
+  /**
+   * Deletes its rows, and retries in the background until that succeeds or the lease ends. The
+   * future completes after the first attempt.
+   */
+  CompletableFuture<Void> release() {
+    lose("closed");
+    return client
+        .commitAsync(rows.release())
+        .thenCompose(outcome ->
+            outcome instanceof Outcome.Refused && lease().isHeld()
+                ? deleteIntactRows()
+                : CompletableFuture.completedFuture(isFinal(outcome)))
+        .thenAccept(done -> {
+          if (!done && lease().isHeld()) {
+            loop.after(
+                PAUSE,
+                () -> {
+                  var unused = release();
+                });
+          }
+        });
+  }
+
+  /** If somebody has changed one row, the other must not stay for as long as the lease. */
+  private CompletableFuture<Boolean> deleteIntactRows() {
+    Snapshot snapshot = client.snapshot();
+    return snapshot
+        .getAllAsync(rows.keys())
+        .thenCompose(present -> {
+          List<Key> intact = rows.intact(present, token);
+          if (intact.isEmpty()) {
+            return CompletableFuture.completedFuture(true);
+          }
+          Transaction.Builder deletion = Transaction.reading(snapshot);
+          intact.forEach(deletion::delete);
+          return client.commitAsync(deletion.build()).thenApply(HeldLock::isFinal);
+        })
+        .exceptionally(unread -> false);
+  }
+
+  private static boolean isFinal(Outcome outcome) {
+    return outcome instanceof Outcome.Committed || outcome instanceof Outcome.Invalid;
+  }
+}
