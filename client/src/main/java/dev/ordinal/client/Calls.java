@@ -103,8 +103,7 @@ final class Calls {
     try {
       return loop.await(start.get(), timeout);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new OrdinalException(OrdinalException.Kind.TIMED_OUT, "interrupted while waiting", e);
+      throw OrdinalException.interrupted(e);
     }
   }
 

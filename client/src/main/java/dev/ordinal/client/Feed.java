@@ -37,6 +37,7 @@ final class Feed {
   private final Follower follower;
   private final SerialExecutor thread;
   private final Backoff backoff;
+  private final Callbacks callbacks;
   private volatile boolean closed;
   private long movedNanos;
   private @Nullable Delivery delivery;
@@ -54,6 +55,7 @@ final class Feed {
     this.replicas = replicas;
     this.follower = follower;
     this.thread = loop.transport().newThread(name);
+    this.callbacks = new Callbacks(loop.transport());
   }
 
   /** The consumer of the messages; called on the feed's thread. */
@@ -66,7 +68,7 @@ final class Feed {
     /** The stream has a gap or cannot resume. The follower must change its request or close. */
     void onGap(OrdinalException cause);
 
-    /** The store denies the subscription. The feed keeps retrying unless it is closed. */
+    /** The subscription is denied or invalid. The feed keeps retrying unless it is closed. */
     void onRefused(OrdinalException cause);
   }
 
@@ -209,6 +211,10 @@ final class Feed {
     }
   }
 
+  Callbacks callbacks() {
+    return callbacks;
+  }
+
   boolean isClosed() {
     return closed;
   }
@@ -267,10 +273,8 @@ final class Feed {
       } catch (StreamGapException e) {
         cancel();
         gap(address, e.reason());
-      } catch (RuntimeException e) {
-        LOG.atWarn()
-            .setCause(e)
-            .log("subscription handler failed; the message will be redelivered");
+      } catch (Throwable failure) {
+        callbacks.failed(failure, "subscription handler failed; the message will be redelivered");
         cancel();
         reconnectLater(address);
       }
@@ -297,7 +301,7 @@ final class Feed {
           .addKeyValue("reason", end.text(address))
           .log("subscription was interrupted");
       Failure failure = end.failure(address);
-      if (failure.isRefusal()) {
+      if (failure.isRefusal() || failure.cause().kind() == OrdinalException.Kind.INVALID) {
         refused(address, failure.cause());
       } else if (failure.remedy() == Failure.Remedy.NONE) {
         gap(address, explained(failure.cause(), end.retained()));

@@ -1,11 +1,13 @@
 package dev.ordinal.client;
 
-import dev.ordinal.common.Host;
+import com.google.common.base.Throwables;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 
 /**
@@ -20,28 +22,35 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
 
   /**
    * Passes each record to {@code reader}, in order, and returns after the last one. The reader runs
-   * on another thread, and never after this method has returned or thrown.
+   * on another thread, and never after this method has returned or thrown. What it throws ends the
+   * call, and is thrown here; a checked exception is wrapped.
    *
    * @throws OrdinalException if the records are not retained, the caller lacks the right {@code
-   *     subscribe}, or {@code timeout} passes
+   *     subscribe}, {@code timeout} passes, the thread is interrupted, or the client is closed
    */
   public void forEach(
       OrdinalClient client, Duration timeout, BiConsumer<JournalRecord, RecordStamp> reader) {
     if (!after.isBefore(through)) {
       return;
     }
-    Reading reading = new Reading(client.host(), through, reader);
+    CompletableFuture<Boolean> done =
+        client instanceof StoreClient own
+            ? own.promiseUntilClosed()
+            : Promise.on(client.host(), () -> {});
+    Reading reading = new Reading(done, through, reader);
     // Without an end, the replica would send megabytes of later records before it is cancelled.
     Subscription subscription =
         client instanceof StoreClient own
             ? own.subscribe(new RecordTail.Span(HistoryId.ANY, after, through), prefixes, reading)
             : client.subscribe(after, prefixes, reading);
     try {
-      reading.done.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
-    } catch (CompletionException failure) {
-      if (failure.getCause() instanceof RuntimeException known) {
-        throw known;
-      }
+      done.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException failure) {
+      Throwables.throwIfUnchecked(Objects.requireNonNull(failure.getCause()));
+      throw OrdinalException.of(failure);
+    } catch (InterruptedException e) {
+      throw OrdinalException.interrupted(e);
+    } catch (TimeoutException e) {
       throw new OrdinalException(
           OrdinalException.Kind.TIMED_OUT,
           "the records after order ID %s through %s did not arrive within %d s"
@@ -57,8 +66,11 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
     private final OrderId through;
     private final BiConsumer<JournalRecord, RecordStamp> reader;
 
-    Reading(Host host, OrderId through, BiConsumer<JournalRecord, RecordStamp> reader) {
-      this.done = Promise.on(host, () -> {});
+    Reading(
+        CompletableFuture<Boolean> done,
+        OrderId through,
+        BiConsumer<JournalRecord, RecordStamp> reader) {
+      this.done = done;
       this.through = through;
       this.reader = reader;
     }
@@ -70,7 +82,7 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
           reader.accept(record, stamp);
         }
         onProgress(record.order());
-      } catch (RuntimeException failure) {
+      } catch (Throwable failure) {
         done.completeExceptionally(failure);
       }
     }

@@ -2,35 +2,36 @@ package dev.ordinal.client;
 
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A mirror fed by a {@link Feed}. All state but the published view is confined to the feed's
  * thread.
  */
 final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalMirror.class);
+  /** The pause before {@link #awaitCurrent} asks again, if the store has another history. */
+  private static final Duration RELOAD_PAUSE = Duration.ofMillis(100);
 
   private final ClientLoop loop;
   private final MirrorState state;
   private final Feed feed;
-  private final List<Consumer<MirrorEvent>> listeners = new ArrayList<>();
-  private final List<Consumer<OrdinalException>> refusalListeners = new ArrayList<>();
-  private final TreeMap<OrderId, List<CompletableFuture<View>>> waiting = new TreeMap<>();
+  private final Listeners<MirrorEvent> listeners;
+  private final Listeners<OrdinalException> refusalListeners;
+  private final TreeMap<OrderId, Set<CompletableFuture<View>>> waiting = new TreeMap<>();
   private final Promises promises;
 
   /** It has no view, which would keep the rows of that time for ever. */
   private final CompletableFuture<Boolean> firstLoad;
 
-  private final CoalescedRequest<OrderId> current;
+  private final CoalescedRequest<StoreSnapshot.Pin> current;
   private final Runnable onClose;
   private volatile MirrorView published;
   private volatile boolean prefersLeader;
@@ -42,7 +43,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
       ClientLoop loop,
       Replicas replicas,
       MirrorState state,
-      CoalescedRequest<OrderId> current,
+      CoalescedRequest<StoreSnapshot.Pin> current,
       Consumer<Mirror> onClose) {
     this.loop = loop;
     this.promises = new Promises(loop.host(), this::checkMayWait, "the mirror is closed");
@@ -50,6 +51,8 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
     this.state = state;
     this.published = state.view();
     this.feed = new Feed(loop, replicas, "ordinal-mirror", this);
+    this.listeners = new Listeners<>(feed);
+    this.refusalListeners = new Listeners<>(feed);
     this.current = current;
     this.onClose = () -> onClose.accept(this);
   }
@@ -96,7 +99,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
           if (hasReached(order)) {
             reached.complete(published);
           } else {
-            waiting.computeIfAbsent(order, key -> new ArrayList<>()).add(reached);
+            addWaiting(order, reached);
             feed.askAgainIfRefused();
           }
           if (prefersLeader && state.isLoaded()) {
@@ -105,20 +108,59 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
         });
   }
 
+  /** A future that is cancelled or times out is removed, because its order ID may never come. */
+  private void addWaiting(OrderId order, CompletableFuture<View> reached) {
+    waiting.computeIfAbsent(order, key -> new LinkedHashSet<>()).add(reached);
+    var unused =
+        reached.whenComplete((view, failure) -> {
+          if (failure != null || !inOwnThread()) {
+            feed.run(() -> removeWaiting(order, reached));
+          }
+        });
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
+  private void removeWaiting(OrderId order, CompletableFuture<View> reached) {
+    Set<CompletableFuture<View>> futures = waiting.get(order);
+    if (futures != null && futures.remove(reached) && futures.isEmpty()) {
+      waiting.remove(order);
+    }
+  }
+
   @Override
   public CompletableFuture<View> awaitCurrent() {
-    CompletableFuture<View> reached = promises.make();
+    CompletableFuture<View> result = promises.make();
+    completeWhenCurrent(result);
+    return result;
+  }
+
+  private void completeWhenCurrent(CompletableFuture<View> result) {
     var unused =
         current
             .ask()
-            .whenComplete((order, failure) -> {
-              if (failure == null) {
-                endAt(order, reached);
-              } else {
-                reached.completeExceptionally(OrdinalException.of(failure));
+            .thenCompose(pin -> completeAt(pin, result))
+            .whenComplete((nothing, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(OrdinalException.of(failure));
               }
             });
-    return reached;
+  }
+
+  /** After a restore, a view of the former history is not current, however high its order ID. */
+  private CompletableFuture<Void> completeAt(
+      StoreSnapshot.Pin pin, CompletableFuture<View> result) {
+    CompletableFuture<View> reached = promises.make();
+    var unused = result.whenComplete((view, failure) -> reached.cancel(false));
+    CompletableFuture<Void> compared =
+        reached.thenAccept(view -> {
+          if (view.history().equals(pin.history())) {
+            result.complete(view);
+          } else {
+            loop.after(RELOAD_PAUSE, () -> completeWhenCurrent(result));
+          }
+        });
+    endAt(pin.order(), reached);
+    return compared;
   }
 
   @Override
@@ -131,31 +173,33 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   }
 
   @Override
-  public Registration listen(Consumer<MirrorEvent> listener) {
+  public Registration listen(Consumer<MirrorEvent> consumer) {
+    var listener = listeners.create(consumer);
     boolean open =
         feed.run(() -> {
-          listeners.add(listener);
+          listener.start();
           if (firstLoad.isDone()) {
-            tell(listener, new MirrorEvent.Loaded(published));
+            listener.tell(new MirrorEvent.Loaded(published));
           }
         });
     if (!open) {
       throw promises.closed();
     }
-    return () -> feed.run(() -> listeners.remove(listener));
+    return listener;
   }
 
   @Override
-  public Registration listenForRefusals(Consumer<OrdinalException> listener) {
+  public Registration listenForRefusals(Consumer<OrdinalException> consumer) {
+    var listener = refusalListeners.create(consumer);
     boolean open =
         feed.run(() -> {
-          refusalListeners.add(listener);
+          listener.start();
           feed.askAgainIfRefused();
         });
     if (!open) {
       throw promises.closed();
     }
-    return () -> feed.run(() -> refusalListeners.remove(listener));
+    return listener;
   }
 
   @Override
@@ -171,7 +215,7 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
         return;
       }
       published = (MirrorView) event.view();
-      listeners.forEach(listener -> tell(listener, event));
+      listeners.tell(event);
     }
     published = state.view();
     if (state.isLoaded()) {
@@ -180,22 +224,11 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
     }
   }
 
-  private static void tell(Consumer<MirrorEvent> listener, MirrorEvent event) {
-    try {
-      listener.accept(event);
-    } catch (RuntimeException e) {
-      LOG.atWarn()
-          .addKeyValue("order", event.view().order())
-          .setCause(e)
-          .log("a mirror's listener failed; it is called again with the next event");
-    }
-  }
-
   private void completeReached() {
-    Iterator<Map.Entry<OrderId, List<CompletableFuture<View>>>> reached =
+    Iterator<Map.Entry<OrderId, Set<CompletableFuture<View>>>> reached =
         waiting.headMap(published.order(), true).entrySet().iterator();
     while (reached.hasNext()) {
-      List<CompletableFuture<View>> futures = reached.next().getValue();
+      Set<CompletableFuture<View>> futures = reached.next().getValue();
       reached.remove();
       futures.forEach(future -> future.complete(published));
     }
@@ -209,16 +242,10 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   @Override
   public void onRefused(OrdinalException cause) {
     waiting.values().stream()
-        .flatMap(List::stream)
+        .flatMap(Set::stream)
         .forEach(future -> future.completeExceptionally(cause));
     waiting.clear();
-    for (Consumer<OrdinalException> listener : refusalListeners) {
-      try {
-        listener.accept(cause);
-      } catch (RuntimeException e) {
-        LOG.atWarn().setCause(e).log("a mirror's listener for refusals failed");
-      }
-    }
+    refusalListeners.tell(cause);
   }
 
   @Override

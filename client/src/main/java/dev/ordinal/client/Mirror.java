@@ -38,7 +38,7 @@ public interface Mirror extends AutoCloseable {
   /**
    * Calls {@code listener} for each event from now on, in order, on the mirror's thread. The first
    * is a {@link MirrorEvent.Loaded} with the current view. The mirror waits for the listener. If it
-   * throws, the exception is logged and it gets the next event.
+   * throws anything, that is logged and it gets the next event.
    *
    * @return a handle that removes the listener
    */
@@ -74,7 +74,7 @@ public interface Mirror extends AutoCloseable {
     int size();
   }
 
-  /** A listener's registration. */
+  /** A listener's registration. After it is closed, only a call in progress may continue. */
   interface Registration extends AutoCloseable {
     @Override
     void close();

@@ -99,7 +99,8 @@ public interface OrdinalClient extends AutoCloseable {
 
   /**
    * As {@link #transact(Function)}, asynchronously. The body runs on {@code executor}, where its
-   * reads may block. The future fails with what {@code transact} would throw.
+   * reads may block. The future fails with what {@code transact} would throw. Cancelling it does
+   * not stop a transaction that has begun.
    */
   default <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body, Executor executor) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call other than a commit failed; a commit always returns an {@link Outcome} instead. The call
- * had no effect or was a read, so it is safe to retry.
+ * is safe to retry: it had no effect, or it is idempotent.
  */
 public final class OrdinalException extends StoreException {
   private static final long serialVersionUID = 1L;
@@ -46,6 +46,12 @@ public final class OrdinalException extends StoreException {
             retained);
     changed.newHistory = present;
     return changed;
+  }
+
+  /** Ends a wait, and sets the thread's interrupt flag again. */
+  static OrdinalException interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new OrdinalException(Kind.TIMED_OUT, "interrupted while waiting", cause);
   }
 
   /** Unwraps the failure of one of this client's futures. */

@@ -103,7 +103,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   @Override
   public void onGap(OrdinalException cause) {
     close();
-    handler.onEnd(cause);
+    feed.callbacks().run(() -> handler.onEnd(cause), "onEnd of a subscription's handler failed");
   }
 
   @Override

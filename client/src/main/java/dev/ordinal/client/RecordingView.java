@@ -9,9 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Records the read set of a transaction body, and buffers its writes. */
+/**
+ * Records the read set of a transaction body, and buffers its writes. The body may use it from
+ * several threads, as a parallel stream does. Nothing changes after the body has ended.
+ */
 final class RecordingView implements TransactionView {
   private final ReadView source;
   private final Set<Key> keys = new LinkedHashSet<>();
@@ -19,9 +24,35 @@ final class RecordingView implements TransactionView {
   private final List<Guard> guards = new ArrayList<>();
   private final List<Operation> operations = new ArrayList<>();
   private final Map<String, String> labels = new LinkedHashMap<>();
+  private boolean ended;
 
   RecordingView(ReadView source) {
     this.source = source;
+  }
+
+  <T extends @Nullable Object> T run(Function<TransactionView, T> body) {
+    try {
+      return body.apply(this);
+    } finally {
+      synchronized (this) {
+        ended = true;
+      }
+    }
+  }
+
+  private synchronized void recordRead(Runnable addition) {
+    if (!ended) {
+      addition.run();
+    }
+  }
+
+  private synchronized void recordWrite(Object what, Runnable addition) {
+    if (ended) {
+      throw new IllegalStateException(
+          "the body of this transaction has ended, so it cannot take %s; write inside the body"
+              .formatted(what));
+    }
+    addition.run();
   }
 
   @Override
@@ -36,55 +67,55 @@ final class RecordingView implements TransactionView {
 
   @Override
   public Optional<Row> get(Key key) {
-    keys.add(key);
+    recordRead(() -> keys.add(key));
     return source.get(key);
   }
 
   @Override
   public Map<Key, Row> getAll(Collection<Key> wanted) {
-    keys.addAll(wanted);
+    recordRead(() -> keys.addAll(wanted));
     return source.getAll(wanted);
   }
 
   @Override
   public Stream<Row> scan(KeyRange range) {
-    ranges.add(range);
+    recordRead(() -> ranges.add(range));
     return source.scan(range);
   }
 
   @Override
   public void put(Key key, Value value) {
-    operations.add(Operation.put(key, value));
+    operation(Operation.put(key, value));
   }
 
   @Override
   public void delete(Key key) {
-    operations.add(Operation.delete(key));
+    operation(Operation.delete(key));
   }
 
   @Override
   public void deleteRange(KeyRange range) {
-    operations.add(Operation.deleteRange(range));
+    operation(Operation.deleteRange(range));
   }
 
   @Override
   public void add(Key key, long delta) {
-    operations.add(Operation.add(key, delta));
+    operation(Operation.add(key, delta));
   }
 
   @Override
   public void operation(Operation operation) {
-    operations.add(operation);
+    recordWrite(operation.key(), () -> operations.add(operation));
   }
 
   @Override
   public void require(Guard guard) {
-    guards.add(guard);
+    recordWrite("a guard", () -> guards.add(guard));
   }
 
   @Override
   public void label(String name, String value) {
-    labels.put(name, value);
+    recordWrite("a label", () -> labels.put(name, value));
   }
 
   /** All keys that were read or written. */

@@ -46,9 +46,9 @@ final class StoreClient implements OrdinalClient {
   private final RetryLoops loops;
 
   /** Fetches an order ID that covers every acknowledged commit. */
-  private final CoalescedRequest<OrderId> current =
+  private final CoalescedRequest<StoreSnapshot.Pin> current =
       new CoalescedRequest<>(
-          () -> snapshot(Consistency.linearizable(), Calls.Route.LEADER).orderAsync());
+          () -> snapshot(Consistency.linearizable(), Calls.Route.LEADER).pinAsync());
 
   private final AtomicBoolean closed = new AtomicBoolean();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -179,11 +179,15 @@ final class StoreClient implements OrdinalClient {
       return asked;
     }
     long timeout = settings.readTimeout().dividedBy(2).toNanos();
-    return calls.await(() ->
-        mirror
-            .awaitCurrent()
-            .thenApply(view -> ReadThroughView.of(view, calls))
-            .completeOnTimeout(asked, timeout, TimeUnit.NANOSECONDS));
+    CompletableFuture<Mirror.View> caughtUp = mirror.awaitCurrent();
+    try {
+      return calls.await(() ->
+          caughtUp
+              .thenApply(view -> ReadThroughView.of(view, calls))
+              .completeOnTimeout(asked, timeout, TimeUnit.NANOSECONDS));
+    } finally {
+      caughtUp.cancel(false);
+    }
   }
 
   @Override
@@ -229,6 +233,11 @@ final class StoreClient implements OrdinalClient {
     RecordTail tail = new RecordTail(loop, replicas, span, prefixes, handler, followers::remove);
     follow(tail);
     return tail;
+  }
+
+  /** A future that fails when the client is closed, and refuses waits on the event loop. */
+  <T> CompletableFuture<T> promiseUntilClosed() {
+    return calls.promiseUntilClosed();
   }
 
   @Override

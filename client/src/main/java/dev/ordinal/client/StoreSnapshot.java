@@ -114,7 +114,7 @@ final class StoreSnapshot implements Snapshot {
   }
 
   /** The snapshot's history and order ID, once the first read has fixed them. */
-  private record Pin(HistoryId history, OrderId order) {
+  record Pin(HistoryId history, OrderId order) {
     static Pin of(ReadReply reply) {
       return new Pin(new HistoryId(reply.getHistory()), OrderId.of(reply.getOrder()));
     }
@@ -130,11 +130,6 @@ final class StoreSnapshot implements Snapshot {
     return pinned().order();
   }
 
-  /** {@link #order()} without waiting. */
-  CompletableFuture<OrderId> orderAsync() {
-    return pinAsync().thenApply(Pin::order);
-  }
-
   /** Does not block once the pin is known, so it is then safe on the event loop. */
   private Pin pinned() {
     CompletableFuture<Pin> present = pin.get();
@@ -144,7 +139,7 @@ final class StoreSnapshot implements Snapshot {
     return calls.await(this::pinAsync);
   }
 
-  private CompletableFuture<Pin> pinAsync() {
+  CompletableFuture<Pin> pinAsync() {
     CompletableFuture<Pin> present = pin.get();
     return present == null ? getAllAsync(List.of(PROBE)).thenCompose(rows -> pinAsync()) : present;
   }
@@ -192,7 +187,8 @@ final class StoreSnapshot implements Snapshot {
   }
 
   @Override
-  public CompletableFuture<Map<Key, Row>> getAllAsync(Collection<Key> keys) {
+  public CompletableFuture<Map<Key, Row>> getAllAsync(Collection<Key> wanted) {
+    List<Key> keys = List.copyOf(wanted); // The caller may reuse its collection.
     Map<Key, Row> found = knownRows(keys);
     List<Key> unknown = keys.stream().filter(key -> !known.containsKey(key)).toList();
     return unknown.isEmpty()

@@ -26,9 +26,12 @@ public interface Subscription extends AutoCloseable {
 
     /**
      * The subscription has ended for good, for example because its next records are no longer
-     * retained, or the identity lacks the right {@code subscribe}.
+     * retained, or the identity lacks the right {@code subscribe}. Closing the subscription or its
+     * client does not call it. By default it logs a warning.
      */
-    default void onEnd(OrdinalException cause) {}
+    default void onEnd(OrdinalException cause) {
+      Callbacks.unhandledEnd(cause);
+    }
   }
 
   /** A {@link Handler} for programs that need the time or the caller of each record. */

@@ -3,7 +3,8 @@ package dev.ordinal.client;
 /**
  * The view that the body of {@link OrdinalClient#transact} works on. Reads come from one snapshot
  * and join the read set, scans as whole ranges. Writes are buffered and committed when the body
- * returns. A read does not see the body's own writes.
+ * returns. A read does not see the body's own writes. A write after the body has ended throws
+ * {@link IllegalStateException}.
  */
 public interface TransactionView extends ReadView {
   void put(Key key, Value value);

@@ -68,8 +68,11 @@ final class Transactor {
     RecordingView view = new RecordingView(source);
     T value;
     try {
-      value = body.apply(view);
-    } catch (RuntimeException perhapsOutdated) {
+      value = view.run(body);
+    } catch (Exception | AssertionError perhapsOutdated) {
+      if (perhapsOutdated instanceof InterruptedException) {
+        throw perhapsOutdated;
+      }
       return Optional.empty();
     }
     if (view.isReadOnly()) {
@@ -90,7 +93,7 @@ final class Transactor {
     for (int attempt = before + 1; ; attempt++) {
       long began = host.nanoTime();
       RecordingView view = new RecordingView(source.orElseThrow());
-      T value = body.apply(view);
+      T value = view.run(body);
       contended.leftUnchanged(view::readOnly);
       CommitAttempt done =
           view.isReadOnly()

@@ -34,4 +34,7 @@ public interface Transport {
 
   /** The client keeps this lease alive. A simulation does that for it in the time that it skips. */
   default void onKeptAlive(Lease lease) {}
+
+  /** A callback has thrown {@code error}. A simulation throws it on, to fail its test. */
+  default void onCallbackError(Error error) {}
 }

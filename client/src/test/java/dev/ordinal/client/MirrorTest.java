@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import dev.ordinal.proto.store.v1.Deleted;
 import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.Progress;
+import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.proto.store.v1.Records;
 import dev.ordinal.proto.store.v1.SnapshotRequired;
@@ -298,5 +299,32 @@ class MirrorTest {
           return first.refersTo(null);
         });
     assertThat(mirror.awaitLoaded().join().order().value()).isEqualTo(11);
+  }
+
+  @Test
+  void aViewOfAFormerHistoryIsNotCurrent() {
+    long restored = ModelJournal.HISTORY + 1;
+    store.readBy(read -> ReadReply.newBuilder().setHistory(restored).setOrder(3).build());
+    CompletableFuture<Mirror.View> current = mirror.awaitCurrent();
+    await().until(() -> current.isDone() || store.reads().size() > 1);
+    store.publish(progress(3).toBuilder().setHistory(restored).build());
+    subscribed(2);
+    store.publish(state(3, true).toBuilder().setHistory(restored).build());
+    assertThat(current.join().history()).isEqualTo(new HistoryId(restored));
+  }
+
+  @Test
+  void aWaitThatIsGivenUpTakesNoMemory() {
+    WeakReference<?> wait = cancelled(mirror.awaitOrder(OrderId.of(1_000)));
+    await()
+        .until(() -> {
+          System.gc();
+          return wait.get() == null;
+        });
+  }
+
+  private static WeakReference<?> cancelled(CompletableFuture<?> future) {
+    future.cancel(false);
+    return new WeakReference<>(future);
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.proto.store.v1.ReadRequest;
 import java.util.ArrayList;
@@ -244,5 +245,42 @@ class TransactTest {
     ReplicaStatus status = client.status(store.address());
     assertThat(status.role()).isEqualTo(ReplicaStatus.Role.LEADER);
     assertThat(status.current()).isEqualTo(OrderId.of(1));
+  }
+
+  @Test
+  void aWriteAfterTheBodyIsRefused() {
+    TransactionView escaped = client.transact(view -> view).orThrow();
+    assertThatThrownBy(() -> increment(escaped)).hasMessageContaining("has ended");
+  }
+
+  @Test
+  void aBodyMayWriteFromSeveralThreads() {
+    client
+        .transact(view -> {
+          IntStream.range(0, 4_000)
+              .parallel()
+              .forEach(i -> view.put(Key.of("k" + i), Value.of("")));
+          return true;
+        })
+        .orThrow();
+    assertThat(journal.puts()).hasSize(4_000);
+  }
+
+  @Test
+  @SuppressWarnings("FutureReturnValueIgnored") // thenCompose takes the inner future
+  void aCallerMayReuseItsKeysWhileAReadIsUnderWay() {
+    client.commit(put(TOTAL, "1")).orThrow();
+    List<Key> keys = new ArrayList<>(List.of(TOTAL));
+    var rows =
+        store
+            .callback(
+                client,
+                () -> {
+                  var read = client.snapshot().getAllAsync(keys);
+                  keys.clear();
+                  return read;
+                })
+            .thenCompose(read -> read);
+    assertThat(rows.join()).containsOnlyKeys(TOTAL);
   }
 }

@@ -53,6 +53,11 @@ record SimulatedTransport(StoreLink link, SerialQueue loop) implements Transport
   }
 
   @Override
+  public void onCallbackError(Error error) {
+    throw error;
+  }
+
+  @Override
   public void onKeptAlive(Lease lease) {
     link.keepsAlive(lease);
   }
