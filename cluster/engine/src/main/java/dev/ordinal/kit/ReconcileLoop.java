@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * scheduler's figures ({@link SchedulerFigures}), by which copies know of each other and divide the
  * work ({@link Shares}).
  *
- * <p>An exception fails one pass, and the next one tries again. An {@link Error} ends the loop: the
- * scheduler is then no longer listed, and its other copies take its work.
+ * <p>An exception, checked or not, fails one pass, and the next one tries again. An {@link Error}
+ * ends the loop: the scheduler is then no longer listed, and its other copies take its work.
  */
 public final class ReconcileLoop implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileLoop.class);
@@ -114,17 +114,31 @@ public final class ReconcileLoop implements AutoCloseable {
   private void run() {
     try {
       while (!isClosed) {
-        host.sleep(pass(changes.drain()) ? PAUSE_MIN : PAUSE_MAX);
-        long pause = Math.min(work.leftNanos(), PAUSE_MAX.minus(PAUSE_MIN).toNanos());
-        boolean _ = changes.await(Duration.ofNanos(pause));
+        pause(pass(changes.drain()) ? PAUSE_MIN : PAUSE_MAX);
       }
-    } catch (InterruptedException closed) {
-      // Nothing is left to do.
     } finally {
       if (!isClosed) {
         announcement.close();
         LOG.atError().addKeyValue("scheduler", name).log("ended unexpectedly; start it again");
       }
+    }
+  }
+
+  /** Waits for {@code least}, and then until work is due. */
+  private void pause(Duration least) {
+    if (Thread.interrupted() && !isClosed) {
+      LOG.atWarn()
+          .addKeyValue("scheduler", name)
+          .log("a pass was interrupted; only close() ends the scheduler");
+    }
+    try {
+      if (!isClosed) {
+        host.sleep(least);
+        long pause = Math.min(work.leftNanos(), PAUSE_MAX.minus(PAUSE_MIN).toNanos());
+        boolean _ = changes.await(Duration.ofNanos(pause));
+      }
+    } catch (InterruptedException perhapsClosed) {
+      // The loop checks whether it is closed.
     }
   }
 
@@ -144,7 +158,7 @@ public final class ReconcileLoop implements AutoCloseable {
       }
       work.pass(shares -> shares.next(copies, announcement.name(), host.nanoTime()));
       return true;
-    } catch (RuntimeException failure) {
+    } catch (Exception failure) {
       hasMissedChanges.set(true);
       failed("scheduler", name, failure);
       return false;
@@ -160,13 +174,13 @@ public final class ReconcileLoop implements AutoCloseable {
   public static void attempt(String what, String name, Runnable part) {
     try {
       part.run();
-    } catch (RuntimeException failure) {
+    } catch (Exception failure) {
       failed(what, name, failure);
     }
   }
 
-  static void failed(String what, String name, RuntimeException failure) {
-    if (!Thread.currentThread().isInterrupted()) { // Otherwise the loop is being closed.
+  static void failed(String what, String name, Exception failure) {
+    if (!Thread.currentThread().isInterrupted()) { // Otherwise the interrupt is the cause.
       LOG.atWarn()
           .addKeyValue(what, name)
           .setCause(failure)

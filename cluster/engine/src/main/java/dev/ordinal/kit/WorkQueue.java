@@ -156,7 +156,7 @@ final class WorkQueue {
     Revisit revisit = Revisit.SOON;
     try {
       revisit = reconciler.reconcile(latest.get(), item, shares);
-    } catch (RuntimeException failure) {
+    } catch (Exception failure) {
       ReconcileLoop.failed("item", item.cluster() + "/" + item.name(), failure);
     }
     long cost = clocks.processor().getAsLong() - used;

@@ -80,7 +80,7 @@ public final class SimulatedScheduler extends Program {
     }
   }
 
-  private void report(SimulatedProcess own, RuntimeException bug) {
+  private void report(SimulatedProcess own, Exception bug) {
     if (own.isAlive() && !mayThrow) {
       loop.fail(own.name(), bug);
     }

@@ -16,8 +16,7 @@ import java.util.function.Supplier;
  * Fails the test when a scheduler throws. Its loop would only log that, and try again. Failures of
  * the store are expected, and are left to the loop.
  */
-record WatchedReconciler(Reconciler watched, Consumer<RuntimeException> onBug)
-    implements Reconciler {
+record WatchedReconciler(Reconciler watched, Consumer<Exception> onBug) implements Reconciler {
 
   @Override
   public List<Name> all(Catalog seen) {
@@ -42,7 +41,7 @@ record WatchedReconciler(Reconciler watched, Consumer<RuntimeException> onBug)
   private <T> T watch(Supplier<T> step) {
     try {
       return step.get();
-    } catch (RuntimeException failure) {
+    } catch (Exception failure) {
       if (!isOfStore(failure)) {
         onBug.accept(failure);
       }
@@ -50,7 +49,7 @@ record WatchedReconciler(Reconciler watched, Consumer<RuntimeException> onBug)
     }
   }
 
-  private static boolean isOfStore(RuntimeException failure) {
+  private static boolean isOfStore(Exception failure) {
     return failure instanceof OrdinalException
         || (failure instanceof EcsException known && known.isOfTheService());
   }
