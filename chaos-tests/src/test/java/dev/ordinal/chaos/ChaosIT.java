@@ -9,6 +9,8 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.ProcessCluster;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.chaos.history.ClientRole;
+import dev.ordinal.chaos.history.Told;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.TlsSettings;
@@ -36,7 +38,12 @@ class ChaosIT {
 
   @Test
   void everyPromiseIsKeptWhileAFewClientsCommit(TestInfo test) throws Exception {
-    run(Seed.of(2, test), "kill-leader,cut-leader", 3, 1);
+    RunResult result = run(Seed.of(2, test), "kill-leader,cut-leader", 3, 1);
+
+    assertThat(result.checks()).allMatch(check -> check.checked() > 0);
+    assertThat(result.history().commits())
+        .filteredOn(commit -> result.history().isBy(ClientRole.PARTIAL_MIRROR, commit))
+        .anyMatch(commit -> commit.outcome() instanceof Told.Committed);
   }
 
   @Tag("long")
@@ -96,14 +103,14 @@ class ChaosIT {
     run(Seed.of(seed, test), names, 8, 6);
   }
 
-  private void run(Seed seed, String names, int clients, int seconds) throws Exception {
+  private RunResult run(Seed seed, String names, int clients, int seconds) throws Exception {
     try (ChaosCluster cluster =
         ProcessCluster.start(Servers.faultyLauncher(seed.processors()), 3, folder)) {
-      run(seed, cluster, names, clients, seconds);
+      return run(seed, cluster, names, clients, seconds);
     }
   }
 
-  private void run(Seed seed, ChaosCluster cluster, String names, int clients, int seconds)
+  private RunResult run(Seed seed, ChaosCluster cluster, String names, int clients, int seconds)
       throws Exception {
     List<Fault> faults = Stream.of(names.split(",")).map(Faults.ofProcesses()::named).toList();
     Scenario scenario = new Scenario(seed.value(), 3, clients, seconds, faults);
@@ -112,5 +119,6 @@ class ChaosIT {
     assertThat(result.history().operations())
         .as("the run begins before what it reports")
         .allMatch(operation -> operation.span().began() - result.beganNanos() >= 0);
+    return result;
   }
 }

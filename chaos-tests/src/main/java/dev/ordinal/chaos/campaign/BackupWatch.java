@@ -69,13 +69,13 @@ final class BackupWatch implements AutoCloseable {
             !thread.isAlive() || archive.head().filter(it -> it.order() >= order).isPresent());
   }
 
-  /** Takes a second base, restores the backup to its order ID, and returns what is wrong. */
-  List<String> findings() throws InterruptedException {
+  /** Takes a second base, restores the backup to its order ID, and reports the result. */
+  void check(Findings report) throws InterruptedException {
+    List<Verifier.Verified> restores = new ArrayList<>();
     try {
       long last = new BaseSaver(store, archive, _ -> {}).save(findings::add).name().order();
       awaitOrder(last);
       stop();
-      List<Verifier.Verified> restores = new ArrayList<>();
       findings.addAll(new Verifier(archive, folder, _ -> {}, restores::add).verifyAll());
       if (restores.stream()
           .noneMatch(it -> it.base() < last && it.order() == last && it.compared())) {
@@ -84,7 +84,13 @@ final class BackupWatch implements AutoCloseable {
     } catch (BackupException e) {
       findings.add(String.valueOf(e.getMessage()));
     }
-    return findings.stream().map(finding -> "backup: " + finding).toList();
+    report.restoredBackup(
+        restores.stream()
+            .filter(Verifier.Verified::compared)
+            .mapToLong(Verifier.Verified::order)
+            .max()
+            .orElse(0),
+        findings.stream().map(finding -> "backup: " + finding).toList());
   }
 
   private void stop() {

@@ -1,7 +1,10 @@
 package dev.ordinal.chaos.campaign;
 
 import dev.ordinal.chaos.fault.Fault;
+import dev.ordinal.chaos.history.Check;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** The summary of many runs, in Markdown. */
@@ -13,16 +16,16 @@ final class CampaignText {
     StringBuilder text = new StringBuilder("# Runs under faults\n\n");
     List<RunSummary> wrong = runs.stream().filter(run -> !run.isSound()).toList();
     text.append(
-        ("%d runs, %d without errors; %.1f hours."
+        ("%s; %.1f hours."
                 + " %,d transactions committed, %,d refused, %,d without an answer; %,d reads.%n")
             .formatted(
-                runs.size(),
-                runs.size() - wrong.size(),
+                Verdict.tally(runs.stream().map(RunSummary::verdict).toList()),
                 sum(runs, RunSummary::seconds) / 3600.0,
                 sum(runs, RunSummary::committed),
                 sum(runs, RunSummary::refused),
                 sum(runs, RunSummary::unknown),
                 sum(runs, RunSummary::read)));
+    text.append('\n').append(new CheckTable(totals(runs)).markdown());
     text.append("\n| fault | description | injected | runs |\n|---|---|---|---|\n");
     for (Fault fault : faults) {
       text.append(
@@ -38,6 +41,14 @@ final class CampaignText {
       run.complaints().forEach(complaint -> text.append("- ").append(complaint).append('\n'));
     }
     return text.toString();
+  }
+
+  private static List<Check> totals(List<RunSummary> runs) {
+    Map<String, Check> byGuarantee = new LinkedHashMap<>();
+    for (RunSummary run : runs) {
+      run.checks().forEach(check -> byGuarantee.merge(check.guarantee(), check, Check::plus));
+    }
+    return List.copyOf(byGuarantee.values());
   }
 
   private static long sum(List<RunSummary> runs, ToLongFunction<RunSummary> figure) {

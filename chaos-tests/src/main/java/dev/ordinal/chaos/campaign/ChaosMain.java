@@ -1,5 +1,7 @@
 package dev.ordinal.chaos.campaign;
 
+import com.google.common.base.Ascii;
+import com.google.common.collect.Iterables;
 import dev.ordinal.chaos.ageing.AgeingForm;
 import dev.ordinal.chaos.ageing.AgeingHunt;
 import dev.ordinal.chaos.ageing.AgeingRun;
@@ -7,6 +9,7 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.server.files.Folders;
 import dev.ordinal.simulation.Revision;
@@ -46,6 +49,8 @@ import picocli.CommandLine.Spec;
 public final class ChaosMain extends Verb {
   private static final int UNSOUND = 1;
   private static final int UNCLEAR = 3;
+  private static final int COMPLAINTS_SHOWN = 5;
+  private static final int COMPLAINT_CHARS_MAX = 500;
   private static final List<String> AGEING_OPTIONS =
       List.of("--age", "--seed", "--report", "--planted-bugs");
 
@@ -81,7 +86,7 @@ public final class ChaosMain extends Verb {
   @Option(
       names = "--clients",
       paramLabel = "N",
-      description = "Number of clients; default ${DEFAULT-VALUE}.")
+      description = "Number of clients, beside subscribers and mirrors; default ${DEFAULT-VALUE}.")
   private int clients = 8;
 
   @Within(min = Long.MIN_VALUE)
@@ -185,27 +190,36 @@ public final class ChaosMain extends Verb {
       return 0;
     }
     if (plantedBugs != null) {
-      return new BugHunt(testbed, first, out()).run(plantedBugs) == 0 ? 0 : UNSOUND;
+      return new BugHunt(testbed, first, out()).run(bugs(plantedBugs)) == 0 ? 0 : UNSOUND;
     }
     ReportFolder reports = new ReportFolder(report, testbed.faults().all());
-    List<RunResult> results = new ArrayList<>();
+    List<Verdict> verdicts = new ArrayList<>();
     for (int run = 0; run < runs; run++) {
       Scenario scenario = scenario(first + run, testbed, reports);
       out().printf("run %d of %d: ./ordinal chaos %s%n", run + 1, runs, scenario);
       out().printf("  %s%n", scenario.processors());
-      results.add(carryOut(scenario, testbed, reports));
+      verdicts.add(carryOut(scenario, testbed, reports));
     }
-    long sound = results.stream().filter(RunResult::isSound).count();
-    long unclear = results.stream().filter(RunResult::isUnclear).count();
-    out().printf("%d of %d runs found no error; see %s%n", sound, runs, report);
-    if (unclear > 0) {
-      String advice = "repeat them with less other load or fewer --clients";
-      out().printf("In %d the machine was overloaded: %s%n", unclear, advice);
+    out().printf("%s; see %s%n", Verdict.tally(verdicts), report);
+    if (verdicts.contains(Verdict.UNCLEAR)) {
+      out().println("Repeat an unclear run with less other load, or with fewer --clients.");
     }
-    if (sound == runs) {
-      return 0;
+    if (verdicts.contains(Verdict.FAILED)) {
+      return UNSOUND;
     }
-    return sound + unclear == runs ? UNCLEAR : UNSOUND;
+    return verdicts.contains(Verdict.UNCLEAR) ? UNCLEAR : 0;
+  }
+
+  private List<PlantedBug> bugs(String prefix) {
+    List<PlantedBug> all = PlantedBug.all();
+    List<PlantedBug> chosen =
+        all.stream().filter(bug -> bug.mutant().name().startsWith(prefix)).toList();
+    if (chosen.isEmpty()) {
+      throw usage(
+          "no planted bug starts with %s; they are %s"
+              .formatted(prefix, all.stream().map(PlantedBug::mutant).toList()));
+    }
+    return chosen;
   }
 
   /** Returns whether the run found no error, or all planted bugs. */
@@ -238,7 +252,7 @@ public final class ChaosMain extends Verb {
     if (otherImage != null) {
       throw usage("--other-image needs --image: versions are mixed in containers");
     }
-    return new Testbed.Processes(serverOptions, null, etcd);
+    return new Testbed.Processes(serverOptions, etcd);
   }
 
   private Scenario scenario(long number, Testbed testbed, ReportFolder reports) {
@@ -258,8 +272,8 @@ public final class ChaosMain extends Verb {
     return LocalDate.now(ZoneOffset.UTC).toString();
   }
 
-  /** The replicas' folder stays if the run is not sound. */
-  private RunResult carryOut(Scenario scenario, Testbed testbed, ReportFolder reports)
+  /** The replicas' folder stays unless the run passes. */
+  private Verdict carryOut(Scenario scenario, Testbed testbed, ReportFolder reports)
       throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("ordinal-chaos-");
     RunResult result;
@@ -272,15 +286,29 @@ public final class ChaosMain extends Verb {
       }
       page = reports.add(result, today(), Revision.of(Revision.checkout()), outputs);
     }
-    if (result.isSound()) {
+    out().printf("%n%s%n%n", new CheckTable(result.checks()).text());
+    if (result.verdict() == Verdict.PASSED) {
       Folders.delete(folder);
-      out().printf("  sound: %s%n", page);
+      out().printf("  passed: %s%n", page);
     } else {
-      result.wrong().forEach(complaint -> out().printf("  WRONG %s%n", complaint));
-      result.late().forEach(complaint -> out().printf("  UNCLEAR %s%n", complaint));
-      result.idle().forEach(complaint -> out().printf("  IDLE %s%n", complaint));
+      print("WRONG", result.wrong());
+      print("UNCLEAR", result.late());
+      print("IDLE", result.idle());
       out().printf("  see %s; the replicas' folders are in %s%n", page, folder);
     }
-    return result;
+    return result.verdict();
+  }
+
+  /** One bug can cause thousands of complaints. The page of the run has them all, in full. */
+  private void print(String label, List<String> complaints) {
+    for (String complaint : Iterables.limit(complaints, COMPLAINTS_SHOWN)) {
+      out()
+          .printf(
+              "  %s %s%n",
+              label, Ascii.truncate(Printable.line(complaint), COMPLAINT_CHARS_MAX, "…"));
+    }
+    if (complaints.size() > COMPLAINTS_SHOWN) {
+      out().printf("  and %,d more%n", complaints.size() - COMPLAINTS_SHOWN);
+    }
   }
 }

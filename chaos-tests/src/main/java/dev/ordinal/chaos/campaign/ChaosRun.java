@@ -7,10 +7,10 @@ import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
-import dev.ordinal.chaos.history.Anomaly;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Judges;
 import dev.ordinal.chaos.load.EtcdLoad;
+import dev.ordinal.chaos.load.FailureText;
 import dev.ordinal.chaos.load.Load;
 import dev.ordinal.chaos.load.RecordedLoad;
 import dev.ordinal.client.OrdinalClient;
@@ -50,7 +50,7 @@ public final class ChaosRun {
   private final RecordedLoad load;
   private final FaultScene scene;
   private final List<Episode> episodes = new ArrayList<>();
-  private final List<String> wrong = new ArrayList<>();
+  private final Findings findings = new Findings();
   private final List<String> late = new ArrayList<>();
   private final List<String> idle = new ArrayList<>();
   private final long beganNanos;
@@ -99,18 +99,28 @@ public final class ChaosRun {
     try {
       awaitCommits(LEAD_IN_COMMITS, "before the first fault");
       strikeAndHeal();
+      endedNanos = System.nanoTime();
       progress.accept(
           "%,d commits acknowledged; checking the history".formatted(load.acknowledged()));
       history = load.finish();
       judge(history);
     } catch (ConditionTimeoutException | IOException | OrdinalException | IllegalStateException e) {
       // What the run waits for in vain, or is refused, is what it looks for.
-      brokeOff(String.valueOf(e.getMessage()), SystemLoad.now());
+      brokeOff(FailureText.of(e), SystemLoad.now());
       history = load.unfinished();
-      Judges.judgeWithoutJournal(history).stream().map(Anomaly::toString).forEach(wrong::add);
+      findings.judged(Judges.judgeWithoutJournal(history));
     }
     long nanos = (endedNanos == 0 ? System.nanoTime() : endedNanos) - beganNanos;
-    return new RunResult(scenario, beganNanos, nanos, episodes, history, wrong, late, idle);
+    return new RunResult(
+        scenario,
+        beganNanos,
+        nanos,
+        episodes,
+        history,
+        findings.checks(history),
+        findings.violations(),
+        late,
+        idle);
   }
 
   /** Clients go on while the backup is checked, so that its last base is taken under load. */
@@ -123,7 +133,7 @@ public final class ChaosRun {
       strikeAll();
       heal();
       if (backup != null) {
-        wrong.addAll(backup.findings());
+        backup.check(findings);
       }
     }
   }
@@ -143,7 +153,7 @@ public final class ChaosRun {
       late.add(
           "the machine was overloaded (%s), so this shows nothing: %s".formatted(systemLoad, why));
     } else {
-      wrong.add(why);
+      findings.outage(why);
     }
   }
 
@@ -180,9 +190,10 @@ public final class ChaosRun {
       episodes.add(new Episode(fault.name(), harm.what(), began, System.nanoTime(), bit));
     }
     if (!bit) {
-      idle.add("%s hurt nobody: %s".formatted(fault.name(), harm.what()));
+      idle.add("%s had no effect: %s".formatted(fault.name(), harm.what()));
     }
     awaitCommits(COMMITS, "after " + harm.what());
+    findings.recoveredFromFault();
   }
 
   private void hold(Fault fault) throws InterruptedException {
@@ -202,9 +213,9 @@ public final class ChaosRun {
   }
 
   private void judge(History history) {
-    endedNanos = System.nanoTime();
-    Judges.judge(history).stream().map(Anomaly::toString).forEach(wrong::add);
-    wrong.addAll(load.disagreements(scene.cluster().addresses(), history));
+    findings.judged(Judges.judge(history));
+    List<String> replicas = scene.cluster().addresses();
+    findings.comparedReplicas(replicas.size(), load.disagreements(replicas, history));
   }
 
   private void awaitCommits(long more, String when) {

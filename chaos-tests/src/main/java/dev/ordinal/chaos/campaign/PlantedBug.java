@@ -64,7 +64,12 @@ record PlantedBug(
             SKIPPED_RECORD,
             List.of(),
             "kill-follower",
-            "kill-leader"));
+            "kill-leader"),
+        bug(
+            "M32 a key outside a mirror reads as absent",
+            List.of(Kind.WRONG_MIRROR_READ),
+            List.of(),
+            "kill-follower"));
   }
 
   private static PlantedBug bug(

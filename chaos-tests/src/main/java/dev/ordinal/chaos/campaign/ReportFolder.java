@@ -21,18 +21,24 @@ public final class ReportFolder {
 
   private final Path folder;
   private final List<Fault> faults;
-  private final List<RunSummary> runs = new ArrayList<>();
+  private final List<RunSummary> runs;
 
   /** Reads the runs so far; {@code faults}: the possible faults. */
   public ReportFolder(Path folder, List<Fault> faults) throws IOException {
     this.folder = folder;
     this.faults = List.copyOf(faults);
+    this.runs = new ArrayList<>(read(folder));
+  }
+
+  /** Returns the runs that {@code folder} reports, the oldest first. */
+  static List<RunSummary> read(Path folder) throws IOException {
     Path file = folder.resolve(RUNS);
-    if (Files.exists(file)) {
-      for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
-        runs.add(JsonMapper.shared().readValue(line, RunSummary.class));
-      }
+    if (!Files.exists(file)) {
+      return List.of();
     }
+    return Files.readAllLines(file, StandardCharsets.UTF_8).stream()
+        .map(line -> JsonMapper.shared().readValue(line, RunSummary.class))
+        .toList();
   }
 
   /** How often each fault was injected so far, by name. */

@@ -22,7 +22,8 @@ final class RunPage {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("summary", summary);
     data.put("processors", result.scenario().processors().toString());
-    data.put("timeline", Timeline.of(result.history(), result.beganNanos()));
+    data.put("checks", new CheckTable(result.checks()).rows());
+    data.put("timeline", Timeline.of(result));
     data.put(
         "episodes",
         result.episodes().stream()

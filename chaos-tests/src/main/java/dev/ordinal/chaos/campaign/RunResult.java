@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.campaign;
 
+import dev.ordinal.chaos.history.Check;
 import dev.ordinal.chaos.history.History;
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,9 +9,10 @@ import java.util.stream.Stream;
  * The result of a run.
  *
  * @param beganNanos before all operations; by {@link System#nanoTime}, as all times of the run
- * @param nanos how long it took, without the checks
+ * @param nanos how long the clients ran
  * @param history the operations of the clients and their answers; without the journal if the store
  *     did not recover
+ * @param checks one for each guarantee
  * @param wrong violated guarantees of the store
  * @param late failed waits on an overloaded machine, which say nothing about the store
  * @param idle faults without effect, so that the run does not test what it should
@@ -21,23 +23,23 @@ public record RunResult(
     long nanos,
     List<Episode> episodes,
     History history,
+    List<Check> checks,
     List<String> wrong,
     List<String> late,
     List<String> idle) {
   public RunResult {
     episodes = List.copyOf(episodes);
+    checks = List.copyOf(checks);
     wrong = List.copyOf(wrong);
     late = List.copyOf(late);
     idle = List.copyOf(idle);
   }
 
-  public boolean isSound() {
-    return complaints().isEmpty();
-  }
-
-  /** Whether all that speaks against the run is that the machine was overloaded. */
-  public boolean isUnclear() {
-    return wrong.isEmpty() && idle.isEmpty() && !late.isEmpty();
+  public Verdict verdict() {
+    if (!wrong.isEmpty() || !idle.isEmpty()) {
+      return Verdict.FAILED;
+    }
+    return late.isEmpty() ? Verdict.PASSED : Verdict.UNCLEAR;
   }
 
   /** All errors and ineffective faults; empty if there are none. */

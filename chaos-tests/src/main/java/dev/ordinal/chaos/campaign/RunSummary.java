@@ -1,10 +1,11 @@
 package dev.ordinal.chaos.campaign;
 
+import dev.ordinal.chaos.history.Check;
 import dev.ordinal.chaos.history.History;
-import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * @param seconds the time during which clients ran
  * @param strikes how often each fault was injected
  * @param complaints the errors found; empty if there are none
+ * @param checks one for each guarantee
  */
 public record RunSummary(
     String scenario,
@@ -29,10 +31,16 @@ public record RunSummary(
     long read,
     long notified,
     Map<String, Long> strikes,
-    List<String> complaints) {
+    List<String> complaints,
+    Verdict verdict,
+    List<Check> checks) {
   public RunSummary {
     strikes = Map.copyOf(strikes);
     complaints = List.copyOf(complaints);
+    // The lines that releases up to 0.5.0 wrote have neither a verdict nor checks.
+    verdict =
+        Objects.requireNonNullElse(verdict, complaints.isEmpty() ? Verdict.PASSED : Verdict.FAILED);
+    checks = List.copyOf(Objects.requireNonNullElse(checks, List.of()));
   }
 
   static RunSummary of(RunResult result, String date, String version) {
@@ -43,24 +51,20 @@ public record RunSummary(
         date,
         version,
         result.nanos() / 1_000_000_000,
-        count(history, Told.Committed.class),
-        count(history, Told.Refused.class) + count(history, Told.Dropped.class),
-        count(history, Told.Unknown.class),
+        history.count(Told.Committed.class),
+        history.count(Told.Refused.class) + history.count(Told.Dropped.class),
+        history.count(Told.Unknown.class),
         history.reads().size(),
-        history.subscriptions().stream().mapToLong(heard -> heard.entries().size()).sum(),
+        history.recordsHeard(),
         episodes.stream()
             .collect(Collectors.groupingBy(Episode::fault, TreeMap::new, Collectors.counting())),
-        result.complaints());
+        result.complaints(),
+        result.verdict(),
+        result.checks());
   }
 
-  private static long count(History history, Class<? extends Told> kind) {
-    return history.commits().stream()
-        .map(SeenOperation.Commit::outcome)
-        .filter(kind::isInstance)
-        .count();
-  }
-
+  /** Also gives the field {@code sound} of the JSON form. */
   public boolean isSound() {
-    return complaints.isEmpty();
+    return verdict == Verdict.PASSED;
   }
 }

@@ -36,11 +36,9 @@ sealed interface Testbed {
    * Processes of this machine.
    *
    * @param serverOptions what replicas are told beside who they are
-   * @param patch classes that stand before those of the same name; null: none
    * @param etcd whether the clients use etcd's API
    */
-  record Processes(List<String> serverOptions, @Nullable Path patch, boolean etcd)
-      implements Testbed {
+  record Processes(List<String> serverOptions, boolean etcd) implements Testbed {
     public Processes {
       serverOptions = List.copyOf(serverOptions);
     }
@@ -50,9 +48,10 @@ sealed interface Testbed {
       return ((etcd ? "--etcd " : "") + Testbed.words(serverOptions)).strip();
     }
 
+    /** The replicas inherit the patch from the process of the run. */
     @Override
-    public Testbed with(PlantedBug bug, Path classes) {
-      return new Processes(bug.serverOptions(), classes, etcd);
+    public Testbed with(PlantedBug bug, Path patch) {
+      return new Processes(bug.serverOptions(), etcd);
     }
 
     @Override
@@ -69,9 +68,6 @@ sealed interface Testbed {
               + " "
               + System.getenv().getOrDefault(Processors.VARIABLE, "");
       List<String> words = new ArrayList<>(List.of("env", Processors.VARIABLE + "=" + options));
-      if (patch != null) {
-        words.add("ORDINAL_PATCH=" + patch);
-      }
       words.addAll(Launcher.ofThisProgram().words());
       words.add("faulty");
       Launcher launcher = new Launcher(words, serverOptions);

@@ -1,8 +1,7 @@
 package dev.ordinal.chaos.campaign;
 
-import dev.ordinal.chaos.history.History;
+import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.SeenOperation;
-import dev.ordinal.chaos.history.Span;
 import dev.ordinal.chaos.history.Told;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,11 +51,11 @@ record Timeline(
     }
   }
 
-  static Timeline of(History history, long beganNanos) {
+  static Timeline of(RunResult run) {
     List<Step> steps = new ArrayList<>();
-    for (SeenOperation operation : history.operations()) {
-      if (operation.span().ended() != Span.NEVER) {
-        long step = (operation.span().ended() - beganNanos) / STEP_NANOS;
+    for (SeenOperation operation : run.history().operations()) {
+      if (isTimed(operation, run)) {
+        long step = (operation.span().ended() - run.beganNanos()) / STEP_NANOS;
         while (steps.size() <= step) {
           steps.add(new Step());
         }
@@ -70,6 +69,15 @@ record Timeline(
         steps.stream().map(step -> step.read * STEPS_A_SECOND).toList(),
         latencies(steps, 50),
         latencies(steps, 99));
+  }
+
+  /**
+   * Returns whether the span of an operation is its latency. An unknown outcome is looked up after
+   * the run, so its span lasts until then.
+   */
+  private static boolean isTimed(SeenOperation operation, RunResult run) {
+    return operation.span().ended() <= run.beganNanos() + run.nanos()
+        && !run.history().isBy(ClientRole.KILLED_SCHEDULER, operation);
   }
 
   private static List<@Nullable Double> latencies(List<Step> steps, double percent) {

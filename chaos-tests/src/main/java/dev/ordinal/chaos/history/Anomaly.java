@@ -20,6 +20,8 @@ public record Anomaly(Kind kind, String detail) {
     WRONG_REFUSAL,
     /** A read shows something else than the journal makes of its order ID. */
     WRONG_READ,
+    /** A transaction on a partial mirror did not read the state of its order ID. */
+    WRONG_MIRROR_READ,
     /** Something does not know what was known to a client before it began. */
     OUTDATED,
     /** The store ended something that does not end by itself, too early, or only a part of it. */
@@ -57,7 +59,36 @@ public record Anomaly(Kind kind, String detail) {
     /** What clients saw of one key fits into no order of their operations. */
     NOT_LINEARIZABLE,
     /** It was not found out within the bound whether there is such an order. */
-    UNDECIDED
+    UNDECIDED;
+
+    Guarantee violates() {
+      return switch (this) {
+        case ORDER_NOT_DENSE, INVENTED, MISFIT, WRONG_EFFECT -> Guarantee.SERIALIZABILITY;
+        case TWICE -> Guarantee.AT_MOST_ONCE;
+        case WRONG_OUTCOME -> Guarantee.DURABILITY;
+        case WRONG_REFUSAL -> Guarantee.JUSTIFIED_REFUSALS;
+        case WRONG_READ -> Guarantee.SNAPSHOTS;
+        case WRONG_MIRROR_READ -> Guarantee.MIRROR_SNAPSHOTS;
+        case OUTDATED -> Guarantee.REAL_TIME;
+        case WRONG_END -> Guarantee.EXPIRY;
+        case WRONG_SUBSCRIPTION -> Guarantee.SUBSCRIPTIONS;
+        case INCOMPATIBLE_ORDER,
+            DUPLICATE_ELEMENT,
+            GARBAGE_READ,
+            G1A_ABORTED_READ,
+            G1B_INTERMEDIATE_READ,
+            G0_WRITE_CYCLE,
+            G1C_CIRCULAR_INFORMATION_FLOW,
+            G_SINGLE,
+            G2_ITEM,
+            G0_REALTIME,
+            G1C_REALTIME,
+            G_SINGLE_REALTIME,
+            G2_ITEM_REALTIME ->
+            Guarantee.LISTS;
+        case NOT_LINEARIZABLE, UNDECIDED -> Guarantee.REGISTERS;
+      };
+    }
   }
 
   @Override

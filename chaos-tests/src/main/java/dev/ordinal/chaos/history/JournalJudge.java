@@ -140,7 +140,10 @@ public final class JournalJudge {
         case SeenOperation.Read read -> {
           List<SeenRow> rows = replay.rows(read.reading().ranges());
           if (!rows.equals(read.rows())) {
-            add(Kind.WRONG_READ, "%s should have shown %s".formatted(read, rows));
+            boolean onMirror = history.isBy(ClientRole.PARTIAL_MIRROR, read);
+            add(
+                onMirror ? Kind.WRONG_MIRROR_READ : Kind.WRONG_READ,
+                "%s should have shown %s".formatted(read, rows));
           }
         }
         case SeenOperation.Commit commit -> {

@@ -67,7 +67,7 @@ public final class Agreement {
         OrdinalClient.builder(List.of(address)).readTimeout(PATIENCE).build()) {
       // The replica itself must come so far, perhaps from a restart: a read would go to another.
       Value digest =
-          await(address + " to come so far")
+          await(address + " to reach order ID " + order)
               .atMost(PATIENCE)
               .ignoreException(OrdinalException.class)
               .until(() -> one.status(address, OrderId.of(order)).digest(), _ -> true);
@@ -81,7 +81,7 @@ public final class Agreement {
       }
       digests.put(address, digest);
     } catch (OrdinalException | ConditionTimeoutException silent) {
-      findings.add("%s does not tell what it holds: %s".formatted(address, silent.getMessage()));
+      findings.add("%s does not tell what it holds: %s".formatted(address, FailureText.of(silent)));
     }
   }
 }

@@ -30,6 +30,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.client.TransactionView;
 import dev.ordinal.client.Value;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,6 +40,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The words of histories in those of the Java client, and back. */
 public final class ClientTerms {
@@ -88,11 +90,22 @@ public final class ClientTerms {
       }
     }
     transaction.conditions().forEach(condition -> builder.require(guard(condition)));
-    for (SeenChange change : transaction.changes()) {
-      Operation operation = operation(change);
-      builder.operation(read.contains(written(change)) ? operation : operation.asBlind());
-    }
+    transaction.changes().forEach(change -> builder.operation(blindUnlessRead(change, reading)));
     return builder;
+  }
+
+  /** Adds the guards and changes of {@code transaction} to the view that has served its reads. */
+  static void write(SeenTransaction transaction, TransactionView view) {
+    view.label(ID, transaction.id());
+    transaction.conditions().forEach(condition -> view.require(guard(condition)));
+    for (SeenChange change : transaction.changes()) {
+      view.operation(blindUnlessRead(change, transaction.reading()));
+    }
+  }
+
+  private static Operation blindUnlessRead(SeenChange change, @Nullable Reading reading) {
+    boolean isRead = reading != null && reading.ranges().contains(written(change));
+    return isRead ? operation(change) : operation(change).asBlind();
   }
 
   private static Range written(SeenChange change) {

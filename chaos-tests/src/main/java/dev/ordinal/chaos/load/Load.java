@@ -1,8 +1,10 @@
 package dev.ordinal.chaos.load;
 
 import dev.ordinal.chaos.history.AppendJudge;
+import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
+import dev.ordinal.chaos.history.RegisterJudge;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.chaos.workload.ClientPlan;
@@ -27,6 +29,15 @@ public final class Load implements RecordedLoad {
   /** By prefix; each is followed by one who stays and one who moves. */
   private static final List<String> FOLLOWED =
       List.of(Subscriber.EVERYTHING, AppendJudge.LISTS, "note/");
+
+  /**
+   * The prefixes of each partial mirror. The first has only the earliest lists. The second has only
+   * a part of room 2, which transactions read as one range.
+   */
+  private static final List<List<String>> MIRRORED =
+      List.of(
+          List.of(RegisterJudge.REGISTERS, AppendJudge.LISTS + "00000", "room/1/"),
+          List.of(AppendJudge.LISTS, "room/2/1", "task/"));
 
   private static final int LEASE_HOLDERS = 2;
   private static final int LOCKS = 40;
@@ -84,6 +95,16 @@ public final class Load implements RecordedLoad {
     for (int i = 0; i < LEASE_HOLDERS; i++) {
       run(new LeaseHolder(++number, context, chance.split()));
     }
+    for (List<String> prefixes : MIRRORED) {
+      run(
+          new MirrorClient(
+              nextNumber(ClientRole.PARTIAL_MIRROR), prefixes, context, chance.split()));
+    }
+  }
+
+  private int nextNumber(ClientRole role) {
+    context.recorder().assign(++number, role);
+    return number;
   }
 
   private void run(Callable<@Nullable Void> task) {
@@ -102,7 +123,7 @@ public final class Load implements RecordedLoad {
     long told = 0;
     try {
       for (int i = 0; i < count; i++) {
-        schedulers.add(new KilledScheduler(++number, addresses));
+        schedulers.add(new KilledScheduler(nextNumber(ClientRole.KILLED_SCHEDULER), addresses));
       }
       for (KilledScheduler scheduler : schedulers) {
         List<SeenOperation> operations = scheduler.kill();
@@ -144,7 +165,8 @@ public final class Load implements RecordedLoad {
     end();
     for (Future<?> each : running) {
       if (each.state() != Future.State.SUCCESS) {
-        throw new IllegalStateException("a client failed", each.exceptionNow());
+        throw new IllegalStateException(
+            "a client failed: " + each.exceptionNow(), each.exceptionNow());
       }
     }
     clients.forEach(client -> client.settle(lastReader.client()));

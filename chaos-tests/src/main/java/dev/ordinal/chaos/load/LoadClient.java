@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** One client: reads, commits, rests, and does one thing at a time. */
 final class LoadClient implements Callable<@Nullable Void>, AutoCloseable {
   /** Eight clients then do some thousand operations a second, which two processors can handle. */
-  private static final long REST_MILLIS_MAX = 8;
+  static final long REST_MILLIS_MAX = 8;
 
   private final int number;
   private final LoadContext context;

@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.load;
 
+import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.JournalEntry;
@@ -7,7 +8,9 @@ import dev.ordinal.chaos.history.LeaseCall;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -16,8 +19,13 @@ import java.util.concurrent.atomic.LongAdder;
 final class Recorder {
   private final Queue<SeenOperation> operations = new ConcurrentLinkedQueue<>();
   private final Queue<LeaseCall> leases = new ConcurrentLinkedQueue<>();
+  private final Map<Integer, ClientRole> roles = new ConcurrentHashMap<>();
   private final LongAdder acknowledged = new LongAdder();
   private final AtomicLong lastAcknowledged = new AtomicLong();
+
+  void assign(int client, ClientRole role) {
+    roles.put(client, role);
+  }
 
   void did(SeenOperation operation) {
     operations.add(operation);
@@ -42,6 +50,7 @@ final class Recorder {
   }
 
   History history(List<JournalEntry> journal, List<Heard> subscriptions) {
-    return new History(List.copyOf(operations), journal, subscriptions, List.copyOf(leases));
+    return new History(
+        List.copyOf(operations), journal, subscriptions, List.copyOf(leases), 0, roles);
   }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.simulation.trace.Trace;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Writes down what clients did and were told, and what replicas applied, while a run goes on. */
@@ -77,6 +78,6 @@ final class Recorder {
   }
 
   History history() {
-    return new History(operations, journal, subscriptions, leases, begin);
+    return new History(operations, journal, subscriptions, leases, begin, Map.of());
   }
 }

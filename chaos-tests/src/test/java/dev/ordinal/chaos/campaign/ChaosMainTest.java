@@ -17,6 +17,7 @@ class ChaosMainTest {
     "--faults=power-all, 'there is no fault power-all; the faults are kill-leader, '",
     "--nodes=2, 'nodes must be 3 to 7, was 2'",
     "--other-image=old, '--other-image needs --image'",
+    "--planted-bugs=M99, 'no planted bug starts with M99; they are [M2 '",
     "--age --nodes=5, '--nodes is for runs under faults: leave it out with --age'",
     "--age --planted-bugs=M10, 'no planted bug of --age starts with M10; they are [A1 '",
   })

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
@@ -41,10 +42,61 @@ class ReportFolderTest {
 
     assertThat(folder.resolve("summary.md"))
         .content()
-        .contains("2 runs, 1 without errors")
+        .contains("Runs: 1 passed, 1 failed, 0 unclear")
         .contains("| `kill-leader` | the leader's process is killed | 2 | 2 |")
         .contains("./ordinal chaos --seed 2 --nodes 3 --clients 4 --seconds 5 --faults kill-leader")
         .contains("- a read was stale");
+  }
+
+  @Test
+  void theSummaryAddsUpWhatEachCheckerHasExamined() throws IOException {
+    Path _ = new ReportFolder(folder, FAULTS).add(run(1, List.of()), "today", "v1", List.of());
+    Path _ =
+        new ReportFolder(folder, FAULTS)
+            .add(run(2, List.of("digests differ")), "today", "v1", List.of());
+
+    assertThat(folder.resolve("summary.md"))
+        .content()
+        .contains("| a majority keeps committing | ChaosRun | 2 faults | held |")
+        .contains("| all replicas hold the same data | Agreement | 6 replicas | VIOLATED (1) |")
+        .as("these runs have no journal")
+        .contains("| every refusal has a cause | JournalJudge | 0 refusals | not checked |");
+  }
+
+  @Test
+  void anUnclearRunIsNoFailureUnlessItFoundAnError() throws IOException {
+    ReportFolder reports = new ReportFolder(folder, FAULTS);
+    List<String> late = List.of("overloaded");
+
+    Path page = reports.add(run(1, List.of(), late), "today", "v1", List.of());
+    Path _ = reports.add(run(2, List.of("digests differ"), late), "today", "v1", List.of());
+
+    assertThat(page).content().contains("\"verdict\":\"UNCLEAR\"");
+    assertThat(folder.resolve("summary.md")).content().contains("0 passed, 1 failed, 1 unclear");
+  }
+
+  @Test
+  void aCampaignOfAnEarlierReleaseGoesOn() throws IOException {
+    Files.writeString(
+        folder.resolve("runs.jsonl"),
+        """
+        {"scenario":"--seed 9","date":"2026-12-30","version":"2788363f","seconds":5,"committed":1,\
+        "refused":0,"unknown":0,"read":0,"notified":0,"strikes":{},"complaints":[],"sound":true}
+        """);
+
+    Path _ = new ReportFolder(folder, FAULTS).add(run(1, List.of()), "today", "v1", List.of());
+
+    assertThat(folder.resolve("summary.md")).content().contains("2 passed, 0 failed");
+    assertThat(Files.readAllLines(folder.resolve("runs.jsonl")))
+        .allMatch(line -> line.contains("\"sound\":true"));
+  }
+
+  @Test
+  void thePlotsShowOnlyRealLatencies() {
+    Timeline timeline = Timeline.of(run(1, List.of()));
+
+    assertThat(timeline.committed()).containsExactly(0L, 4L);
+    assertThat(timeline.p99().getLast()).isBetween(299.0, 301.0);
   }
 
   @Test
@@ -57,6 +109,7 @@ class ReportFolderTest {
     assertThat(page)
         .content()
         .contains("uPlot=")
+        .contains("[\"all replicas hold the same data\",\"Agreement\",\"3 replicas\",\"held\"]")
         .contains("\"committed\":[0,4]")
         .contains("\"fault\":\"kill-leader\"")
         .contains("started \\u003c/script>")
@@ -72,26 +125,46 @@ class ReportFolderTest {
         .contains("\"call\":\"swap\",\"expected\":\"a\",\"value\":\"b\",\"refused\":true");
   }
 
-  /** One commit, answered within the second quarter of a second. */
-  private static RunResult run(long seed, List<String> wrong) {
-    Span span = new Span(1, BEGAN, BEGAN + SECOND * 3 / 10);
-    SeenTransaction transaction =
-        new SeenTransaction("t", null, List.of(), List.of(new SeenChange.Put("key", "text")));
+  private static RunResult run(long seed, List<String> disagreements) {
+    return run(seed, disagreements, List.of());
+  }
+
+  private static RunResult run(long seed, List<String> disagreements, List<String> late) {
+    Findings findings = new Findings();
+    findings.recoveredFromFault();
+    findings.comparedReplicas(3, disagreements);
     return new RunResult(
         new Scenario(seed, 3, 4, 5, FAULTS),
         BEGAN,
         SECOND,
         List.of(new Episode("kill-leader", "killed node 1", BEGAN, BEGAN + SECOND, true)),
-        new History(
-            List.of(
-                new SeenOperation.Commit(span, transaction, List.of(), new Told.Committed(1)),
-                refusedSwap(span)),
-            List.of(),
-            List.of(),
-            List.of()),
-        wrong,
-        List.of(),
+        history(),
+        findings.checks(history()),
+        findings.violations(),
+        late,
         List.of());
+  }
+
+  private static History history() {
+    Span answered = new Span(1, BEGAN, BEGAN + SECOND * 3 / 10);
+    Span lookedUpAfterTheRun = new Span(2, BEGAN, BEGAN + 100 * SECOND);
+    Span ofKilledScheduler = new Span(3, BEGAN, BEGAN + SECOND * 9 / 10);
+    return new History(
+        List.of(
+            put(answered), put(lookedUpAfterTheRun), put(ofKilledScheduler), refusedSwap(answered)),
+        List.of(),
+        List.of(),
+        List.of(),
+        0,
+        Map.of(ofKilledScheduler.client(), ClientRole.KILLED_SCHEDULER));
+  }
+
+  private static SeenOperation put(Span span) {
+    List<SeenChange> changes = List.of(new SeenChange.Put("key", "text"));
+    SeenTransaction transaction =
+        new SeenTransaction("t" + span.client(), null, List.of(), changes);
+    return new SeenOperation.Commit(
+        span, transaction, List.of(), new Told.Committed(span.client()));
   }
 
   private static SeenOperation refusedSwap(Span span) {

@@ -347,16 +347,27 @@ final class Spoiler {
         sound.journal(),
         sound.subscriptions().stream().map(each -> each.equals(one) ? other : each).toList(),
         sound.leases(),
-        sound.begin());
+        sound.begin(),
+        sound.roles());
   }
 
   private History withOperations(List<SeenOperation> operations) {
     return new History(
-        operations, sound.journal(), sound.subscriptions(), sound.leases(), sound.begin());
+        operations,
+        sound.journal(),
+        sound.subscriptions(),
+        sound.leases(),
+        sound.begin(),
+        sound.roles());
   }
 
   private History withJournal(List<JournalEntry> journal) {
     return new History(
-        sound.operations(), journal, sound.subscriptions(), sound.leases(), sound.begin());
+        sound.operations(),
+        journal,
+        sound.subscriptions(),
+        sound.leases(),
+        sound.begin(),
+        sound.roles());
   }
 }

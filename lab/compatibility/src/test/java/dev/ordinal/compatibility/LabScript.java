@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a script of lab/etcd or lab/kubernetes with the built launcher. */
+/** Runs the built launcher, or a script of the lab that calls it. */
 final class LabScript {
   private LabScript() {}
 

@@ -1,0 +1,78 @@
+package dev.ordinal.chaos.campaign;
+
+import dev.ordinal.chaos.history.Anomaly;
+import dev.ordinal.chaos.history.Check;
+import dev.ordinal.chaos.history.Guarantee;
+import dev.ordinal.chaos.history.History;
+import dev.ordinal.chaos.load.Agreement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Collects what the checkers of one run have examined and found. */
+final class Findings {
+  private final List<Anomaly> anomalies = new ArrayList<>();
+  private final List<String> disagreements = new ArrayList<>();
+  private final List<String> backupErrors = new ArrayList<>();
+  private final List<String> outages = new ArrayList<>();
+  private long replicas;
+  private long restoredOrders;
+  private long recoveries;
+
+  void judged(List<Anomaly> found) {
+    anomalies.addAll(found);
+  }
+
+  void comparedReplicas(int count, List<String> found) {
+    replicas = count;
+    disagreements.addAll(found);
+  }
+
+  void restoredBackup(long orders, List<String> found) {
+    restoredOrders = orders;
+    backupErrors.addAll(found);
+  }
+
+  void recoveredFromFault() {
+    recoveries++;
+  }
+
+  void outage(String why) {
+    outages.add(why);
+  }
+
+  /** Describes each violation. */
+  List<String> violations() {
+    return Stream.of(outages, backupErrors, anomalies, disagreements)
+        .flatMap(List::stream)
+        .map(Object::toString)
+        .toList();
+  }
+
+  /** Lists every guarantee, also those that the run has not checked. */
+  List<Check> checks(History history) {
+    return Stream.concat(
+            Stream.of(Guarantee.values()).map(guarantee -> guarantee.check(history, anomalies)),
+            Stream.of(
+                check(
+                    "all replicas hold the same data",
+                    Agreement.class,
+                    replicas,
+                    "replicas",
+                    disagreements),
+                check(
+                    "the backup restores the same state",
+                    BackupWatch.class,
+                    restoredOrders,
+                    "order IDs",
+                    backupErrors),
+                check(
+                    "a majority keeps committing", ChaosRun.class, recoveries, "faults", outages)))
+        .toList();
+  }
+
+  private static Check check(
+      String guarantee, Class<?> checker, long checked, String unit, List<String> violations) {
+    return new Check(guarantee, checker.getSimpleName(), checked, unit, violations.size());
+  }
+}

@@ -1,0 +1,16 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code ./ordinal chaos} finds a bug of the client. */
+@Tag("chaos")
+class ChaosCommandIT {
+  @Test
+  void aTransactionThatMissesKeysOutsideItsMirrorIsFound() throws Exception {
+    assertThat(LabScript.run("ordinal", "chaos", "--planted-bugs", "M32", "--seed", "1"))
+        .contains("| WRONG_MIRROR_READ: ");
+  }
+}
