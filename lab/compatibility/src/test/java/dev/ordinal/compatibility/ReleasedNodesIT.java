@@ -1,9 +1,11 @@
 package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.compatibility.Lan.Computer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** This build starts the nodes that releases set up, as {@link PastNodes} recorded them. */
 @Tag("upgrade")
 class ReleasedNodesIT {
+  private static final String WITH_PASSPHRASE = "--passphrase-file " + PastNodes.PASSPHRASE;
+
   @TempDir private Path folder;
 
   static List<Release> releases() {
@@ -26,15 +30,58 @@ class ReleasedNodesIT {
       release.unpackNodes(folder);
       Computer server = lan.add(PastNodes.SERVER);
       Computer worker = lan.add(PastNodes.WORKER);
+      PastNodes.mountVolume(server);
 
       server.run("ordinal node start");
       worker.run("ordinal node start");
-      server.asAdmin(
-          "aws ecs update-service --service web --desired-count 2 --query service.status");
 
-      PastNodes.awaitTasks(2, worker);
-      assertThat(server.asAdmin("ordinal get user/greeting")).contains("hello");
-      assertThat(server.run("ordinal node list")).contains(server.address(), worker.address());
+      assertWhole(server, worker);
+      if (releasesWithBackups().contains(release)) {
+        assertBackupGoesOn(server);
+      }
     }
+  }
+
+  static List<Release> releasesWithBackups() {
+    return Release.since("2788363f");
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasesWithBackups")
+  void aNewMachineRestoresTheBackupWithItsKeys(Release release) throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      release.unpackNodes(folder);
+      Computer server = lan.add("replacement");
+      Computer worker = lan.add(PastNodes.WORKER);
+      PastNodes.mountVolume(server);
+
+      server.run(
+          "ordinal node init --address %s --replica memory=512m --timeout 5m --restore %s %s"
+              .formatted(server.address(), PastNodes.BACKUP, WITH_PASSPHRASE));
+      worker.run("ordinal node start");
+
+      assertWhole(server, worker);
+      assertThat(server.asAdmin("ordinal batch schedules")).contains("leap", "0 0 29 2 *");
+    }
+  }
+
+  /** A further task can start only if the worker is trusted and the secret is decrypted. */
+  private static void assertWhole(Computer server, Computer worker) throws Exception {
+    server.asAdmin("aws ecs update-service --service web --desired-count 2 --query service.status");
+
+    PastNodes.awaitTasks(2, worker);
+    assertThat(server.asAdmin("ordinal get user/greeting")).contains("hello");
+    assertThat(server.run("ordinal node list")).contains(server.address(), worker.address());
+  }
+
+  private static void assertBackupGoesOn(Computer server) throws Exception {
+    server.asAdmin("ordinal put user/upgraded yes");
+    String export =
+        "ordinal export user/ --from %s/*[0-9]* --key-file $ORDINAL_NODE_DIR/keys/backup.key"
+            .formatted(PastNodes.BACKUP);
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(() -> assertThat(server.asAdmin(export)).contains("user/upgraded"));
+    server.run("ordinal node backup verify " + WITH_PASSPHRASE);
   }
 }
