@@ -112,6 +112,21 @@ class PackagesIT {
     }
   }
 
+  /** CI builds it twice. The shade plugin keeps its input as {@code original-*.jar}. */
+  @Test
+  void aRebuiltShadedClientTakesNoClassFromTheFormerBuild() throws Exception {
+    try (Stream<Path> files = Files.list(Page.PROJECT.resolve("packaging/client-shaded/target"))) {
+      Path input =
+          files
+              .filter(file -> file.getFileName().toString().startsWith("original-"))
+              .max(Path::compareTo)
+              .orElseThrow();
+      try (ZipFile jar = new ZipFile(input.toFile())) {
+        assertThat(jar.stream().map(ZipEntry::getName)).noneMatch(name -> name.endsWith(".class"));
+      }
+    }
+  }
+
   @Test
   void everyFileOfTheMavenRepositoryHasItsChecksum() throws Exception {
     try (Stream<Path> files = Files.walk(repository())) {
