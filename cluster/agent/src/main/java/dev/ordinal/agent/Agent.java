@@ -59,6 +59,7 @@ public final class Agent implements AutoCloseable {
   private final Fencing fencing;
   private final ReportSender reports;
   private final EndedTasks ended;
+  private final Readiness readiness = new Readiness();
 
   /** Completes when it is known whether this agent has the instance of the last one. */
   private final CompletableFuture<Boolean> isSuccessor = new CompletableFuture<>();
@@ -162,6 +163,16 @@ public final class Agent implements AutoCloseable {
     return refusal.copy();
   }
 
+  /** Why it cannot take tasks now. */
+  public Optional<String> problem() {
+    return readiness.problem(status.impairment());
+  }
+
+  /** Why it gets no new tasks although it works: {@code draining} or {@code in quarantine}. */
+  public Optional<String> exclusion() {
+    return readiness.exclusion();
+  }
+
   /**
    * Waits until the manager places tasks on this instance.
    *
@@ -202,6 +213,7 @@ public final class Agent implements AutoCloseable {
           throw refused;
         }
         LOG.atWarn().setCause(refused).log("the manager refuses this agent; asks again");
+        readiness.refused(String.valueOf(refused.getMessage()));
         host.sleep(MENDING_PAUSE);
       }
     }
@@ -222,6 +234,7 @@ public final class Agent implements AutoCloseable {
     Backoff backoff = new Backoff(RECONNECT_PAUSE, MENDING_PAUSE, host.random());
     while (true) {
       Admission.Standing standing = connect(instance, incarnation, backoff::reset);
+      readiness.disconnected(standing);
       switch (standing) {
         case ADMITTED -> {}
         case TAKEN -> {
@@ -231,7 +244,7 @@ public final class Agent implements AutoCloseable {
         }
         case UNKNOWN -> LOG.atWarn().log("the store does not know this instance; registering anew");
         case DEREGISTERED -> {
-          LOG.atWarn().log("this instance was deregistered; restart the agent to register it anew");
+          LOG.atWarn().log(Readiness.DEREGISTERED);
           disownAll();
           return;
         }
@@ -256,10 +269,12 @@ public final class Agent implements AutoCloseable {
     URI uri =
         ManagerSocket.uri(
             endpoints.path("endpoint").asString(), machine.cluster(), instance, incarnation);
-    var handlers = new ManagerSocket.Handlers(this::take, this::disown, this::confirm);
+    var handlers =
+        new ManagerSocket.Handlers(this::take, this::disown, this::confirm, readiness::heard);
     try (ManagerSocket socket = new ManagerSocket(manager, uri, handlers, services)) {
       onOpen.run();
       connection = socket;
+      readiness.connected();
       status.sendTo(socket::send);
       reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
       leave(asked, socket.awaitEnd());

@@ -72,6 +72,11 @@ final class StatusReports {
     }
   }
 
+  /** Why the machine cannot run tasks. */
+  synchronized Optional<String> impairment() {
+    return Optional.ofNullable(impairment);
+  }
+
   /** Reports to a new connection, now and from now on. */
   synchronized void sendTo(Consumer<AgentStatus> connection) {
     manager = connection;

@@ -52,9 +52,13 @@ public final class ManagerSocket implements AutoCloseable {
    * @param disowned gets the ARN of each task that must stop without a report
    * @param confirmed gets each time at which the store had the instance as connected, by the host's
    *     monotonic clock
+   * @param heartbeats gets each heartbeat
    */
   public record Handlers(
-      Consumer<PayloadMessage> tasks, Consumer<String> disowned, LongConsumer confirmed) {}
+      Consumer<PayloadMessage> tasks,
+      Consumer<String> disowned,
+      LongConsumer confirmed,
+      Consumer<Heartbeat> heartbeats) {}
 
   /**
    * Connects an instance to the manager at {@code uri}.
@@ -205,6 +209,7 @@ public final class ManagerSocket implements AutoCloseable {
     }
 
     private void confirm(Heartbeat heartbeat) {
+      handlers.heartbeats().accept(heartbeat);
       Long ageMillis = heartbeat.ordinalConfirmedMillis();
       if (ageMillis != null) {
         handlers.confirmed().accept(clock.date(ageMillis, host.nanoTime()));

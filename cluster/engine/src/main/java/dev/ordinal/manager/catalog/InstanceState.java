@@ -148,7 +148,7 @@ public record InstanceState(
   private Instance.Intake intake() {
     boolean isOnTrial = false;
     for (Quarantine each : instance.quarantines()) {
-      if (each.phase() == Quarantine.Phase.OUT_OF_USE && each.gpu() == null) {
+      if (each.excludesInstance()) {
         return Instance.Intake.NONE;
       }
       isOnTrial |= each.phase() == Quarantine.Phase.ON_TRIAL;

@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.InstanceCondition;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentStatus;
 import java.util.List;
@@ -155,6 +156,20 @@ final class AgentRecords {
     return isAnnounced
         && presence.isHeld(name.cluster(), name.instance())
         && seen.connection(name.cluster(), name.instance()).filter(connection::equals).isPresent();
+  }
+
+  /** Why the instance gets no new tasks although it works. */
+  Optional<String> exclusion(Catalog seen) {
+    return seen.registered(name.cluster(), name.instance()).flatMap(AgentRecords::exclusion);
+  }
+
+  private static Optional<String> exclusion(ContainerInstance instance) {
+    if (instance.status() == ContainerInstance.Status.DRAINING) {
+      return Optional.of("draining");
+    }
+    return instance.quarantines().stream().anyMatch(Quarantine::excludesInstance)
+        ? Optional.of("in quarantine")
+        : Optional.empty();
   }
 
   void withdraw() {

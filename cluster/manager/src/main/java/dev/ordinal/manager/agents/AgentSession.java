@@ -261,8 +261,13 @@ public final class AgentSession {
   private void beat() {
     // Taken before the check, so that a pause of this process cannot make the check look newer.
     long ageMillis = Duration.ofNanos(host.nanoTime() - openedNanos).toMillis();
-    hasConfirmed = isConfirmed(store.latest());
-    link.send(Payloads.frame(Heartbeat.TYPE, new Heartbeat(true, hasConfirmed ? ageMillis : null)));
+    Catalog seen = store.latest();
+    hasConfirmed = isConfirmed(seen);
+    Heartbeat sign =
+        hasConfirmed
+            ? new Heartbeat(true, ageMillis, records.exclusion(seen).orElse(null))
+            : new Heartbeat(true, null, null);
+    link.send(Payloads.frame(Heartbeat.TYPE, sign));
   }
 
   /**

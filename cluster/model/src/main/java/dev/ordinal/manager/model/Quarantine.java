@@ -35,6 +35,11 @@ public record Quarantine(
     ON_TRIAL
   }
 
+  /** Whether it keeps all tasks away from its instance. */
+  public boolean excludesInstance() {
+    return phase == Phase.OUT_OF_USE && gpu == null;
+  }
+
   /** Whether it keeps any task away. */
   public boolean isInForce() {
     return phase != Phase.SUSPECTED;

@@ -66,6 +66,10 @@ public final class OneInstance implements AutoCloseable {
     startAgent();
   }
 
+  public Agent agent() {
+    return agent;
+  }
+
   public TestManager manager() {
     return manager;
   }
