@@ -38,7 +38,7 @@ final class ProgramsVerb extends Verb {
     var ended = programs.removal().thenAcceptAsync(this::end, Thread::startVirtualThread);
     AtomicBoolean isReadyDue = new AtomicBoolean();
     try (Routine status =
-        new Routine("record the status", () -> report(programs.problem(), isReadyDue, files))) {
+        new Routine("record the status", () -> report(programs, isReadyDue, files))) {
       status.start();
       isReadyDue.set(programs.start());
       status.wake();
@@ -48,13 +48,16 @@ final class ProgramsVerb extends Verb {
   }
 
   /** The start ends when all programs serve, and nothing hinders them. */
-  private Duration report(Optional<String> problem, AtomicBoolean isReadyDue, RunFiles files) {
+  private Duration report(NodePrograms programs, AtomicBoolean isReadyDue, RunFiles files) {
+    boolean hasStarted = isReadyDue.get();
+    Optional<String> problem = programs.problem();
     try {
+      files.saveExclusion(programs.exclusion());
       files.saveProblem(problem);
-      if (problem.isEmpty() && isReadyDue.get()) {
+      if (problem.isEmpty() && hasStarted) {
         files.markReady();
         isReadyDue.set(false);
-        out().println("ready");
+        out().println(files.workingState());
       }
       return LOOK_PAUSE;
     } catch (IOException e) {

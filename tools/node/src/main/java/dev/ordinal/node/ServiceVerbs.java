@@ -6,6 +6,7 @@ import dev.ordinal.local.Launcher;
 import dev.ordinal.node.backup.BackupState;
 import dev.ordinal.node.enrol.ServerCredentials;
 import dev.ordinal.node.folder.KeyBundle;
+import dev.ordinal.node.folder.LostAddress;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
@@ -74,7 +75,7 @@ final class ServiceVerbs {
       NodeService service = new NodeService(dir.folder().dir());
       out().println(service.start());
       service.awaitReady(PATIENCE);
-      out().println("ready");
+      out().println(service.workingState());
       return 0;
     }
   }
@@ -98,7 +99,7 @@ final class ServiceVerbs {
 
   @Command(
       name = "status",
-      description = "Shows the processes of the node. Exits with 0 if it is ready, else with 1.")
+      description = "Shows the processes of the node. Exits with 0 if it works, else with 1.")
   static final class Status extends Verb {
     private static final String READY = "ready";
 
@@ -117,7 +118,8 @@ final class ServiceVerbs {
       if (folder.settings().role() == Role.SERVER) {
         states.put(NodeProcess.REPLICA, replica(files));
       }
-      states.put(NodeProcess.PROGRAMS, programs(files));
+      boolean programsWork = files.isReady();
+      states.put(NodeProcess.PROGRAMS, programsWork ? files.workingState() : hindrance(files));
       Table table = new Table("PROCESS", "PID", "LOG", "STATE");
       states.forEach((process, state) ->
           table.row(
@@ -126,19 +128,19 @@ final class ServiceVerbs {
               files.log(process),
               state));
       out().println(table.text().stripTrailing());
+      LostAddress.of(folder.settings()).ifPresent(why -> out().println("address: " + why));
       BackupState.of(folder).ifPresent(backup -> out().println(backup.text(Instant.now())));
       if (folder.bundle().saved().flatMap(KeyBundle::rotation).isPresent()) {
         out().println("keys: a rotation is under way; 'ordinal node rotate' finishes it");
       }
-      return states.values().stream().allMatch(READY::equals) ? 0 : 1;
+      return programsWork && states.getOrDefault(NodeProcess.REPLICA, READY).equals(READY) ? 0 : 1;
     }
 
-    private String programs(RunFiles files) throws IOException {
+    private String hindrance(RunFiles files) throws IOException {
       if (files.process(NodeProcess.PROGRAMS).isEmpty()) {
         return absent(files, NodeProcess.PROGRAMS);
       }
-      String state = files.isReady() ? READY : "starting";
-      return files.problem().map(why -> "waiting: " + Printable.line(why)).orElse(state);
+      return files.problem().map(why -> "waiting: " + Printable.line(why)).orElse("starting");
     }
 
     private String absent(RunFiles files, NodeProcess which) throws IOException {

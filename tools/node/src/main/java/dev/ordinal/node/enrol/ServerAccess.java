@@ -5,6 +5,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.program.Signer;
+import dev.ordinal.node.folder.LostAddress;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
@@ -45,6 +46,7 @@ public final class ServerAccess implements AutoCloseable {
       throw new IllegalArgumentException(
           "%s is a worker; run this on a server".formatted(settings.name()));
     }
+    LostAddress.of(settings).ifPresent(why -> System.err.println("warning: " + why));
     this.http = Suppliers.memoize(() -> JoinClient.trusting(folder.authority()));
     this.credentials = new ServerCredentials(folder, settings);
     credentials.renew(Instant.now());

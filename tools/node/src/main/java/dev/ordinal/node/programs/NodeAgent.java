@@ -44,7 +44,10 @@ final class NodeAgent implements AutoCloseable {
   private final HttpClient http;
   private final CountDownLatch ready = new CountDownLatch(1);
   private final Thread thread;
-  private volatile Optional<String> problem = Optional.empty();
+  private volatile Optional<Agent> running = Optional.empty();
+
+  /** Why the last agent has ended, until the next has connected. */
+  private volatile Optional<String> ending = Optional.empty();
 
   NodeAgent(NodeFolder folder, Enrolment enrolment) throws IOException {
     this.enrolment = enrolment;
@@ -57,14 +60,18 @@ final class NodeAgent implements AutoCloseable {
     this.thread = Thread.ofPlatform().name("node-agent").start(this::run);
   }
 
-  /** Waits until it can take tasks. */
+  /** Waits until it has connected once. */
   void awaitReady() throws InterruptedException {
     ready.await();
   }
 
-  /** Why the last agent has ended, until the next can take tasks. */
+  /** Why it cannot take tasks now. */
   Optional<String> problem() {
-    return problem;
+    return ending.or(() -> running.flatMap(Agent::problem));
+  }
+
+  Optional<String> exclusion() {
+    return running.flatMap(Agent::exclusion);
   }
 
   private void run() {
@@ -72,7 +79,7 @@ final class NodeAgent implements AutoCloseable {
     try {
       while (true) {
         String why = serve();
-        problem = Optional.of("the agent has ended: " + why);
+        ending = Optional.of("the agent has ended: " + why);
         LOG.atWarn().addKeyValue("why", why).log("the agent has ended, and starts again");
         Thread.sleep(backoff.next());
       }
@@ -85,16 +92,18 @@ final class NodeAgent implements AutoCloseable {
   private String serve() throws InterruptedException {
     String host = enrolment.host();
     try (Agent agent = options.agent(managers(), settings.cluster(), data, address(host))) {
+      running = Optional.of(agent);
       agent.start();
       while (!agent.awaitReady(PAUSE_MAX)) {
         LOG.atWarn().log("the agent cannot take tasks yet, and keeps trying");
       }
-      problem = Optional.empty();
+      ending = Optional.empty();
       ready.countDown();
       CompletableFuture<String> refusal = agent.refusal();
       while (!Host.system().await(refusal, LOOK_PAUSE)) {
         if (!enrolment.host().equals(host)) {
-          return "this machine has a new address";
+          return "this machine has the new address %s; 'ordinal node address' sets another"
+              .formatted(enrolment.host());
         }
       }
       return refusal.get();

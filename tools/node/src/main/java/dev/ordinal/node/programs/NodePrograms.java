@@ -66,6 +66,11 @@ public final class NodePrograms implements AutoCloseable {
     return enrolment.problem().or(() -> agent.flatMap(NodeAgent::problem));
   }
 
+  /** Why the agent gets no new tasks although it works. */
+  public Optional<String> exclusion() {
+    return agent.flatMap(NodeAgent::exclusion);
+  }
+
   /** Completes with a message if this machine is removed from the cluster. */
   public CompletableFuture<String> removal() {
     return enrolment.removal();

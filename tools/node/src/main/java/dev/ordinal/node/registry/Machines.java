@@ -107,7 +107,8 @@ public record Machines(OrdinalClient client) {
     if (!known.equals(wanted.withReplica(known.replica()))) {
       throw EcsException.client(
           "the name %s belongs to a %s at %s; choose another with --name, or run 'ordinal"
-              + " node remove %s' on a server",
+              + " node remove %s' on a server. If that machine has moved, run"
+              + " 'ordinal node address' on it",
           known.name(), known.role(), known.endpoints().host(), known.name());
     }
     return known;
@@ -125,7 +126,7 @@ public record Machines(OrdinalClient client) {
       if (other.endpoints().address(Port.PEERS).equals(address)) {
         throw EcsException.client(
             "%s is the address of server %s; if that is gone, run 'ordinal node remove %s' on"
-                + " a server",
+                + " a server. If it has moved, run 'ordinal node address' on it",
             address, other.name(), other.name());
       }
     }

@@ -1,6 +1,8 @@
 package dev.ordinal.node.service;
 
+import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
+import dev.ordinal.node.folder.LostAddress;
 import dev.ordinal.node.folder.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -108,7 +110,10 @@ public final class NodeService {
   public void awaitReady(Duration patience) throws IOException, InterruptedException {
     Duration left = patience;
     while (left.compareTo(PROGRESS_PAUSE) > 0 && !await(this::isSettled, PROGRESS_PAUSE)) {
-      System.err.println("The node is still starting; see " + files.log(NodeProcess.PROGRAMS));
+      System.err.println(
+          cause()
+              .map(why -> "The node waits: " + why)
+              .orElse("The node is still starting; see " + files.log(NodeProcess.PROGRAMS)));
       left = left.minus(PROGRESS_PAUSE);
     }
     boolean _ = await(this::isSettled, left);
@@ -122,7 +127,9 @@ public final class NodeService {
       } else if (files.keepsFailing(each)) {
         throw new IOException(
             "the %s cannot start, and the node keeps trying%s"
-                .formatted(each.label(), files.tail(each)));
+                .formatted(
+                    each.label(),
+                    lostAddress().map(why -> ": " + why).orElse("") + files.tail(each)));
       }
     }
     if (!files.isReady()) {
@@ -131,7 +138,27 @@ public final class NodeService {
               ? "the node is not ready after %d s, and keeps trying".formatted(patience.toSeconds())
               : "the node has ended";
       throw new IOException(
-          what + files.tail(NodeProcess.REPLICA) + files.tail(NodeProcess.PROGRAMS));
+          what
+              + cause().map(why -> ": " + why).orElse("")
+              + files.tail(NodeProcess.REPLICA)
+              + files.tail(NodeProcess.PROGRAMS));
+    }
+  }
+
+  /** See {@link RunFiles#workingState}. */
+  public String workingState() {
+    return files.workingState();
+  }
+
+  private Optional<String> cause() {
+    return files.problem().map(Printable::line).or(this::lostAddress);
+  }
+
+  private Optional<String> lostAddress() {
+    try {
+      return LostAddress.of(new NodeFolder(dir).settings());
+    } catch (IllegalArgumentException namedInTheLog) {
+      return Optional.empty();
     }
   }
 

@@ -34,17 +34,36 @@ public final class RunFiles {
     Files.writeString(run.resolve("programs.ready"), "");
   }
 
-  /** Whether the programs run, and have finished their start. */
+  /** Whether the programs run, have finished their start, and are not hindered now. */
   public boolean isReady() {
-    return Files.exists(run.resolve("programs.ready")) && process(NodeProcess.PROGRAMS).isPresent();
+    return Files.exists(run.resolve("programs.ready"))
+        && problem().isEmpty()
+        && process(NodeProcess.PROGRAMS).isPresent();
+  }
+
+  /** The word for programs that work: {@code ready}, or why their agent gets no new tasks. */
+  public String workingState() {
+    return text(exclusionFile()).orElse("ready");
+  }
+
+  public void saveExclusion(Optional<String> exclusion) throws IOException {
+    save(exclusionFile(), exclusion);
+  }
+
+  private Path exclusionFile() {
+    return run.resolve("programs.exclusion");
   }
 
   /** Records what hinders the programs now; empty: nothing. */
   public void saveProblem(Optional<String> problem) throws IOException {
-    if (problem.isEmpty()) {
-      Files.deleteIfExists(problemFile());
-    } else if (!problem.equals(problem())) {
-      Files.writeString(problemFile(), problem.get());
+    save(problemFile(), problem);
+  }
+
+  private static void save(Path file, Optional<String> text) throws IOException {
+    if (text.isEmpty()) {
+      Files.deleteIfExists(file);
+    } else if (!text.equals(text(file))) {
+      Files.writeString(file, text.get());
     }
   }
 

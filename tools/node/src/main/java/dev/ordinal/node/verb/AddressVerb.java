@@ -49,7 +49,8 @@ public final class AddressVerb implements Callable<Integer> {
     }
     System.out.println(service.start());
     service.awaitReady(timeout);
-    System.out.printf("The %s %s is ready at %s.%n", former.role(), former.name(), host);
+    System.out.printf(
+        "The %s %s is %s at %s.%n", former.role(), former.name(), service.workingState(), host);
     return 0;
   }
 }

@@ -44,7 +44,8 @@ public final class ReconnectVerb implements Callable<Integer> {
     NodeSettings settings = dir.folder().settings();
     if (settings.role() != Role.WORKER) {
       throw new IllegalArgumentException(
-          "%s is a server; run 'ordinal node leave --erase-only', and join again"
+          ("%s is a server; if it has a new address, run 'ordinal node address'. If all other"
+                  + " servers are new, run 'ordinal node leave --erase-only', and join again")
               .formatted(settings.name()));
     }
     new Reconnection(dir.folder())
