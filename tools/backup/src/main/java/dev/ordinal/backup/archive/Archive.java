@@ -39,15 +39,17 @@ public final class Archive implements AutoCloseable {
   /** The piece in which a follower names the pieces that it has found damaged. */
   static final String SUSPECTS = "damaged";
 
-  private final Destination destination;
+  private final GuardedDestination destination;
+  private final Runnable otherProof;
   private final Envelope envelope;
   private final long history;
 
   /** What was wrong with a piece when it was last read, by name. */
   private final Map<String, String> damage = new ConcurrentHashMap<>();
 
-  private Archive(Destination destination, ArchiveIdentity identity) {
-    this.destination = destination;
+  private Archive(Destination destination, ArchiveIdentity identity, Runnable otherProof) {
+    this.destination = new GuardedDestination(destination, this::requireInPlace);
+    this.otherProof = otherProof;
     this.envelope = identity.envelope();
     this.history = identity.history();
   }
@@ -55,7 +57,7 @@ public final class Archive implements AutoCloseable {
   /** Opens an existing backup. Closing it closes {@code destination}. */
   public static Archive open(Destination destination, @Nullable BackupKey key) {
     return ArchiveIdentity.find(destination, key)
-        .map(identity -> new Archive(destination, identity))
+        .map(identity -> new Archive(destination, identity, () -> {}))
         .orElseThrow(() ->
             Kind.INVALID.of(
                 "there is no backup in %s; 'ordinal backup save' makes one", destination));
@@ -69,6 +71,27 @@ public final class Archive implements AutoCloseable {
     Archive archive = open(destination, key);
     archive.requireHistory(history);
     return archive;
+  }
+
+  /** Whether {@code key} opens the backup in {@code destination}; empty if there is no backup. */
+  public static Optional<Boolean> opensWith(Destination destination, BackupKey key) {
+    try {
+      return ArchiveIdentity.find(destination, key).map(_ -> true);
+    } catch (BackupException e) {
+      // A wrong bucket is invalid too, and then the listing fails.
+      if (e.kind() != Kind.INVALID || destination.list("").isEmpty()) {
+        throw e;
+      }
+      return Optional.of(false);
+    }
+  }
+
+  /**
+   * The same backup, which does not begin again in an emptied destination by itself. While {@link
+   * #IDENTITY} is missing, {@code proof} runs before each change, and throws to refuse it.
+   */
+  public Archive requiring(Runnable proof) {
+    return new Archive(destination.target(), new ArchiveIdentity(envelope, history), proof);
   }
 
   /** Another process may be doing the same. */
@@ -101,14 +124,13 @@ public final class Archive implements AutoCloseable {
     }
   }
 
-  /** Throws if another backup has been begun in the place of this one. */
+  /** Throws if another backup is in the place of this one. Each change begins with this check. */
   public void requireInPlace() {
-    boolean isReplaced =
-        BackupException.unlessDamaged(() -> destination.get(IDENTITY))
-            .flatMap(piece -> piece)
-            .filter(piece -> envelope.isOfAnother(piece, addressOf(IDENTITY)))
-            .isPresent();
-    if (isReplaced) {
+    Optional<byte[]> identity =
+        BackupException.unlessDamaged(() -> destination.get(IDENTITY)).flatMap(piece -> piece);
+    if (identity.isEmpty()) {
+      otherProof.run();
+    } else if (envelope.isOfAnother(identity.get(), addressOf(IDENTITY))) {
       throw Kind.CONFLICT.of(
           "%s now holds another backup; run one follower for each destination", destination);
     }
@@ -219,7 +241,6 @@ public final class Archive implements AutoCloseable {
   /** Writes the small pieces again that are lost. Only a saver whose store continues it may. */
   public void repair(BackupCatalog catalog) {
     if (!check(IDENTITY)) {
-      requireInPlace();
       write(IDENTITY, new ArchiveIdentity(envelope, history).content());
     }
     if (catalog.missingHead().isPresent()) {
