@@ -14,21 +14,38 @@ import org.jspecify.annotations.Nullable;
 public final class CertificateRefused extends CertificateException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean expired;
+  private enum Flaw {
+    EXPIRED,
+    UNTRUSTED,
+    OTHER_HOSTS,
+    OTHER
+  }
 
-  private CertificateRefused(String why, boolean expired) {
+  private final Flaw flaw;
+
+  private CertificateRefused(String why, Flaw flaw) {
     super("its certificate " + why);
-    this.expired = expired;
+    this.flaw = flaw;
   }
 
   /** {@code why} follows the words "its certificate". */
   public CertificateRefused(String why) {
-    this(why, false);
+    this(why, Flaw.OTHER);
   }
 
   /** Whether renewing the certificate would fix it. */
   public boolean hasExpired() {
-    return expired;
+    return flaw == Flaw.EXPIRED;
+  }
+
+  /** Whether no trusted authority has signed it. */
+  public boolean isUntrusted() {
+    return flaw == Flaw.UNTRUSTED;
+  }
+
+  /** Whether it lacks the name or the address that was dialled. */
+  public boolean isForOtherHosts() {
+    return flaw == Flaw.OTHER_HOSTS;
   }
 
   /** Names the cause for which the JDK refused {@code chain} with {@code failure}. */
@@ -39,7 +56,8 @@ public final class CertificateRefused extends CertificateException {
     if (isAboutHosts(failure)) {
       return new CertificateRefused(
           "is for other hosts (%s): './ordinal cert' takes all their names"
-              .formatted(failure.getMessage()));
+              .formatted(failure.getMessage()),
+          Flaw.OTHER_HOSTS);
     }
     for (X509Certificate each : chain) {
       if (!Certificates.isValid(each)) {
@@ -61,7 +79,7 @@ public final class CertificateRefused extends CertificateException {
     Instant end = Certificates.end(certificate);
     return end.isBefore(Instant.now())
         ? new CertificateRefused(
-            "%shas expired (%s, at %s): renew it".formatted(whose, subject, end), true)
+            "%shas expired (%s, at %s): renew it".formatted(whose, subject, end), Flaw.EXPIRED)
         : new CertificateRefused(
             "%sis not valid yet (%s, from %s): check the clocks"
                 .formatted(whose, subject, Certificates.start(certificate)));
@@ -77,7 +95,7 @@ public final class CertificateRefused extends CertificateException {
               "is signed by an authority that the server does not trust (%s, issued under %s): use"
                   + " one of the server's --tls-ca, and include intermediate certificates";
         };
-    return new CertificateRefused(text.formatted(subject, issuer));
+    return new CertificateRefused(text.formatted(subject, issuer), Flaw.UNTRUSTED);
   }
 
   /** The JDK checks host names last, and has no exception type for them. */
