@@ -238,8 +238,19 @@ class MachinesIT {
       s1.asAdmin("MOMENT=%s; %s".formatted(moment, advice("ordinal revert")));
       eventually(() -> w1.run(status));
 
+      String instance =
+          "$(aws ecs list-container-instances --query containerInstanceArns --output text)";
+      s1.asAdmin(
+          "aws ecs update-container-instances-state --status DRAINING --container-instances "
+              + instance);
+      eventually(() -> assertThat(w1.run(status)).endsWith("draining"));
+      s1.asAdmin("aws ecs deregister-container-instance --container-instance " + instance);
+      eventually(() -> assertThat(w1.run(1, status)).contains("deregistered"));
+      assertThat(w1.run("ordinal node stop; ordinal node start")).endsWith("ready");
+
       s1.run("ordinal node stop; ip address flush dev eth0");
-      assertThat(s1.run(1, "ordinal node start")).contains("keeps trying");
+      assertThat(s1.run(1, "ordinal node start")).contains("keeps trying", "node address");
+      assertThat(s1.run(1, status)).contains("node address");
       eventually(() -> assertThat(w1.run(1, status)).contains("no server can answer"));
       s1.run("ip address add 10.0.0.1/24 dev eth0");
       eventually(() -> s1.run(status));
@@ -364,7 +375,11 @@ class MachinesIT {
       Computer fresh = lan.add("fresh");
       JoinToken token = token(command(s1.run(INIT), "worker"));
       String saved = " saved --passphrase-file passphrase";
-      s1.run("echo a passphrase of some length >passphrase; ordinal node backup set" + saved);
+      s1.run(
+          "echo a passphrase of some length >passphrase; ordinal node backup set --keep 90d"
+              + saved);
+      assertThat(s1.run("ordinal node backup set saved")).contains("keep 90d");
+      s1.run("ordinal node backup verify --passphrase-file passphrase");
       String moment = s1.asAdmin("ordinal put a early | grep -o '[0-9,]*$'");
       s1.asAdmin("ordinal put a late");
       awaitBackup(s1);
@@ -374,7 +389,7 @@ class MachinesIT {
           "ordinal node init --address 10.0.0.2 --to " + moment + SMALL + " --restore" + saved);
       assertThat(fresh.asAdmin("ordinal get a")).contains("early");
 
-      fresh.run("mv saved/keys moved; touch saved/keys");
+      fresh.run("mv saved moved");
       assertThat(fresh.run(1, "ordinal node rotate")).contains("cannot use the backup");
       assertThat(fresh.run("ordinal node token list")).contains(token.id());
       fresh.run("ordinal node backup off; ordinal node rotate");
@@ -407,7 +422,7 @@ class MachinesIT {
       awaitBackup(s2);
 
       String restore = "DEST=saved; " + advice("ordinal node init") + " --name s1 --agent" + SMALL;
-      assertThat(fresh.run(1, restore)).contains("still runs");
+      assertThat(fresh.run(1, restore)).contains("still runs", "10.0.0.1:7501 ends at slot");
       s1.switchOff();
       s2.switchOff();
       fresh.run(restore);

@@ -68,7 +68,7 @@ public final class UnsafeRecovery {
   }
 
   /** Whether {@link #run} was interrupted in its last step, and only has to be run again. */
-  private boolean wasInterrupted() {
+  public boolean wasInterrupted() {
     try {
       long _ = RocksStateStore.label(state(), owner(identity.historyId())).history();
       return false;

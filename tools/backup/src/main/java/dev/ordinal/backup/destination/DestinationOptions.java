@@ -3,6 +3,8 @@ package dev.ordinal.backup.destination;
 import dev.ordinal.backup.error.BackupException.Kind;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -10,14 +12,19 @@ import picocli.CommandLine.Option;
 
 /** How to reach a destination in S3: a picocli mixin. */
 public class DestinationOptions {
-  private static final String ENDPOINT_VARIABLE = "AWS_ENDPOINT_URL";
+  /** The first that is set counts. A cluster's profile points the second at its manager. */
+  private static final List<String> ENDPOINT_VARIABLES =
+      List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
+
   private static final String REGION_VARIABLE = "AWS_REGION";
   private static final String USUAL_REGION = "us-east-1";
 
   @Option(
       names = "--s3-endpoint",
       paramLabel = "URL",
-      description = "The server of a backup in s3://BUCKET/PREFIX. Default: AWS_ENDPOINT_URL.")
+      description =
+          "The server of a backup in s3://BUCKET/PREFIX. Default: AWS_ENDPOINT_URL_S3, or"
+              + " AWS_ENDPOINT_URL.")
   private @Nullable URI endpoint;
 
   @Option(
@@ -58,20 +65,25 @@ public class DestinationOptions {
     return new FolderDestination(Path.of(address));
   }
 
-  /** Resolves the defaults and reads the credentials, so that another machine can open it. */
-  public PortableDestination portable(String address) {
-    destination(address).close();
+  /**
+   * Resolves the defaults and reads the credentials, so that another machine can open it.
+   *
+   * @param former gives the omitted options, and goes before the environment
+   */
+  public PortableDestination portable(String address, Optional<PortableDestination.S3> former) {
     if (!address.startsWith(S3Destination.SCHEME)) {
+      destination(address).close();
       return new PortableDestination(
           Path.of(address).toAbsolutePath().normalize().toString(), Optional.empty());
     }
-    return new PortableDestination(
-        address.replaceFirst("/+$", ""),
-        Optional.of(
-            new PortableDestination.S3(
-                endpoint(address),
-                region(),
-                role ? Optional.empty() : Optional.of(S3Credentials.lasting(credentials)))));
+    PortableDestination.S3 access =
+        new PortableDestination.S3(
+            endpoint == null && former.isPresent() ? former.get().endpoint() : endpoint(address),
+            region == null && former.isPresent() ? former.get().region() : region(),
+            credentials == null && !role && former.isPresent()
+                ? former.get().key()
+                : S3Credentials.lasting(credentials, role));
+    return new PortableDestination(address.replaceFirst("(?<=[^/:])/+$", ""), Optional.of(access));
   }
 
   /** Whether one of the options for S3 was given. */
@@ -80,18 +92,26 @@ public class DestinationOptions {
   }
 
   private URI endpoint(String address) {
-    String variable = System.getenv(ENDPOINT_VARIABLE);
-    if (endpoint == null && (variable == null || variable.isBlank())) {
-      throw Kind.INVALID.of(
-          "%s needs --s3-endpoint or %s, such as https://s3.eu-west-1.amazonaws.com",
-          address, ENDPOINT_VARIABLE);
-    }
-    URI url = endpoint == null ? URI.create(variable) : endpoint;
+    URI url =
+        Optional.ofNullable(endpoint)
+            .or(() -> endpointIn(System.getenv()))
+            .orElseThrow(() ->
+                Kind.INVALID.of(
+                    "%s needs --s3-endpoint or %s, such as https://s3.eu-west-1.amazonaws.com",
+                    address, ENDPOINT_VARIABLES.getFirst()));
     if (url.getHost() == null
         || !Set.of("http", "https").contains(String.valueOf(url.getScheme()))) {
       throw Kind.INVALID.of("the S3 endpoint '%s' is no URL such as https://HOST:PORT", url);
     }
     return url;
+  }
+
+  static Optional<URI> endpointIn(Map<String, String> environment) {
+    return ENDPOINT_VARIABLES.stream()
+        .map(name -> environment.getOrDefault(name, ""))
+        .filter(value -> !value.isBlank())
+        .findFirst()
+        .map(URI::create);
   }
 
   private String region() {

@@ -7,6 +7,7 @@ import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -39,14 +40,19 @@ final class S3Credentials {
     return file == null ? ofEnvironment() : () -> read(file);
   }
 
-  /** The key in {@code file} or in the environment, which must not expire. */
-  static PortableDestination.AccessKey lasting(@Nullable Path file) {
-    AwsCredentials found = of(file, false).resolveCredentials();
+  /** The key in {@code file} or in the environment, which must not expire. A role has none. */
+  static Optional<PortableDestination.AccessKey> lasting(@Nullable Path file, boolean role) {
+    AwsCredentialsProvider source = of(file, role);
+    if (role) {
+      return Optional.empty();
+    }
+    AwsCredentials found = source.resolveCredentials();
     if (found instanceof AwsSessionCredentials) {
       throw Kind.INVALID.of(
           "credentials with a session token expire; give lasting ones, or --s3-role");
     }
-    return new PortableDestination.AccessKey(found.accessKeyId(), found.secretAccessKey());
+    return Optional.of(
+        new PortableDestination.AccessKey(found.accessKeyId(), found.secretAccessKey()));
   }
 
   static AwsCredentialsProvider of(PortableDestination.AccessKey key) {

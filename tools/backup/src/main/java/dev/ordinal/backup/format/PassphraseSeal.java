@@ -67,6 +67,12 @@ public record PassphraseSeal(String publicKey, String salt, String lockedKey) {
     }
   }
 
+  /** Whether {@code sealed} begins as the messages of this seal do. The rest may be damaged. */
+  public boolean hasSealed(byte[] sealed) {
+    return new String(sealed, StandardCharsets.US_ASCII)
+        .startsWith(String.join("\n", FORMAT, salt, lockedKey));
+  }
+
   /** Returns the message; empty if the passphrase is wrong, or {@code sealed} is damaged. */
   public static Optional<byte[]> open(byte[] sealed, String passphrase) {
     List<String> lines = new String(sealed, StandardCharsets.US_ASCII).lines().toList();

@@ -33,8 +33,16 @@ final class BackupEnds {
         lastIntact(bases, reader::headerOf)
             .map(BackupEnds::of)
             .orElse(BackupEnd.getDefaultInstance());
+    BackupEnd end = through(base, catalog.segments().current(), reader);
+    long recorded = archive.receipt();
+    long reached = Math.max(end.getOrder(), Math.max(recorded, catalog.lastOrder()));
+    return end.toBuilder().setReachedOrder(reached).setRecordedOrder(recorded).build();
+  }
+
+  /** The end of a base with those of {@code segments} that follow it. */
+  static BackupEnd through(BackupEnd base, List<SegmentName> segments, ChainReader reader) {
     List<SegmentName> later =
-        catalog.segments().current().stream()
+        segments.stream()
             .filter(segment -> segment.lastOrder() >= base.getOrder())
             .sorted(Comparator.comparingLong(SegmentName::lastOrder))
             .toList();
@@ -44,9 +52,7 @@ final class BackupEnds {
     if (!later.isEmpty() && !withRecords.contains(later.getLast())) {
       end = after(end, lastIntact(later, reader::batchesOf).orElse(List.of()));
     }
-    long recorded = archive.receipt();
-    long reached = Math.max(end.getOrder(), Math.max(recorded, catalog.lastOrder()));
-    return end.toBuilder().setReachedOrder(reached).setRecordedOrder(recorded).build();
+    return end;
   }
 
   private static <N, T> Optional<T> lastIntact(List<N> names, Function<N, T> reader) {

@@ -1,8 +1,12 @@
 package dev.ordinal.node.backup;
 
+import dev.ordinal.backup.save.FollowPace;
+import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.registry.BackupTurn;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,11 +53,17 @@ public final class BackupDuty implements AutoCloseable {
     if (!hasTurn || hasFailed) {
       stop(false);
     } else if (run.isEmpty()) {
-      run = Optional.of(new BackupRun(folder, history, cluster, reached));
+      run = Optional.of(new BackupRun(store(), history, cluster, own, FollowPace.USUAL));
     }
     (hasTurn ? Optional.of(own) : last).ifPresent(progress -> BackupState.save(folder, progress));
     // After a failure the turn runs out, so that another server can take it.
     return hasFailed ? BackupTurn.TIME.plus(PAUSE.multipliedBy(2)) : PAUSE;
+  }
+
+  private ClientBuilder store() {
+    return OrdinalClient.builder(
+            folder.servers().stream().map(each -> each.address(Port.CLIENTS)).toList())
+        .tls(TlsSettings.of(folder.certificate()));
   }
 
   private void stop(boolean forGood) {

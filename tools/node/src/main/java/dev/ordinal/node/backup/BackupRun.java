@@ -8,16 +8,13 @@ import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.destination.Destination;
 import dev.ordinal.backup.error.BackupException;
 import dev.ordinal.backup.format.BackupKey;
+import dev.ordinal.backup.save.FollowPace;
 import dev.ordinal.backup.save.FollowPolicy;
 import dev.ordinal.backup.save.FollowReport;
 import dev.ordinal.backup.save.FollowingBackup;
 import dev.ordinal.backup.save.SourceStore;
 import dev.ordinal.client.ClientBuilder;
-import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.node.folder.BackupPlan;
-import dev.ordinal.node.folder.NodeFolder;
-import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.registry.BackupTurn;
 import dev.ordinal.terminal.Complaint;
 import java.time.Duration;
@@ -25,6 +22,9 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,11 @@ final class BackupRun implements FollowReport {
   /** After failing for this long, it lets another server try. */
   private static final Duration FAILING_MAX = Duration.ofMinutes(2);
 
-  private final NodeFolder folder;
+  /** The keys are checked once in this many segments of the journal. */
+  private static final int SEGMENTS_A_CHECK = 30;
+
+  private final ClientBuilder client;
+  private final FollowPace pace;
   private final UUID history;
   private final SavedCluster saved;
   private final Thread thread;
@@ -47,21 +51,38 @@ final class BackupRun implements FollowReport {
   private final CompletableFuture<Boolean> stop = new CompletableFuture<>();
 
   private volatile Optional<Instant> reached;
-  private volatile Optional<String> problem = Optional.empty();
+  private volatile Optional<String> problem;
+  private volatile boolean hasKeys = true;
   private volatile long progressNanos = System.nanoTime();
 
-  BackupRun(NodeFolder folder, UUID history, SavedCluster saved, Optional<Instant> reached) {
-    this.folder = folder;
+  /** It reports the age and the problem of {@code last} until it has made progress itself. */
+  BackupRun(
+      ClientBuilder client,
+      UUID history,
+      SavedCluster saved,
+      BackupTurn.Progress last,
+      FollowPace pace) {
+    this.client = client;
     this.history = history;
     this.saved = saved;
-    this.reached = reached;
+    this.pace = pace;
+    this.reached = last.reached();
+    this.problem = last.problem();
     this.thread = Thread.ofPlatform().daemon().name("node-backup").start(this::run);
   }
 
   private void run() {
-    try {
-      saveKeys();
-      follow(saved.plan());
+    try (BackupRepository repository = new BackupRepository(saved.plan().destination());
+        ScheduledExecutorService checks =
+            Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().daemon().name("node-backup-keys").factory())) {
+      SealedKeys keys = new SealedKeys(history, saved);
+      repository.saveAndPrune(keys);
+      long pause = pace.segment().multipliedBy(SEGMENTS_A_CHECK).toMillis();
+      var _ =
+          checks.scheduleWithFixedDelay(
+              () -> check(repository, keys), pause, pause, TimeUnit.MILLISECONDS);
+      follow(repository, saved.plan());
     } catch (RuntimeException failure) {
       retrying(Complaint.words(failure));
     } catch (InterruptedException stopped) {
@@ -69,29 +90,33 @@ final class BackupRun implements FollowReport {
     }
   }
 
-  private void saveKeys() {
-    try (BackupRepository repository = new BackupRepository(saved.plan().destination())) {
-      if (!repository.hasKeys()) {
-        throw BackupException.Kind.UNAVAILABLE.of(
-            "%s has no backup; mount it, or repeat 'ordinal node backup set'",
-            saved.plan().destination());
-      }
-      repository.save(history, saved);
-      repository.prune(history, saved.keys());
+  private void check(BackupRepository repository, SealedKeys keys) {
+    try {
+      repository.saveAndPrune(keys);
+      hasKeys = true;
+    } catch (RuntimeException failure) {
+      keysFailed(failure);
     }
   }
 
-  private void follow(BackupPlan plan) throws InterruptedException {
-    ClientBuilder client =
-        OrdinalClient.builder(
-                folder.servers().stream().map(each -> each.address(Port.CLIENTS)).toList())
-            .tls(TlsSettings.of(folder.certificate()));
+  private synchronized void keysFailed(RuntimeException failure) {
+    hasKeys = false;
+    retrying(Complaint.words(failure));
+    if (failure instanceof BackupException refusal
+        && refusal.kind() == BackupException.Kind.CONFLICT) {
+      stop.complete(false);
+    }
+  }
+
+  private void follow(BackupRepository repository, BackupPlan plan) throws InterruptedException {
     try (SourceStore store = new SourceStore(client, PATIENCE);
-        Destination destination = plan.destination().resolve(history.toString()).open()) {
-      Archive archive = Archive.openFor(destination, BackupKey.of(plan.key()), store.history());
+        Destination destination = plan.folderOf(history).open()) {
+      Archive archive =
+          Archive.openFor(destination, BackupKey.of(plan.key()), store.history())
+              .requiring(() -> repository.requireOwn(history, plan));
       FollowingBackup backup =
           new FollowingBackup(
-              store, archive, new FollowPolicy(DAY, Optional.of(plan.keep()), DAY), this);
+              store, archive, new FollowPolicy(DAY, Optional.of(plan.keep()), DAY, pace), this);
       var _ = stop.thenRun(backup::stop);
       long _ = backup.run();
       if (stop.getNow(false)) {
@@ -125,8 +150,12 @@ final class BackupRun implements FollowReport {
     LOG.atInfo().addKeyValue("order", order).log("the backup follows the journal");
   }
 
+  /** Data without its keys cannot be restored, so it is no progress. */
   @Override
-  public void reached(JournalHead head) {
+  public synchronized void reached(JournalHead head) {
+    if (!hasKeys) {
+      return;
+    }
     reached =
         Optional.of(head.timeMillis()).filter(millis -> millis > 0).map(Instant::ofEpochMilli);
     problem = Optional.empty();

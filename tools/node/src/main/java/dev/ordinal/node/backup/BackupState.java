@@ -28,7 +28,7 @@ public record BackupState(String archive, Optional<BackupTurn.Progress> progress
   }
 
   static Optional<String> archive(KeyBundle keys, UUID history) {
-    return keys.backup().map(plan -> plan.destination().resolve(history.toString()).address());
+    return keys.backup().map(plan -> plan.folderOf(history).address());
   }
 
   private static Optional<BackupTurn.Progress> read(NodeFolder folder) {

@@ -37,20 +37,22 @@ public final class ClusterRestore {
   private final BackupPlan plan;
   private final List<UUID> histories;
   private final MomentArgument moment;
+  private final boolean isMomentGiven;
   private final Consumer<String> notes;
 
   /** Opens the keys. {@code notes} gets sentences for the user. */
   public ClusterRestore(
       PortableDestination source,
       String passphrase,
-      MomentArgument moment,
+      Optional<MomentArgument> moment,
       Consumer<String> notes) {
     try (BackupRepository repository = new BackupRepository(source)) {
       this.saved = repository.open(passphrase);
       this.histories = repository.histories();
     }
     this.plan = saved.plan().at(source);
-    this.moment = moment;
+    this.moment = moment.orElseGet(MomentArgument.Latest::new);
+    this.isMomentGiven = moment.isPresent();
     this.notes = notes;
   }
 
@@ -61,6 +63,15 @@ public final class ClusterRestore {
   /** Names the backup and the moment, so that a repeated command can be recognised. */
   public String source() {
     return plan.destination() + " " + moment;
+  }
+
+  /** Whether it repeats the restore with that {@link #source}. A repeat may omit the moment. */
+  public boolean repeats(String earlier) {
+    return isMomentGiven ? earlier.equals(source()) : earlier.startsWith(plan.destination() + " ");
+  }
+
+  public BackupPlan plan() {
+    return plan;
   }
 
   public void noteRepeat() {
@@ -79,7 +90,7 @@ public final class ClusterRestore {
   public UUID into(Path dir, Members alone) throws InterruptedException {
     List<String> misses = new ArrayList<>();
     for (UUID history : histories) {
-      try (Destination folder = plan.destination().resolve(history.toString()).open()) {
+      try (Destination folder = plan.folderOf(history).open()) {
         return load(folder, dir, alone);
       } catch (BackupException e) {
         if (e.kind() != Kind.OUT_OF_RANGE) {
@@ -115,9 +126,21 @@ public final class ClusterRestore {
                 point.order(),
                 above))) {
       RestoredStore made =
-          point.load(new ChainReader(archive, _ -> {}), restore, () -> restore.finish(successor));
-      notes.accept("restored %,d rows as of order ID %,d".formatted(made.rows(), point.order()));
+          point.load(
+              new ChainReader(archive, new ProgressNotes(notes)),
+              restore,
+              () -> restore.finish(successor));
+      notes.accept(restored(made.rows(), point.order()));
+    }
+    if (saved.keys().rotation().isPresent()) {
+      notes.accept(
+          "the newest keys are of a rotation that was under way, or was refused; 'ordinal node"
+              + " rotate' finishes it");
     }
     return successor;
+  }
+
+  static String restored(long rows, long order) {
+    return "restored %,d rows as of order ID %,d".formatted(rows, order);
   }
 }

@@ -4,6 +4,7 @@ import dev.ordinal.client.tls.Pem;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.backup.LogEnd;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
@@ -22,12 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -188,10 +186,18 @@ public final class JoinClient implements AutoCloseable {
 
   /** The history of that server's replica; empty if the server is down, or runs 0.4.0. */
   Optional<UUID> history(Endpoints server) throws InterruptedException {
+    return ask(server, Messages.HISTORY, Messages.History.class).map(Messages.History::id);
+  }
+
+  /** Empty if that server's replica is down, or it runs 0.5.0 or older. */
+  Optional<LogEnd> logEnd(Endpoints server) throws InterruptedException {
+    return ask(server, Messages.LOG_END, LogEnd.class);
+  }
+
+  private <T> Optional<T> ask(Endpoints server, String path, Class<T> answer)
+      throws InterruptedException {
     try {
-      return Optional.of(
-          call(addresses(List.of(server)), Messages.HISTORY, Map.of(), Messages.History.class)
-              .id());
+      return Optional.of(call(addresses(List.of(server)), path, Map.of(), answer));
     } catch (EcsException unanswered) {
       return Optional.empty();
     }
@@ -242,7 +248,7 @@ public final class JoinClient implements AutoCloseable {
   /** Asks the servers in turn. One that was only too slow to connect is asked again at the end. */
   private static <T> T firstAnswer(List<String> servers, Question<T> question)
       throws InterruptedException {
-    Map<String, String> failures = new LinkedHashMap<>();
+    Unanswered unanswered = new Unanswered();
     List<String> open = servers;
     for (int round = 0; round < ROUNDS_MAX; round++) {
       List<String> slow = new ArrayList<>();
@@ -250,15 +256,15 @@ public final class JoinClient implements AutoCloseable {
         try {
           return question.ask(server);
         } catch (HttpConnectTimeoutException e) {
-          failures.put(server, server + ": " + words(e));
+          unanswered.add(server, e);
           slow.add(server);
         } catch (IOException e) {
-          failures.put(server, server + ": " + words(e));
+          unanswered.add(server, e);
         }
       }
       open = slow;
     }
-    throw unanswered(failures.values());
+    throw unanswered.failure();
   }
 
   /** The timeout of a request would not cover the body of its answer. */
@@ -278,17 +284,6 @@ public final class JoinClient implements AutoCloseable {
     } finally {
       answer.cancel(true);
     }
-  }
-
-  private static String words(IOException failure) {
-    return Objects.requireNonNullElse(failure.getMessage(), "no connection");
-  }
-
-  private static EcsException unanswered(Collection<String> failures) {
-    return new EcsException(
-        EcsException.Kind.SERVER,
-        "no server can answer (%s); check the address and the firewall, and that most servers run",
-        String.join("; ", failures));
   }
 
   @Override

@@ -86,6 +86,7 @@ final class JoinHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         case Messages.SUCCESSOR -> json(service.successor(parse(body, Messages.Successor.class)));
         case Messages.METRICS -> HttpListener.metrics(service.metrics());
         case Messages.HISTORY -> json(service.history());
+        case Messages.LOG_END -> json(service.logEnd());
         case Messages.ANNOUNCE -> json(service.announce(parse(body, Messages.Announce.class)));
         case Messages.REMOVE -> json(service.remove(parse(body, Messages.Remove.class)));
         default ->

@@ -4,10 +4,12 @@ import com.google.common.util.concurrent.RateLimiter;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.backup.LogEnd;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
+import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.PrivateFiles;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.ClusterKey;
@@ -62,6 +64,12 @@ final class JoinService {
 
   Messages.History history() {
     return new Messages.History(server.history());
+  }
+
+  /** The replica tells that also without a majority. */
+  LogEnd logEnd() {
+    String replica = server.settings().endpoints().address(Port.CLIENTS);
+    return new LogEnd(server.history(), server.client().status(replica).log().length());
   }
 
   Messages.Welcome join(Messages.Join request) {

@@ -54,12 +54,16 @@ public final class KeyRotation {
   /** Whether an earlier command has made some of the new keys. */
   private boolean hasResumed;
 
-  /** With {@code force}, it waits neither for profiles nor for workers that stay disconnected. */
+  /**
+   * Without {@code parts}, it only finishes a rotation. With {@code force}, it waits neither for
+   * profiles nor for workers that stay disconnected.
+   */
   public KeyRotation(ServerAccess server, Set<Part> parts, boolean force) {
     this.server = server;
     this.change = new KeyChange(server);
     this.due = new HashSet<>(parts);
     this.force = force;
+    this.hasResumed = parts.isEmpty();
   }
 
   /** Does what can be done without waiting. It first finishes a rotation that is under way. */

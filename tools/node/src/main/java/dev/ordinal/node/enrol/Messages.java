@@ -19,6 +19,7 @@ public final class Messages {
   static final String JOIN = "/v1/join";
   static final String SERVERS = "/v1/servers";
   static final String HISTORY = "/v1/history";
+  static final String LOG_END = "/v1/log-end";
   static final String ANNOUNCE = "/v1/announce";
   static final String REMOVE = "/v1/remove";
 

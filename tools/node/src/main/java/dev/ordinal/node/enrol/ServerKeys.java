@@ -5,6 +5,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.backup.BackupRepository;
 import dev.ordinal.node.backup.SavedCluster;
+import dev.ordinal.node.backup.SealedKeys;
 import dev.ordinal.node.folder.BackupPlan;
 import dev.ordinal.node.folder.BundleFiles;
 import dev.ordinal.node.folder.KeyBundle;
@@ -104,7 +105,7 @@ final class ServerKeys {
     String name = server.settings().name();
     try (BackupRepository repository = new BackupRepository(plan.destination())) {
       if (isFirst) {
-        repository.save(server.history(), SavedCluster.of(next, server.folder()));
+        save(next, repository);
       } else if (!repository.has(server.history(), next)) {
         throw EcsException.client(
             "%s does not see what another server wrote to %s; mount one volume there on all"
@@ -115,6 +116,16 @@ final class ServerKeys {
       throw EcsException.client(
           "%s, as the user %s, cannot use the backup: %s",
           name, System.getProperty("user.name"), Complaint.words(e));
+    }
+  }
+
+  /** A proposal comes from a rotation or from {@code backup set}. Only that begins a backup. */
+  private void save(KeyBundle next, BackupRepository repository) {
+    SealedKeys sealed = new SealedKeys(server.history(), SavedCluster.of(next, server.folder()));
+    if (next.isRotatedFrom(files().read())) {
+      repository.save(sealed);
+    } else {
+      repository.begin(sealed);
     }
   }
 

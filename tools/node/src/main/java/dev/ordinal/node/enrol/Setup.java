@@ -5,6 +5,8 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.node.backup.ClusterRestore;
+import dev.ordinal.node.backup.EndComparison;
+import dev.ordinal.node.backup.LogEnd;
 import dev.ordinal.node.backup.SavedCluster;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.FolderChange;
@@ -69,12 +71,13 @@ public record Setup(NodeFolder folder, Applicant machine) {
    * Makes the folder of the only server of a restored cluster. Its first start removes the former
    * servers.
    */
-  public void restore(ClusterRestore backup) throws IOException, InterruptedException {
+  public void restore(ClusterRestore backup, EndComparison ends)
+      throws IOException, InterruptedException {
     SavedCluster saved = backup.saved();
     NodeSettings settings = machine.in(saved.cluster(), saved.realm(), saved.certificateLife());
     try (FolderChange change = FolderChange.begin(folder)) {
       if (folder.isSetUp()) {
-        if (!folder.restoredFrom().equals(Optional.of(backup.source()))) {
+        if (folder.restoredFrom().filter(backup::repeats).isEmpty()) {
           throw EcsException.client(
               "%s holds a node; restore on another machine, or delete it with 'ordinal node"
                   + " leave --erase-only'",
@@ -88,7 +91,10 @@ public record Setup(NodeFolder folder, Applicant machine) {
       requireAddresses();
       change.startOver();
       folder.bundle().install(backup.keys());
-      requireGone(saved.servers());
+      // The backup is read first, so that it never looks newer than a store that still commits.
+      Optional<LogEnd> end = ends.endOf(backup.plan());
+      ends.beforeRestore(
+          end, new Survivors(folder).running(saved.servers(), machine.endpoints(), ends.notes()));
       prepareAlone();
       UUID history = backup.into(folder.replica(), alone());
       folder.markRestored(history, backup.source());
@@ -97,20 +103,6 @@ public record Setup(NodeFolder folder, Applicant machine) {
           .leaveIn(folder.replica());
       completeServer(settings, Machines.FOUNDER, List.of());
       change.finish(settings);
-    }
-  }
-
-  /** The restored cluster would stop them. */
-  private void requireGone(List<Endpoints> servers) throws InterruptedException {
-    try (JoinClient client = new JoinClient(folder)) {
-      for (Endpoints each : servers) {
-        if (Survivors.isUp(each) && client.history(each).isPresent()) {
-          throw EcsException.client(
-              "a server of this cluster still runs at %s; 'ordinal node recover' there"
-                  + " loses less. To restore all the same, stop its node first",
-              each.host());
-        }
-      }
     }
   }
 
@@ -177,12 +169,20 @@ public record Setup(NodeFolder folder, Applicant machine) {
   }
 
   private void requireSame(boolean hasSameSettings) {
+    NodeSettings former = folder.settings();
+    if (!former.endpoints().host().equals(machine.endpoints().host())
+        || (former.role() == machine.role() && !former.networking().equals(machine.networking()))) {
+      throw EcsException.client(
+          "this machine is set up at %s; 'ordinal node address %s' changes its address, --listen"
+              + " and --tls-name",
+          former.endpoints().host(), machine.endpoints().host());
+    }
     List<String> asked = lines(machine.replicaSettings());
     if (!hasSameSettings
         || !(asked.isEmpty()
             || PrivateFiles.read(folder.replicaConfig()).lines().toList().containsAll(asked))) {
       throw EcsException.client(
-          "this machine is set up with other options, see %s; repeat those, or edit that file"
+          "this machine is set up with other options, see %s; leave yours out, or edit that file"
               + " and restart the node",
           folder.settingsFile());
     }

@@ -3,6 +3,7 @@ package dev.ordinal.node.folder;
 import dev.ordinal.backup.destination.PortableDestination;
 import dev.ordinal.backup.format.PassphraseSeal;
 import java.time.Duration;
+import java.util.UUID;
 
 /**
  * How the servers back their cluster up.
@@ -15,6 +16,11 @@ public record BackupPlan(
     PortableDestination destination, Duration keep, String key, PassphraseSeal seal) {
   public BackupPlan at(PortableDestination other) {
     return new BackupPlan(other, keep, key, seal);
+  }
+
+  /** The folder with the data of one history. */
+  public PortableDestination folderOf(UUID history) {
+    return destination.resolve(history.toString());
   }
 
   @Override

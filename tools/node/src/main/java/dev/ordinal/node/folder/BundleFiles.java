@@ -60,12 +60,18 @@ public record BundleFiles(NodeFolder folder) {
     PrivateFiles.write(folder.authorityKey(), bundle.inUse().authority().key());
     PrivateFiles.write(folder.clusterKey(), bundle.inUse().clusterKey() + "\n");
     PrivateFiles.write(folder.secretKey(), String.join("\n", bundle.secretKeys()) + "\n");
-    bundle
-        .backup()
-        .ifPresent(
-            plan -> PrivateFiles.write(folder.keys().resolve("backup.key"), plan.key() + "\n"));
+    bundle.backup().ifPresent(plan -> PrivateFiles.write(backupKeyFile(), plan.key() + "\n"));
     PrivateFiles.write(file(), JsonMapper.shared().writeValueAsString(bundle));
     dropOffers(bundle.revision());
+  }
+
+  /** The key of the data of the last backup. It stays when the backup is switched off. */
+  public Optional<String> lastBackupKey() {
+    return NodeFolder.ifPresent(backupKeyFile());
+  }
+
+  private Path backupKeyFile() {
+    return folder.keys().resolve("backup.key");
   }
 
   /** Keeps a proposal, which has no effect until the store names it. */

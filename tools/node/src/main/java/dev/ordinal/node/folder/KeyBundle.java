@@ -82,6 +82,17 @@ public record KeyBundle(
         revision + 1, UUID.randomUUID(), keys, ofSecrets.distinct().toList(), state, backup);
   }
 
+  /** Whether a rotation has led from {@code former}, the revision before, to this one. */
+  public boolean isRotatedFrom(KeyBundle former) {
+    return !rotation.equals(former.rotation);
+  }
+
+  /** Whether it has the keys that {@code other} signs and encrypts with. */
+  public boolean covers(KeyBundle other) {
+    return List.of(settled, newest()).contains(other.inUse())
+        && secretKeys.contains(other.secretKeys.getFirst());
+  }
+
   /** The next revision, with another backup or none. */
   public KeyBundle withBackup(Optional<BackupPlan> plan) {
     return new KeyBundle(revision + 1, UUID.randomUUID(), settled, secretKeys, rotation, plan);

@@ -24,9 +24,15 @@ public record Profiles(OrdinalClient client) {
    * @param salt gives a later profile of this name another access key
    * @param expiry when the last of its certificates ends
    * @param keys the ID of the cluster's keys that it was made with; empty: the first ones
+   * @param life how long it was last made valid for; rows of 0.5.0 and before do not say
    */
   public record Entry(
-      String name, String salt, Instant expiry, boolean revoked, Optional<String> keys) {
+      String name,
+      String salt,
+      Instant expiry,
+      boolean revoked,
+      Optional<String> keys,
+      Optional<Duration> life) {
     /** Whether it works when only {@code left} are left. */
     public boolean isOf(KeyBundle.Keys left) {
       return keys.orElse("").equals(left.id());
@@ -41,25 +47,33 @@ public record Profiles(OrdinalClient client) {
     return ROWS.all(view);
   }
 
-  /** Adds a profile, or extends one. It forgets those that are both revoked and expired. */
-  public Entry create(String name, String keys, Instant now, Duration life) {
+  /**
+   * Adds a profile, or extends one. It forgets those that are both revoked and expired.
+   *
+   * @param life empty: as the last time, or {@code usualLife} for a new profile
+   */
+  public Entry create(
+      String name, String keys, Instant now, Optional<Duration> life, Duration usualLife) {
     NodeSettings.requireName(name);
     if (MachineIdentity.isReserved(name)) {
       throw new IllegalArgumentException(
           "names such as '%s' belong to machines; choose another first word".formatted(name));
     }
-    Entry fresh =
-        new Entry(
-            name,
-            ClusterKey.random(),
-            now.plus(life).truncatedTo(ChronoUnit.SECONDS),
-            false,
-            Optional.of(keys));
     return client
         .transact(view -> {
           makeRoom(view, name, now);
+          Optional<Entry> former = ROWS.get(view, name);
+          Optional<Duration> kept =
+              life.or(() ->
+                  former
+                      .filter(known -> !known.revoked())
+                      .map(known -> lifeOf(known, now))
+                      .orElse(Optional.of(usualLife)));
+          Instant expiry = now.plus(kept.orElse(Duration.ZERO)).truncatedTo(ChronoUnit.SECONDS);
+          Entry fresh =
+              new Entry(name, ClusterKey.random(), expiry, false, Optional.of(keys), kept);
           Entry next =
-              ROWS.get(view, name)
+              former
                   .filter(known -> now.isBefore(known.expiry()))
                   .map(known -> extended(known, fresh))
                   .orElse(fresh);
@@ -67,6 +81,16 @@ public record Profiles(OrdinalClient client) {
           return next;
         })
         .orThrow();
+  }
+
+  /** Empty if it is unknown. The profile then keeps its expiry. */
+  private static Optional<Duration> lifeOf(Entry known, Instant now) {
+    if (known.life().isEmpty() && !known.isValid(now)) {
+      throw EcsException.client(
+          "profile %s expired at %s, and its --ttl was not recorded; give one",
+          known.name(), known.expiry());
+    }
+    return known.life();
   }
 
   private static void makeRoom(TransactionView view, String name, Instant now) {
@@ -92,7 +116,8 @@ public record Profiles(OrdinalClient client) {
         known.salt(),
         Collections.max(List.of(known.expiry(), fresh.expiry())),
         false,
-        fresh.keys());
+        fresh.keys(),
+        fresh.life());
   }
 
   /** Ends the access key, and takes all roles from the identity. */
@@ -114,6 +139,7 @@ public record Profiles(OrdinalClient client) {
                     known.salt(),
                     ROWS.get(view, name).orElse(known).expiry(),
                     true,
-                    known.keys())));
+                    known.keys(),
+                    known.life())));
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.node.verb;
 import dev.ordinal.backup.destination.DestinationOptions;
 import dev.ordinal.node.folder.PrivateFiles;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,6 +19,10 @@ final class BackupOptions extends DestinationOptions {
 
   boolean isGiven() {
     return file != null || isS3Given();
+  }
+
+  Optional<String> passphraseIfGiven() {
+    return file == null ? Optional.empty() : Optional.of(passphrase());
   }
 
   String passphrase() {

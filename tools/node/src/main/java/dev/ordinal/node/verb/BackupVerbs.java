@@ -1,9 +1,6 @@
 package dev.ordinal.node.verb;
 
-import dev.ordinal.backup.destination.PortableDestination;
-import dev.ordinal.backup.format.BackupKey;
-import dev.ordinal.backup.format.PassphraseSeal;
-import dev.ordinal.node.backup.BackupRepository;
+import dev.ordinal.node.backup.BackupRequest;
 import dev.ordinal.node.backup.BackupState;
 import dev.ordinal.node.enrol.KeyChange;
 import dev.ordinal.node.enrol.Messages;
@@ -17,24 +14,29 @@ import java.time.Instant;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The verbs {@code node backup}. */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
+    subcommands = BackupVerifyVerb.class,
     description = "Manages the backup that the servers keep. Run it on a server.")
 public final class BackupVerbs {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Command(
       name = "set",
       mixinStandardHelpOptions = true,
       description =
           "Makes the servers keep a following backup with the cluster's keys, and waits"
-              + " until it can be restored. A repeat changes its settings.")
+              + " until it can be restored. A repeat keeps the options that it omits.")
   void set(
       @Mixin NodeDirOption dir,
       @Parameters(
@@ -57,18 +59,18 @@ public final class BackupVerbs {
               description = "How long to wait for the first copy (default: ${DEFAULT-VALUE}).")
           Duration timeout)
       throws InterruptedException {
-    PortableDestination destination = options.portable(address);
-    String passphrase = options.passphrase();
     NodeFolder folder = dir.folder();
     try (ServerAccess server = new ServerAccess(folder)) {
-      change(
-          server,
-          Optional.of(
-              new BackupPlan(
-                  destination,
-                  keep,
-                  dataKey(folder, destination, passphrase),
-                  PassphraseSeal.create(passphrase))));
+      BackupRequest request =
+          new BackupRequest(
+              options.portable(
+                  address,
+                  folder.bundle().read().backup().flatMap(plan -> plan.destination().s3())),
+              GivenOptions.ofSubcommand(spec).of("--keep", keep),
+              options.passphraseIfGiven());
+      BackupPlan plan = request.plan(folder.bundle(), server.history(), keep);
+      change(server, Optional.of(plan));
+      System.out.println(settings(plan));
     }
     Instant begun = Instant.now();
     Waiting.untilDone(
@@ -78,26 +80,24 @@ public final class BackupVerbs {
     System.out.println("Keep the passphrase away from the servers. No restore works without it.");
   }
 
-  /** A destination keeps the key that its data has. */
-  private static String dataKey(
-      NodeFolder folder, PortableDestination destination, String passphrase) {
-    Optional<BackupPlan> present =
-        folder
-            .bundle()
-            .read()
-            .backup()
-            .filter(plan -> plan.destination().address().equals(destination.address()));
-    if (present.isPresent()) {
-      return present.get().key();
-    }
-    try (BackupRepository repository = new BackupRepository(destination)) {
-      return repository.hasKeys() ? repository.open(passphrase).plan().key() : BackupKey.random();
-    }
+  private static String settings(BackupPlan plan) {
+    String access =
+        plan.destination()
+            .s3()
+            .map(s3 ->
+                ", at %s with %s"
+                    .formatted(
+                        s3.endpoint(),
+                        s3.key().map(key -> "the access key " + key.id()).orElse("their roles")))
+            .orElse("");
+    return "the servers keep %s in %s%s"
+        .formatted(Lifetime.text(plan.keep()), plan.destination(), access);
   }
 
   private static Messages.Progress progress(NodeFolder folder, Instant begun) {
     Optional<BackupState> state = BackupState.of(folder);
     return state
+        .filter(known -> known.problem().isEmpty())
         .filter(known -> known.reached().filter(begun::isBefore).isPresent())
         .map(known -> new Messages.Progress(true, known.text(Instant.now())))
         .orElseGet(() ->

@@ -1,19 +1,23 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.program.RealmOptions;
 import dev.ordinal.node.backup.ClusterRestore;
+import dev.ordinal.node.backup.EndComparison;
 import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;
+import dev.ordinal.node.enrol.Setup;
+import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.server.config.Profile;
+import dev.ordinal.server.data.Formatting;
 import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +87,11 @@ public final class InitVerb implements Callable<Integer> {
       description = "With --restore: " + MomentArgument.FORMS + ". Default: latest.")
   private @Nullable MomentArgument moment;
 
+  @Option(
+      names = "--force",
+      description = "With --restore: go on although a running server may be newer than the backup.")
+  private boolean force;
+
   @Mixin private BackupOptions backup = new BackupOptions();
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -93,12 +102,11 @@ public final class InitVerb implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     if (source != null) {
       restore(source);
-    } else if (moment != null || backup.isGiven()) {
-      throw new IllegalArgumentException("--to, --passphrase-file and --s3-* need --restore");
+    } else if (moment != null || force || backup.isGiven()) {
+      throw new IllegalArgumentException(
+          "--to, --force, --passphrase-file and --s3-* need --restore");
     } else {
-      machine
-          .setup(Role.SERVER, address, false, agentOptions)
-          .init(cluster, realm.realm(), certificateLife, profile);
+      init();
     }
     if (!machine.start()) {
       return 0;
@@ -117,27 +125,54 @@ public final class InitVerb implements Callable<Integer> {
     return 0;
   }
 
+  private void init() throws IOException, InterruptedException {
+    Setup setup = machine.setup(Role.SERVER, address, false, agentOptions);
+    Realm asked = realm.realm();
+    if (!machine.folder().isSetUp()) {
+      setup.init(cluster, asked, certificateLife, profile);
+      return;
+    }
+    NodeSettings former = machine.folder().settings();
+    GivenOptions given = new GivenOptions(spec.commandLine());
+    setup.init(
+        given.of("--cluster", cluster).orElse(former.cluster()),
+        new Realm(
+            given.of("--region", asked.region()).orElse(former.realm().region()),
+            given.of("--account", asked.account()).orElse(former.realm().account())),
+        given.of("--certificate-life", certificateLife).orElse(former.certificateLife()),
+        given.has("--store-profile") || former.role() == Role.WORKER
+            ? profile
+            : Formatting.profile(machine.folder().replica()));
+  }
+
   private void restore(String from) throws IOException, InterruptedException {
     for (String option :
         List.of("--cluster", "--region", "--account", "--certificate-life", "--store-profile")) {
-      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      if (new GivenOptions(spec.commandLine()).has(option)) {
         throw new IllegalArgumentException("the backup sets %s; leave it out".formatted(option));
       }
     }
     ClusterRestore saved =
         new ClusterRestore(
-            backup.portable(from),
+            backup.portable(from, Optional.empty()),
             backup.passphrase(),
-            Objects.requireNonNullElse(moment, new MomentArgument.Latest()),
+            Optional.ofNullable(moment),
             System.out::println);
-    machine.setup(Role.SERVER, address, false, agentOptions).restore(saved);
+    machine
+        .setup(Role.SERVER, address, false, agentOptions)
+        .restore(saved, new EndComparison(force, System.out::println));
   }
 
   private void invite() {
     try (ServerAccess server = new ServerAccess(machine.folder())) {
       for (Role role : Role.values()) {
         Invitation invitation =
-            Invitation.create(server, role, cluster, Invitation.usualLife(role), Optional.empty());
+            Invitation.create(
+                server,
+                role,
+                server.settings().cluster(),
+                Invitation.usualLife(role),
+                Optional.empty());
         System.out.printf("%n%s%n", invitation.text());
       }
     }

@@ -3,6 +3,7 @@ package dev.ordinal.node.verb;
 import com.google.common.net.HostAndPort;
 import dev.ordinal.node.enrol.OwnAddress;
 import dev.ordinal.node.folder.Endpoints;
+import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
@@ -64,7 +65,7 @@ public final class JoinVerb implements Callable<Integer> {
     List<Endpoints> asked = servers(servers);
     machine
         .setup(
-            isServer ? Role.SERVER : Role.WORKER,
+            isServer ? Role.SERVER : machine.former().map(NodeSettings::role).orElse(Role.WORKER),
             address(asked.getFirst()),
             followsRoute(),
             agentOptions)

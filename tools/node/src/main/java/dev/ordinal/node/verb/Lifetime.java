@@ -2,6 +2,7 @@ package dev.ordinal.node.verb;
 
 import dev.ordinal.terminal.Durations;
 import java.time.Duration;
+import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -16,5 +17,12 @@ final class Lifetime implements ITypeConverter<Duration> {
       throw new TypeConversionException("'%s' is not from 1s to 3650d".formatted(text));
     }
     return life;
+  }
+
+  /** Writes whole days as {@code 90d}, and other times as {@code 1h30m}. */
+  static String text(Duration life) {
+    return life.equals(Duration.ofDays(life.toDays()))
+        ? life.toDays() + "d"
+        : life.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
   }
 }

@@ -1,6 +1,5 @@
 package dev.ordinal.node.verb;
 
-import com.google.common.collect.Maps;
 import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Snapshot;
@@ -23,9 +22,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,12 +76,23 @@ final class MachineOptions {
     return dir.folder();
   }
 
-  Setup setup(Role role, String address, boolean followsRoute, List<String> agentOptions)
+  /** The settings of a machine that is set up already. A repeat keeps those that it omits. */
+  Optional<NodeSettings> former() {
+    return Optional.of(folder()).filter(NodeFolder::isSetUp).map(NodeFolder::settings);
+  }
+
+  Setup setup(Role role, String address, boolean followsRoute, List<String> givenToAgent)
       throws IOException, InterruptedException {
-    boolean runsTasks = agent || role == Role.WORKER;
+    Optional<NodeSettings> former = former();
+    boolean runsTasks =
+        agent || role == Role.WORKER || former.filter(NodeSettings::agent).isPresent();
+    List<String> agentOptions =
+        givenToAgent.isEmpty()
+            ? former.map(NodeSettings::agentOptions).orElse(List.of())
+            : givenToAgent;
     if (role == Role.WORKER && !(ports.isEmpty() && replica.isEmpty())) {
       throw new IllegalArgumentException("--port and --replica need --server");
-    } else if (!runsTasks && !agentOptions.isEmpty()) {
+    } else if (!runsTasks && !givenToAgent.isEmpty()) {
       throw new IllegalArgumentException(
           "the arguments %s are for an agent; add --agent".formatted(agentOptions));
     }
@@ -91,12 +103,15 @@ final class MachineOptions {
           "warning: without '-- --docker', tasks run as plain processes of the user %s%n",
           System.getProperty("user.name"));
     }
-    Networking networking = network.over(Networking.PLAIN, followsRoute);
-    Endpoints endpoints =
-        new Endpoints(address, Maps.transformValues(ports, MachineOptions::number));
+    Networking networking =
+        network.over(former.map(NodeSettings::networking).orElse(Networking.PLAIN), followsRoute);
+    Map<Port, Integer> numbers = new EnumMap<>(Port.class);
+    former.ifPresent(known -> numbers.putAll(known.endpoints().ports()));
+    ports.forEach((port, text) -> numbers.put(port, number(text)));
+    Endpoints endpoints = new Endpoints(address, numbers);
     Applicant applicant =
         new Applicant(name(), role, endpoints, networking, runsTasks, agentOptions, replica);
-    if (!runsTasks && !folder().isSetUp()) {
+    if (!runsTasks && former.isEmpty()) {
       new NodeService(folder().dir()).dropRoot();
     }
     return new Setup(folder(), applicant);
@@ -137,8 +152,8 @@ final class MachineOptions {
       awaitListed(settings.name());
     }
     System.out.printf(
-        "The %s %s is ready at %s.%n",
-        settings.role(), settings.name(), settings.endpoints().host());
+        "The %s %s is %s at %s.%n",
+        settings.role(), settings.name(), service.workingState(), settings.endpoints().host());
     return true;
   }
 

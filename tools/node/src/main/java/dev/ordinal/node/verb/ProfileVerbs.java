@@ -19,8 +19,10 @@ import java.time.Instant;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** The verbs {@code node profile}. */
 @Command(
@@ -34,12 +36,14 @@ public final class ProfileVerbs {
   /** Managers read keys and rules once a second. */
   private static final Duration MANAGERS_LAG = Duration.ofSeconds(1);
 
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Command(
       name = "create",
       mixinStandardHelpOptions = true,
       description =
           "Writes a folder with a certificate, an access key and the settings for ordinal and"
-              + " aws. A repeat extends the profile.")
+              + " aws. A repeat extends the profile, and keeps its rights and its --ttl.")
   void create(
       @Mixin NodeDirOption dir,
       @Parameters(paramLabel = "NAME", description = "The identity in the access rules.")
@@ -65,12 +69,20 @@ public final class ProfileVerbs {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
       Profiles.Entry profile =
           new Profiles(server.client())
-              .create(name, server.folder().bundle().read().newest().id(), Instant.now(), life);
+              .create(
+                  name,
+                  server.folder().bundle().read().newest().id(),
+                  Instant.now(),
+                  GivenOptions.ofSubcommand(spec).of("--ttl", life),
+                  life);
       ProfileFolder target = new ProfileFolder(out);
       server.credentials().writeProfile(profile, target);
       System.out.printf(
           "The profile %s is valid until %s. To use it:%n  . %s%n",
           name, profile.expiry(), ProfileFolder.quoted(target.script().toString()));
+      if (profile.life().isEmpty()) {
+        System.out.println("Its --ttl was not recorded, so it keeps its end. --ttl extends it.");
+      }
       if (isAdmin) {
         server.grants().makeAdministrator(name);
       } else {

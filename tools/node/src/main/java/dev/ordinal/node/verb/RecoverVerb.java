@@ -2,14 +2,19 @@ package dev.ordinal.node.verb;
 
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.node.backup.EndComparison;
+import dev.ordinal.node.backup.LogEnd;
 import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.enrol.Survivors;
+import dev.ordinal.node.folder.BackupPlan;
 import dev.ordinal.node.folder.FolderChange;
+import dev.ordinal.node.folder.LostAddress;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.service.NodeService;
+import dev.ordinal.server.data.StoreLineage;
 import dev.ordinal.server.data.UnsafeRecovery;
 import dev.ordinal.server.wiring.ServerExit;
 import dev.ordinal.terminal.Complaint;
@@ -29,14 +34,16 @@ import picocli.CommandLine.Option;
     description =
         "Makes this server the only one, after most servers are lost for good. Commits that only"
             + " they had are lost. Without --accept-loss, it stops the node and prints the position"
-            + " of its log.")
+            + " of its log, and the end of the backup.")
 public final class RecoverVerb implements Callable<Integer> {
   @Mixin private NodeDirOption dir = new NodeDirOption();
 
   @Option(names = "--accept-loss", description = "Recover, and accept that commits may be lost.")
   private boolean acceptsLoss;
 
-  @Option(names = "--force", description = "Go on although the machines of most servers are up.")
+  @Option(
+      names = "--force",
+      description = "Go on although the machines of most servers are up, or the backup is newer.")
   private boolean force;
 
   @Option(
@@ -83,9 +90,9 @@ public final class RecoverVerb implements Callable<Integer> {
 
   /** A store that answers has a majority, or was recovered on another server. */
   private static void requireLostCluster(NodeFolder folder) {
-    Optional<String> removal = folder.removal();
-    if (removal.isPresent()) {
-      throw EcsException.client("%s", removal.get());
+    Optional<String> otherCause = folder.removal().or(() -> LostAddress.of(folder.settings()));
+    if (otherCause.isPresent()) {
+      throw EcsException.client("%s", otherCause.get());
     }
     try (ServerAccess server = new ServerAccess(folder)) {
       var _ = server.client().snapshot().order();
@@ -101,10 +108,17 @@ public final class RecoverVerb implements Callable<Integer> {
         "the store answers, so it needs no recovery; 'ordinal node remove' removes a lost server");
   }
 
-  private void recoverReplica(NodeFolder folder) throws IOException {
+  private void recoverReplica(NodeFolder folder) throws IOException, InterruptedException {
     try {
       UnsafeRecovery recovery = new UnsafeRecovery(folder.replica());
       System.out.println(recovery.describe());
+      Optional<BackupPlan> backup = folder.bundle().read().backup();
+      if (backup.isPresent() && !recovery.wasInterrupted()) {
+        LogEnd own =
+            new LogEnd(StoreLineage.of(folder.replica()).history(), recovery.inspect().accepted());
+        new EndComparison(force || !acceptsLoss, System.out::println)
+            .beforeRecovery(own, backup.get());
+      }
       if (acceptsLoss) {
         System.out.println("the store goes on in history " + recovery.run());
       }

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
 public final class RotateVerb implements Callable<Integer> {
   @Parameters(
       paramLabel = "KEY",
-      description = "authority, cluster or secrets. Default: all three.")
+      description =
+          "authority, cluster or secrets. Default: all three, or those of an unfinished rotation.")
   private List<KeyRotation.Part> parts = List.of();
 
   @Option(
@@ -45,10 +46,11 @@ public final class RotateVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
+      boolean isRepeat = server.folder().bundle().read().rotation().isPresent();
       KeyRotation rotation =
           new KeyRotation(
               server,
-              parts.isEmpty() ? Set.of(KeyRotation.Part.values()) : Set.copyOf(parts),
+              parts.isEmpty() && !isRepeat ? Set.of(KeyRotation.Part.values()) : Set.copyOf(parts),
               force);
       Waiting.untilDone(
           timeout,

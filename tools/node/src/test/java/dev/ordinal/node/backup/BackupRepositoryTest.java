@@ -1,79 +1,92 @@
 package dev.ordinal.node.backup;
 
+import static dev.ordinal.node.backup.SampleBackup.HISTORY;
+import static dev.ordinal.node.backup.SampleBackup.PASSPHRASE;
+import static dev.ordinal.node.backup.SampleBackup.SEAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordinal.backup.destination.PortableDestination;
-import dev.ordinal.backup.format.BackupKey;
-import dev.ordinal.backup.format.PassphraseSeal;
-import dev.ordinal.manager.model.Realm;
-import dev.ordinal.node.folder.BackupPlan;
-import dev.ordinal.node.folder.KeyBundle;
-import dev.ordinal.server.certificate.CertificateFolder;
+import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.server.data.Succession;
 import dev.ordinal.server.files.Folders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupRepositoryTest {
-  private static final String PASSPHRASE = "café at the corner";
-  private static final PassphraseSeal SEAL = PassphraseSeal.create(PASSPHRASE);
-
-  private final UUID first = UUID.nameUUIDFromBytes(new byte[1]);
-  private final Path dir;
-  private final BackupPlan plan;
+  private final SampleBackup backup;
   @AutoClose private final BackupRepository repository;
 
   BackupRepositoryTest(@TempDir Path dir) {
-    this.dir = dir;
-    this.plan =
-        new BackupPlan(
-            new PortableDestination(dir.toString(), Optional.empty()),
-            Duration.ofDays(1),
-            BackupKey.random(),
-            SEAL);
-    this.repository = new BackupRepository(plan.destination());
-  }
-
-  private SavedCluster cluster(long revision) {
-    KeyBundle.Keys keys = new KeyBundle.Keys("", new CertificateFolder.Authority("a", "b"), "c");
-    return new SavedCluster(
-        new KeyBundle(revision, first, keys, List.of("d"), Optional.empty(), Optional.of(plan)),
-        "default",
-        new Realm("r", "1"),
-        Duration.ofDays(1),
-        List.of());
+    this.backup = new SampleBackup(dir.resolve("backup"));
+    this.repository = new BackupRepository(backup.destination());
   }
 
   @Test
   void onlyThePassphraseOpensTheNewestKeys() throws IOException {
-    repository.save(first, cluster(9));
-    repository.save(first, cluster(10));
-    assertThat(repository.open(PASSPHRASE.replace("é", "e\u0301"))).isEqualTo(cluster(10));
-    repository.prune(first, cluster(10).keys());
-    assertThat(Folders.files(dir.resolve("keys")))
+    repository.begin(backup.sealed(HISTORY, 9));
+    repository.save(backup.sealed(HISTORY, 10));
+    assertThat(repository.open(PASSPHRASE.replace("é", "e\u0301"))).isEqualTo(backup.cluster(10));
+    repository.saveAndPrune(backup.sealed(HISTORY, 10));
+    assertThat(Folders.files(backup.dir().resolve("keys")))
         .singleElement()
-        .satisfies(file -> assertThat(file).content().doesNotContain(plan.key(), SEAL.publicKey()));
+        .satisfies(
+            file -> assertThat(file).content().doesNotContain(backup.key(), SEAL.publicKey()));
     assertThatThrownBy(() -> repository.open("another"))
         .hasMessageContaining("the passphrase is not");
   }
 
   @Test
-  void neitherAHistoryThatWasLeftNorAnotherClusterSavesKeys() {
-    UUID second = Succession.after(first);
-    repository.save(first, cluster(1));
-    repository.save(second, cluster(1));
-    for (UUID other : List.of(first, UUID.nameUUIDFromBytes(new byte[2]))) {
-      assertThatThrownBy(() -> repository.save(other, cluster(2)))
-          .hasMessageContaining("name a new destination");
+  void neitherAHistoryThatWasLeftNorAnotherClusterSavesKeys() throws IOException {
+    UUID second = Succession.after(HISTORY);
+    backup.beginWithData();
+    repository.save(backup.sealed(second, 1));
+    Folders.delete(backup.dir().resolve("histories"));
+    for (UUID other : List.of(HISTORY, UUID.nameUUIDFromBytes(new byte[2]))) {
+      assertRefused(backup.sealed(other, 2), "another cluster");
     }
-    assertThat(repository.histories()).containsExactly(second, first);
+    assertThat(repository.histories()).containsExactly(second, HISTORY);
+  }
+
+  @Test
+  void aBackupWithAnotherKeyStaysAsItIsAlsoAfterARecovery() {
+    backup.beginWithData();
+    for (UUID history : List.of(HISTORY, Succession.after(HISTORY))) {
+      assertRefused(new SampleBackup(backup.dir()).sealed(history, 2), "another key");
+    }
+  }
+
+  @Test
+  void savingKeysBeginsNoBackup() {
+    assertThatThrownBy(() -> repository.save(backup.sealed(HISTORY, 1)))
+        .hasMessageContaining("mount it");
+    assertThat(backup.dir()).doesNotExist();
+  }
+
+  @Test
+  void theBackupOfAStoreIsNoDestination() {
+    Archive.openFor(backup.destination().open(), null, 1).close();
+    assertThatThrownBy(backup::begin).hasMessageContaining("the backup of a store");
+  }
+
+  @Test
+  void keysThatDoNotOpenTheDataAreSkipped() throws IOException {
+    backup.beginWithData();
+    Files.write(
+        backup.firstKeys().resolveSibling(HISTORY + ".2"),
+        new SampleBackup(backup.dir()).sealed(HISTORY, 2).content());
+    assertThat(repository.open(PASSPHRASE)).isEqualTo(backup.cluster(1));
+  }
+
+  private void assertRefused(SealedKeys keys, String why) {
+    var before = backup.files();
+    assertThatThrownBy(() -> repository.begin(keys)).hasMessageContaining(why);
+    assertThatThrownBy(() -> repository.saveAndPrune(keys)).hasMessageContaining(why);
+    assertThat(backup.files()).isEqualTo(before);
   }
 }

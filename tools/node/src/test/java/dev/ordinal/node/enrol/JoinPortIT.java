@@ -14,13 +14,16 @@ import dev.ordinal.local.Ports;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
+import dev.ordinal.node.folder.LostAddress;
 import dev.ordinal.node.folder.Networking;
 import dev.ordinal.node.folder.NodeFolder;
+import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.ClusterKey;
 import dev.ordinal.node.registry.JoinToken;
 import dev.ordinal.node.registry.Profiles;
+import dev.ordinal.node.verb.InitVerb;
 import dev.ordinal.node.verb.PrepareStopVerb;
 import dev.ordinal.node.verb.RecoverVerb;
 import dev.ordinal.server.certificate.CertificateFolder;
@@ -50,6 +53,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -270,7 +274,12 @@ class JoinPortIT {
         Stream.of(-1, 5, 7, 9)
             .map(seconds ->
                 new Profiles.Entry(
-                    "p", "s", now.plusSeconds(seconds), seconds == 5, Optional.empty()))
+                    "p",
+                    "s",
+                    now.plusSeconds(seconds),
+                    seconds == 5,
+                    Optional.empty(),
+                    Optional.empty()))
             .toList();
     assertThat(NodeMetrics.text(folder, profiles, now))
         .contains(
@@ -296,6 +305,55 @@ class JoinPortIT {
   }
 
   @Test
+  void aRepeatedInitKeepsTheOptionsThatItOmits(@TempDir Path other) throws Exception {
+    String ports =
+        Stream.of(Port.values())
+            .map(port -> port + "=" + endpoints.port(port))
+            .collect(Collectors.joining(","));
+    init(
+        other,
+        "--address=127.0.0.1 --name=b --cluster=shop --region=r --account=1 --tls-name=api"
+            + " --listen=127.0.0.1 --certificate-life=1d --store-profile=LARGE --agent"
+            + " --port=%s -- --cpu 512".formatted(ports));
+    NodeSettings first = new NodeFolder(other).settings();
+
+    init(other, "--address=127.0.0.1");
+
+    assertThat(new NodeFolder(other).settings()).isEqualTo(first);
+    assertThatThrownBy(() -> init(other, "--address=127.0.0.1 --cluster=default"))
+        .hasMessageContaining("other options");
+  }
+
+  @Test
+  void eachMessageAboutAChangedAddressNamesItsCommand() {
+    String command = "'ordinal node address";
+    assertThat(LostAddress.of(folder.settings())).isEmpty();
+    assertThatThrownBy(() -> init(folder.dir(), "--address=127.0.0.2"))
+        .hasMessageContaining(command + " 127.0.0.2'");
+    assertThatThrownBy(() -> init(folder.dir(), "--address=127.0.0.1 --tls-name=api"))
+        .hasMessageContaining(command);
+    try (JoinClient client = new JoinClient(folder)) {
+      assertThatThrownBy(() -> client.remove("b", false)).hasMessageContaining(command);
+    }
+    folder.save(folder.settings().at("203.0.113.1", Networking.PLAIN));
+    RecoverVerb recover = CommandLine.populateCommand(new RecoverVerb(), "--dir=" + folder.dir());
+    assertThatThrownBy(recover::call).hasMessageContainingAll("203.0.113.1", command);
+  }
+
+  @Test
+  void aMachineThatHasMissedANewAuthorityIsToldToReconnect(@TempDir Path other) throws Exception {
+    Path former =
+        Files.writeString(other.resolve("ca.pem"), CertificateFolder.newAuthority().certificate());
+    try (ServerAccess server = new ServerAccess(folder);
+        var _ = JoinHandler.listen(server, () -> "", _ -> {});
+        JoinClient client = new JoinClient(folder, former)) {
+      assertThatThrownBy(() -> client.remove("b", false))
+          .hasMessageContaining("reconnect SERVER --token")
+          .hasMessageNotContainingAny("--tls-ca", "firewall");
+    }
+  }
+
+  @Test
   void aNodeThatCouldNotStartAgainIsNotStopped() throws IOException {
     PrepareStopVerb verb =
         CommandLine.populateCommand(new PrepareStopVerb(), "--dir=" + folder.dir());
@@ -307,6 +365,15 @@ class JoinPortIT {
       assertThatThrownBy(verb::call).hasMessageContaining(name);
       Files.writeString(file, good);
     }
+  }
+
+  private static void init(Path dir, String options) throws Exception {
+    String[] words =
+        Stream.concat(Stream.of("--no-start", "--dir=" + dir), Stream.of(options.split(" ")))
+            .toArray(String[]::new);
+    CommandLine line = new CommandLine(new InitVerb()).setCaseInsensitiveEnumValuesAllowed(true);
+    line.parseArgs(words);
+    assertThat(line.<InitVerb>getCommand().call()).isZero();
   }
 
   /** Accepts one connection, and frees the port. */

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegistryTest {
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
   private static final Duration HOUR = Duration.ofHours(1);
+  private static final Duration YEAR = Duration.ofDays(365);
   private static final String PIN = "p".repeat(43);
   private static final Tokens.Terms TERMS =
       new Tokens.Terms(Role.WORKER, "shop", HOUR, Optional.empty());
@@ -181,15 +182,15 @@ class RegistryTest {
   void aProfileKeepsItsKeyUntilItExpiresOrIsRevoked() {
     ClusterKey key = newKey();
     Profiles profiles = new Profiles(client);
-    String secret = key.secretOf(profiles.create("ann", "", NOW, HOUR));
-    var _ = profiles.create("ann", "", NOW, Duration.ofHours(2));
+    String secret = key.secretOf(profiles.create("ann", "", NOW, Optional.of(HOUR), YEAR));
+    var _ = profiles.create("ann", "", NOW, Optional.of(Duration.ofHours(2)), YEAR);
     assertThat(key.accessKeys(client.snapshot(), NOW.plus(HOUR))).containsEntry("ann", secret);
     assertThat(key.accessKeys(client.snapshot(), NOW.plus(HOUR).plus(HOUR))).isEmpty();
     profiles.revoke("ann");
     assertThat(key.accessKeys(client.snapshot(), NOW)).isEmpty();
-    assertThatThrownBy(() -> profiles.create("ann", "", NOW, HOUR))
+    assertThatThrownBy(() -> profiles.create("ann", "", NOW, Optional.of(HOUR), YEAR))
         .hasMessageContaining("was revoked");
-    assertThatThrownBy(() -> profiles.create("server-a", "", NOW, HOUR))
+    assertThatThrownBy(() -> profiles.create("server-a", "", NOW, Optional.of(HOUR), YEAR))
         .hasMessageContaining("belong to machines");
   }
 
@@ -270,6 +271,32 @@ class RegistryTest {
         .containsExactly(restored);
     assertThat(Administrators.isInherited(client.snapshot(), "b")).isTrue();
     assertThat(Administrators.isInherited(client.snapshot(), "a")).isFalse();
+  }
+
+  @Test
+  void aRepeatedProfileKeepsItsLifeAlsoAfterItsEnd() {
+    Profiles profiles = new Profiles(client);
+    assertThat(profiles.create("ann", "", NOW, Optional.empty(), YEAR).expiry())
+        .isEqualTo(NOW.plus(YEAR));
+    var _ = profiles.create("guest", "", NOW, Optional.of(HOUR), YEAR);
+    for (Instant later : List.of(NOW.plusSeconds(60), NOW.plus(YEAR))) {
+      assertThat(profiles.create("guest", "", later, Optional.empty(), YEAR).expiry())
+          .isEqualTo(later.plus(HOUR));
+    }
+  }
+
+  @Test
+  void aProfileOfAnOlderReleaseIsExtendedOnlyByAGivenLife() {
+    Instant end = NOW.plus(HOUR);
+    Map<String, Object> row = Map.of("name", "guest", "salt", "s", "expiry", end, "revoked", false);
+    Rows.update(client, view -> new Rows<>("profile", Object.class).put(view, "guest", row));
+    Profiles profiles = new Profiles(client);
+
+    assertThat(profiles.create("guest", "", NOW, Optional.empty(), YEAR).expiry()).isEqualTo(end);
+    assertThatThrownBy(() -> profiles.create("guest", "", end, Optional.empty(), YEAR))
+        .hasMessageContaining("--ttl");
+    assertThat(profiles.create("guest", "", end, Optional.of(HOUR), YEAR).expiry())
+        .isEqualTo(end.plus(HOUR));
   }
 
   @Test
