@@ -132,7 +132,8 @@ public final class Archive implements AutoCloseable {
       otherProof.run();
     } else if (envelope.isOfAnother(identity.get(), addressOf(IDENTITY))) {
       throw Kind.CONFLICT.of(
-          "%s now holds another backup; run one follower for each destination", destination);
+          "%s now holds another backup; check its mount, and that it has only one follower",
+          destination);
     }
   }
 

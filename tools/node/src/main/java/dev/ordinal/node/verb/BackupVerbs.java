@@ -102,7 +102,12 @@ public final class BackupVerbs {
         .map(known -> new Messages.Progress(true, known.text(Instant.now())))
         .orElseGet(() ->
             new Messages.Progress(
-                false, state.flatMap(BackupState::problem).orElse("waiting for the backup")));
+                false,
+                "waiting for the backup"
+                    + state
+                        .flatMap(BackupState::problem)
+                        .map(why -> ", which last failed on " + why)
+                        .orElse("")));
   }
 
   @Command(
