@@ -1,8 +1,10 @@
 package dev.ordinal.chaos.history;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -25,7 +27,7 @@ public record History(
     journal = List.copyOf(journal);
     subscriptions = List.copyOf(subscriptions);
     leases = List.copyOf(leases);
-    roles = Map.copyOf(roles);
+    roles = Collections.unmodifiableMap(new TreeMap<>(roles));
   }
 
   /** The history of a new store with ordinary clients. */
@@ -34,7 +36,7 @@ public record History(
       List<JournalEntry> journal,
       List<Heard> subscriptions,
       List<LeaseCall> leases) {
-    this(operations, journal, subscriptions, leases, 0, Map.of());
+    this(operations, journal, subscriptions, leases, 0, Collections.emptyMap());
   }
 
   /** What clients wanted to change. */
