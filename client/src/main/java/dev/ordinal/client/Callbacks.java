@@ -20,7 +20,11 @@ final class Callbacks {
     } catch (Throwable failure) { // Other JVM languages also throw checked exceptions.
       failed(failure, warning);
     }
-    // A flag that stays set would fail the blocking calls of the next callback.
+    clearInterrupt();
+  }
+
+  /** A flag that stays set would fail the blocking calls of the next callback. */
+  static void clearInterrupt() {
     boolean unused = Thread.interrupted();
   }
 

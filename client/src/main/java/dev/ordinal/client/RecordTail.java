@@ -86,6 +86,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
         throw new StreamGapException("record %s came after order ID %s".formatted(order, after));
       }
       handler.onRecord(RowCodec.record(record), RowCodec.stamp(record));
+      Callbacks.clearInterrupt();
       after = order;
     }
   }

@@ -101,6 +101,21 @@ class CallbacksIT {
     assertThatAListenerGetsAllEvents();
   }
 
+  @Test
+  void anInterruptOfAHandlerDoesNotReachTheNextRecord() {
+    List<OrderId> written = putMany();
+    List<Boolean> interrupted = new CopyOnWriteArrayList<>();
+    client.subscribe(
+        start,
+        List.of(KEY),
+        _ -> {
+          interrupted.add(Thread.currentThread().isInterrupted());
+          Thread.currentThread().interrupt();
+        });
+    await().until(() -> interrupted.size() == written.size());
+    assertThat(interrupted).containsOnly(false);
+  }
+
   private void assertThatAListenerGetsAllEvents() {
     mirror.awaitCurrent().join();
     mirror.listen(event -> seen.add(client.snapshot(Consistency.at(event.view().order())).order()));
