@@ -2,7 +2,6 @@ package dev.ordinal.client;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -17,6 +16,9 @@ final class HeldLock implements Lock {
   private final OrderId token;
   private final CompletableFuture<String> lost;
   private final AtomicBoolean closed = new AtomicBoolean();
+
+  /** The guards then prove nothing: a successor of 0.5.0 with the same proposal satisfies them. */
+  private volatile boolean hasLostRow;
 
   /**
    * @param token {@link OrderId#NONE} if the outcome of the acquisition is unknown
@@ -79,23 +81,15 @@ final class HeldLock implements Lock {
   private void check() {
     if (!lost.isDone()) {
       var unused =
-          client
-              .snapshot()
-              .getAllAsync(rows.keys())
-              .thenAccept(this::loseIfChanged)
+          rows.losses(client.snapshot(), token)
+              .thenAccept(losses -> losses.forEach(this::loseRow))
               .whenComplete((nothing, failure) -> watch());
     }
   }
 
-  private void loseIfChanged(Map<Key, Row> present) {
-    List<Key> intact = rows.intact(present, token);
-    for (Key key : rows.keys()) {
-      if (!intact.contains(key)) {
-        lose(
-            "the key %s was %s"
-                .formatted(key, present.containsKey(key) ? "overwritten" : "deleted"));
-      }
-    }
+  private void loseRow(Key key, String how) {
+    hasLostRow = true;
+    lose("the key %s was %s".formatted(key, how));
   }
 
   @Override
@@ -111,12 +105,7 @@ final class HeldLock implements Lock {
    */
   CompletableFuture<Void> release() {
     lose("closed");
-    return client
-        .commitAsync(rows.release())
-        .thenCompose(outcome ->
-            outcome instanceof Outcome.Refused && lease().isHeld()
-                ? deleteIntactRows()
-                : CompletableFuture.completedFuture(isFinal(outcome)))
+    return (hasLostRow ? deleteIntactRows() : deleteRows())
         .thenAccept(done -> {
           if (!done && lease().isHeld()) {
             loop.after(
@@ -128,13 +117,21 @@ final class HeldLock implements Lock {
         });
   }
 
+  private CompletableFuture<Boolean> deleteRows() {
+    return client
+        .commitAsync(rows.release())
+        .thenCompose(outcome ->
+            outcome instanceof Outcome.Refused && lease().isHeld()
+                ? deleteIntactRows()
+                : CompletableFuture.completedFuture(isFinal(outcome)));
+  }
+
   /** If somebody has changed one row, the other must not stay for as long as the lease. */
   private CompletableFuture<Boolean> deleteIntactRows() {
     Snapshot snapshot = client.snapshot();
-    return snapshot
-        .getAllAsync(rows.keys())
-        .thenCompose(present -> {
-          List<Key> intact = rows.intact(present, token);
+    return rows.losses(snapshot, token)
+        .thenCompose(losses -> {
+          List<Key> intact = rows.keys().stream().filter(key -> !losses.containsKey(key)).toList();
           if (intact.isEmpty()) {
             return CompletableFuture.completedFuture(true);
           }

@@ -31,9 +31,9 @@ public interface Lock extends AutoCloseable {
   }
 
   /**
-   * Completes with the reason when the lock is closed, its lease is lost, or somebody has deleted
-   * or overwritten its key. The client reads the key once a second. Dependent actions must not
-   * block.
+   * Completes with the reason when the lock or its client is closed, its lease is lost, or somebody
+   * has deleted its key or changed its value. The client reads the key once a second. Dependent
+   * actions must not block.
    */
   default CompletableFuture<String> lost() {
     return lease().lost();

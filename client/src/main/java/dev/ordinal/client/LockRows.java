@@ -2,9 +2,12 @@ package dev.ordinal.client;
 
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows that one acquisition of a lock writes. One of them has a unique value, which guards all
@@ -61,12 +64,40 @@ record LockRows(Lease lease, List<Operation.Put> puts) {
     return puts.stream().map(Operation.Put::key).toList();
   }
 
-  /** The keys whose {@code present} rows are those that were written at {@code token}. */
-  List<Key> intact(Map<Key, Row> present, OrderId token) {
-    return puts.stream()
-        .filter(put -> new Row(put.key(), put.value(), token).equals(present.get(put.key())))
-        .map(Operation.Put::key)
-        .toList();
+  /**
+   * Reads which rows the acquisition at {@code token} has lost. Each key maps to "deleted" or
+   * "overwritten". A put of the same value is no loss, because the guards still hold.
+   */
+  CompletableFuture<Map<Key, String>> losses(Snapshot snapshot, OrderId token) {
+    return snapshot
+        .getAllAsync(keys())
+        .thenCompose(present ->
+            isRecreated(present.get(key()), snapshot, token)
+                .thenApply(recreated -> losses(present, recreated)));
+  }
+
+  private Map<Key, String> losses(Map<Key, Row> present, boolean recreated) {
+    Map<Key, String> losses = new LinkedHashMap<>();
+    for (Operation.Put put : puts) {
+      Row row = present.get(put.key());
+      if (row == null || (recreated && put.key().equals(key()))) {
+        losses.put(put.key(), "deleted");
+      } else if (!row.content().equals(put.value())) {
+        losses.put(put.key(), "overwritten");
+      }
+    }
+    return losses;
+  }
+
+  /** A later leader may have the same proposal. The value of a plain lock is unique. */
+  private CompletableFuture<Boolean> isRecreated(
+      @Nullable Row row, Snapshot snapshot, OrderId token) {
+    if (puts.size() == 1 || row == null || row.modifiedAt().equals(token)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    return snapshot
+        .infoAsync(key())
+        .thenApply(info -> !info.orElseThrow().createdAt().equals(token));
   }
 
   <B extends GroupSteps<B>> B guards(B transaction) {

@@ -39,11 +39,16 @@ final class Locks {
     this.commitTimeout = commitTimeout;
   }
 
-  /** Fails all pending acquisitions. */
+  /** Fails all pending acquisitions, and loses all locks, because nothing checks them any more. */
   void close() {
     List.copyOf(waiting)
         .forEach(each ->
             each.fail(OrdinalException.Kind.CLOSED, "was not acquired: the client is closed"));
+    List<Set<HeldLock>> byLease;
+    synchronized (held) {
+      byLease = List.copyOf(held.values());
+    }
+    byLease.forEach(locks -> List.copyOf(locks).forEach(each -> each.lose("its client is closed")));
   }
 
   /** Acquires {@code key} once it is free, within {@code timeout}. */

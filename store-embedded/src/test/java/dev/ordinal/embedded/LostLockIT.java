@@ -9,6 +9,7 @@ import dev.ordinal.client.Lock;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.time.Duration;
@@ -86,12 +87,52 @@ class LostLockIT {
   void aLockOutlastsItsChecksAndACancelledFuture() {
     Lock kept = client.campaignAsync(Key.of("lead"), PROPOSAL, lease).join();
     kept.lost().cancel(true);
-    for (int check = 0; check < 2; check++) {
-      Lock other = acquire(true);
-      commit(Operation.delete(KEY));
-      other.lost().join();
-    }
+    awaitChecks();
     assertThat(kept.isHeld()).isTrue();
+  }
+
+  /** Every held lock is checked while two others are lost in turn. */
+  private void awaitChecks() {
+    for (int check = 0; check < 2; check++) {
+      Lock other = client.campaignAsync(Key.of("leader/other"), PROPOSAL, lease).join();
+      commit(Operation.delete(other.key()));
+      other.lost().join();
+      other.close();
+    }
+  }
+
+  @ParameterizedTest(name = "election: {0}")
+  @ValueSource(booleans = {false, true})
+  void aPutOfTheSameValueKeepsTheLock(boolean isElection) {
+    try (Lock lock = acquire(isElection)) {
+      client
+          .commit(Transaction.blind().put(KEY, lock.value(), Tenure.leased(lease)).build())
+          .orThrow();
+      awaitChecks();
+      assertThat(lock.isHeld()).isTrue();
+      assertThat(mayAct(lock)).isTrue();
+    }
+    assertThat(client.snapshot().scan(KeyRange.all())).isEmpty();
+  }
+
+  /** A client of 0.5.0 wins without a write to the campaign row of the former leader. */
+  @Test
+  void aDeposedLeaderKeepsTheKeyOfAnOlderClientWithTheSameProposal() {
+    try (Lock former = acquire(true)) {
+      commit(Operation.delete(KEY));
+      commit(Operation.put(KEY, PROPOSAL));
+      assertThat(former.lost().join()).isEqualTo("the key leader was deleted");
+    }
+    assertThat(client.snapshot().scan(KeyRange.all()).map(Row::key)).containsExactly(KEY);
+  }
+
+  @Test
+  void aLockIsLostWithItsClientEvenIfTheLeaseLives() {
+    Lock lock;
+    try (OrdinalClient other = OrdinalClient.connect(STORE.addresses())) {
+      lock = other.lockAsync(KEY, lease).join();
+    }
+    assertThat(lock.lost()).isCompletedWithValue("its client is closed");
   }
 
   @Test
