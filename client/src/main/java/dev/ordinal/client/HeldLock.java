@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A lock from its acquisition to its release. */
 final class HeldLock implements Lock {
-  /** The pause between two checks of its rows, and between two attempts to release it. */
+  /** The pause between two attempts to release it. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   private final OrdinalClient client;
@@ -70,21 +70,10 @@ final class HeldLock implements Lock {
     lost.complete(why);
   }
 
-  /**
-   * Polls its rows until it is lost. A subscription would take a thread, another right and a place
-   * at a replica, even for a lock that is held for a millisecond.
-   */
-  void watch() {
-    loop.after(PAUSE, this::check);
-  }
-
-  private void check() {
-    if (!lost.isDone()) {
-      var unused =
-          rows.losses(client.snapshot(), token)
-              .thenAccept(losses -> losses.forEach(this::loseRow))
-              .whenComplete((nothing, failure) -> watch());
-    }
+  /** Reads its rows, and loses the lock if somebody has changed one. */
+  CompletableFuture<Void> check() {
+    return rows.losses(client.snapshot(), token)
+        .thenAccept(losses -> losses.forEach(this::loseRow));
   }
 
   private void loseRow(Key key, String how) {

@@ -32,8 +32,8 @@ public interface Lock extends AutoCloseable {
 
   /**
    * Completes with the reason when the lock or its client is closed, its lease is lost, or somebody
-   * has deleted its key or changed its value. The client reads the key once a second. Dependent
-   * actions must not block.
+   * has deleted its key or changed its value. The client reads the key once a second, or less often
+   * if it holds over 100 locks. Dependent actions must not block.
    */
   default CompletableFuture<String> lost() {
     return lease().lost();

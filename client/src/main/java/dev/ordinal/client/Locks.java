@@ -2,10 +2,8 @@ package dev.ordinal.client;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -29,26 +27,21 @@ final class Locks {
   private final ClientLoop loop;
   private final Duration commitTimeout;
   private final Set<Acquisition> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
-
-  /** The held locks by the ID of their lease, until that is lost. Guarded by itself. */
-  private final Map<Long, Set<HeldLock>> held = new HashMap<>();
+  private final LockWatcher watcher;
 
   Locks(OrdinalClient client, ClientLoop loop, Duration commitTimeout) {
     this.client = client;
     this.loop = loop;
     this.commitTimeout = commitTimeout;
+    this.watcher = new LockWatcher(loop);
   }
 
-  /** Fails all pending acquisitions, and loses all locks, because nothing checks them any more. */
+  /** Fails all pending acquisitions, and loses all locks. */
   void close() {
     List.copyOf(waiting)
         .forEach(each ->
             each.fail(OrdinalException.Kind.CLOSED, "was not acquired: the client is closed"));
-    List<Set<HeldLock>> byLease;
-    synchronized (held) {
-      byLease = List.copyOf(held.values());
-    }
-    byLease.forEach(locks -> List.copyOf(locks).forEach(each -> each.lose("its client is closed")));
+    watcher.close();
   }
 
   /** Acquires {@code key} once it is free, within {@code timeout}. */
@@ -83,32 +76,6 @@ final class Locks {
 
   private long nonce() {
     return loop.host().random().nextLong();
-  }
-
-  /** Listens to each lease only once, because a future cannot forget a dependent action. */
-  private void loseWithLease(HeldLock lock) {
-    Lease lease = lock.lease();
-    Set<HeldLock> locks;
-    boolean isFirst;
-    synchronized (held) {
-      isFirst = !held.containsKey(lease.id());
-      locks =
-          held.computeIfAbsent(
-              lease.id(), id -> Collections.synchronizedSet(new LinkedHashSet<>()));
-      locks.add(lock);
-    }
-    var unused = lock.lost().thenRun(() -> locks.remove(lock));
-    if (isFirst) {
-      var unusedLoss =
-          lease
-              .lost()
-              .thenAccept(why -> {
-                synchronized (held) {
-                  held.remove(lease.id());
-                }
-                List.copyOf(locks).forEach(each -> each.lose("its lease is lost: " + why));
-              });
-    }
   }
 
   /** The attempts of one caller to own a key. */
@@ -151,8 +118,7 @@ final class Locks {
     private CompletableFuture<Void> answered(Outcome outcome) {
       if (outcome instanceof Outcome.Committed committed && rows.lease().isHeld()) {
         HeldLock lock = new HeldLock(client, loop, rows, committed.order());
-        loseWithLease(lock);
-        lock.watch();
+        watcher.watch(lock);
         return taking.complete(lock) ? GIVEN_BACK : lock.release();
       }
       OrdinalException.Kind why = whyNot(outcome);

@@ -13,6 +13,8 @@ import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,20 @@ class LostLockIT {
     }
     assertThat(client.snapshot().scan(KeyRange.all()).map(Row::value))
         .containsExactly(Value.of("other"));
+  }
+
+  @Test
+  void eachOfManyLocksGetsItsTurnAgain() {
+    List<Lock> locks =
+        IntStream.range(0, 150)
+            .mapToObj(i -> client.lockAsync(Key.of("lock/" + i), lease).join())
+            .toList();
+
+    for (Lock lock : List.of(locks.getLast(), locks.getFirst())) {
+      commit(Operation.delete(lock.key()));
+      assertThat(lock.lost().join()).endsWith("was deleted");
+    }
+    assertThat(locks).filteredOn(Lock::isHeld).hasSize(148);
   }
 
   @ParameterizedTest
