@@ -79,6 +79,7 @@ record BugHunt(Testbed sound, long seed, PrintWriter out) {
       return reported.getFirst().complaints();
     } finally {
       run.destroy();
+      run.onExit().join();
       Folders.delete(folder);
     }
   }

@@ -106,7 +106,7 @@ public final class ChaosRun {
       judge(history);
     } catch (ConditionTimeoutException | IOException | OrdinalException | IllegalStateException e) {
       // What the run waits for in vain, or is refused, is what it looks for.
-      brokeOff(FailureText.of(e), SystemLoad.now());
+      brokeOff(e, SystemLoad.now());
       history = load.unfinished();
       findings.judged(Judges.judgeWithoutJournal(history));
     }
@@ -148,12 +148,16 @@ public final class ChaosRun {
         .isPresent();
   }
 
-  private void brokeOff(String why, SystemLoad systemLoad) {
+  private void brokeOff(Exception failure, SystemLoad systemLoad) {
+    String why = FailureText.of(failure);
     if (systemLoad.isTooMuch()) {
       late.add(
           "the machine was overloaded (%s), so this shows nothing: %s".formatted(systemLoad, why));
-    } else {
+      findings.brokeOff(List.of());
+    } else if (failure instanceof ConditionTimeoutException) {
       findings.outage(why);
+    } else {
+      findings.brokeOff(List.of(why));
     }
   }
 
@@ -193,7 +197,9 @@ public final class ChaosRun {
       idle.add("%s had no effect: %s".formatted(fault.name(), harm.what()));
     }
     awaitCommits(COMMITS, "after " + harm.what());
-    findings.recoveredFromFault();
+    if (bit) {
+      findings.recoveredFromFault();
+    }
   }
 
   private void hold(Fault fault) throws InterruptedException {

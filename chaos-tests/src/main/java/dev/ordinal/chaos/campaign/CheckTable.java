@@ -37,7 +37,7 @@ record CheckTable(List<Check> checks) {
 
   private static String result(Check check) {
     if (check.violations() > 0) {
-      return String.format(Locale.ROOT, "VIOLATED (%,d)", check.violations());
+      return String.format(Locale.ROOT, "FAILED (%,d)", check.violations());
     }
     return check.checked() == 0 ? "not checked" : "held";
   }

@@ -15,6 +15,7 @@ final class Findings {
   private final List<String> disagreements = new ArrayList<>();
   private final List<String> backupErrors = new ArrayList<>();
   private final List<String> outages = new ArrayList<>();
+  private final List<String> otherErrors = new ArrayList<>();
   private long replicas;
   private long restoredOrders;
   private long recoveries;
@@ -41,9 +42,15 @@ final class Findings {
     outages.add(why);
   }
 
+  /** The run has ended early without proof of an outage, so availability is not checked. */
+  void brokeOff(List<String> errors) {
+    recoveries = 0;
+    otherErrors.addAll(errors);
+  }
+
   /** Describes each violation. */
   List<String> violations() {
-    return Stream.of(outages, backupErrors, anomalies, disagreements)
+    return Stream.of(otherErrors, outages, backupErrors, anomalies, disagreements)
         .flatMap(List::stream)
         .map(Object::toString)
         .toList();

@@ -58,7 +58,7 @@ class ReportFolderTest {
     assertThat(folder.resolve("summary.md"))
         .content()
         .contains("| a majority keeps committing | ChaosRun | 2 faults | held |")
-        .contains("| all replicas hold the same data | Agreement | 6 replicas | VIOLATED (1) |")
+        .contains("| all replicas hold the same data | Agreement | 6 replicas | FAILED (1) |")
         .as("these runs have no journal")
         .contains("| every refusal has a cause | JournalJudge | 0 refusals | not checked |");
   }
@@ -73,6 +73,17 @@ class ReportFolderTest {
 
     assertThat(page).content().contains("\"verdict\":\"UNCLEAR\"");
     assertThat(folder.resolve("summary.md")).content().contains("0 passed, 1 failed, 1 unclear");
+  }
+
+  @Test
+  void aRunThatBrokeOffForAnotherReasonSaysNothingAboutAvailability() {
+    Findings findings = new Findings();
+    findings.recoveredFromFault();
+    findings.brokeOff(List.of("no space left"));
+
+    assertThat(findings.violations()).containsExactly("no space left");
+    assertThat(new CheckTable(findings.checks(history())).markdown())
+        .contains("| a majority keeps committing | ChaosRun | 0 faults | not checked |");
   }
 
   @Test
