@@ -196,8 +196,20 @@ class ServerMainTest {
       assertThat(server("--listen-peers", address)).isEqualTo(ServerExit.CANNOT_LISTEN.code());
       assertThat(said()).contains("cannot listen on " + address + " for peers");
       assertThat(server("--listen-clients", address)).isEqualTo(ServerExit.CANNOT_LISTEN.code());
-      assertThat(said()).contains("cannot listen on " + address + " for clients");
+      assertThat(said())
+          .contains("cannot listen on " + address + " for clients", "choose another port")
+          .doesNotContain("node address");
     }
+  }
+
+  @Test
+  void anAddressOfAnotherMachineToListenOnIsNoPortInUse() {
+    assertThat(format()).isEqualTo(ServerExit.OK.code());
+    assertThat(server("--listen-peers", "192.0.2.1:7100"))
+        .isEqualTo(ServerExit.CANNOT_LISTEN.code());
+    assertThat(said())
+        .contains("cannot listen on 192.0.2.1:7100", "ordinal node address")
+        .doesNotContain("another port");
   }
 
   /** Else every connection to a peer would fail, and nobody would say why. */

@@ -1,6 +1,5 @@
 package dev.ordinal.server.metrics;
 
-import com.google.common.base.Throwables;
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.common.ListenFailure;
@@ -40,10 +39,7 @@ public final class MetricsEndpoint implements AutoCloseable {
               _ -> () -> new MetricsHandler(metrics, scrapes, encryption.required()));
     } catch (ListenFailure e) {
       scrapes.shutdownNow();
-      throw new ListenFailure(
-          "cannot listen on %s for metrics: %s; choose another port, or stop what uses it"
-              .formatted(wanted, Throwables.getRootCause(e).getMessage()),
-          e);
+      throw wanted.listenFailure("metrics", e);
     }
     this.address = wanted.withPort(listener.port());
     LOG.info("listening on {} for metrics", address);

@@ -1,7 +1,11 @@
 package dev.ordinal.server.net;
 
+import com.google.common.base.Throwables;
+import dev.ordinal.common.ListenFailure;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
@@ -77,6 +81,29 @@ public record HostPort(String host, int port) {
     } catch (UnknownHostException e) {
       return false;
     }
+  }
+
+  /** Whether this machine has the host's address. False also if the name cannot be resolved. */
+  public boolean isLocal() {
+    try (Socket probe = new Socket()) {
+      probe.bind(withPort(0).socketAddress());
+      return true;
+    } catch (IOException notHere) {
+      return false;
+    }
+  }
+
+  /** Says why nothing can listen here for {@code callers}, and what to do. */
+  public ListenFailure listenFailure(String callers, Exception cause) {
+    String advice =
+        isLocal()
+            ? "choose another port, or stop what uses it"
+            : "name an address of this machine. If a node has a new address, run"
+                + " 'ordinal node address HOST'";
+    return new ListenFailure(
+        "cannot listen on %s for %s: %s; %s"
+            .formatted(this, callers, Throwables.getRootCause(cause).getMessage(), advice),
+        cause);
   }
 
   public InetSocketAddress socketAddress() {

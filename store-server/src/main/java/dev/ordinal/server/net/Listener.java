@@ -111,10 +111,7 @@ public final class Listener implements AutoCloseable {
     try {
       server.start();
     } catch (IOException e) {
-      throw new ListenFailure(
-          "cannot listen on %s for %s: %s; choose another port, or stop what uses it"
-              .formatted(wanted, offer.callers(), rootMessage(e)),
-          e);
+      throw wanted.listenFailure(offer.callers().toString(), e);
     }
     Listener listener = new Listener(server, wanted.withPort(server.getPort()));
     listener.announce(offer);
@@ -137,14 +134,6 @@ public final class Listener implements AutoCloseable {
                   ? "'./ordinal cert' makes certificates, and --tls-cert FILE switches TLS on"
                   : "--require-tls refuses it, once all nodes and clients use TLS");
     }
-  }
-
-  private static String rootMessage(Throwable e) {
-    Throwable root = e;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    return String.valueOf(root.getMessage());
   }
 
   /** Refuses new calls, and waits briefly for running ones. */

@@ -1,8 +1,6 @@
 package dev.ordinal.node.folder;
 
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import dev.ordinal.server.net.HostPort;
 import java.util.Optional;
 
 /** Notices that a machine does not have the address in its settings. */
@@ -13,21 +11,12 @@ public final class LostAddress {
   public static Optional<String> of(NodeSettings settings) {
     Networking networking = settings.networking();
     String host = networking.listen().orElse(settings.endpoints().host());
-    if (networking.followsRoute() || isLocal(host)) {
+    if (networking.followsRoute() || new HostPort(host, 0).isLocal()) {
       return Optional.empty();
     }
     return Optional.of(
         ("this machine does not have the address %s; if it has a new one, run"
                 + " 'ordinal node address HOST%s'")
             .formatted(host, networking.listen().isPresent() ? " --listen IP" : ""));
-  }
-
-  private static boolean isLocal(String host) {
-    try (ServerSocket probe = new ServerSocket()) {
-      probe.bind(new InetSocketAddress(host, 0));
-      return true;
-    } catch (IOException notHere) {
-      return false;
-    }
   }
 }
