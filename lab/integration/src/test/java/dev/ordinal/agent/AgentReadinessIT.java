@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AgentReadinessIT {
-
+  private final Path tasks;
   @AutoClose private final OneInstance cluster;
 
   AgentReadinessIT(@TempDir Path folder) throws IOException {
-    Path tasks = Files.createDirectory(folder.resolve("tasks"));
+    this.tasks = Files.createDirectory(folder.resolve("tasks"));
     this.cluster = new OneInstance(folder, () -> new ProcessRuntime(tasks, Duration.ZERO));
     awaitNoProblem();
   }
@@ -30,6 +30,27 @@ class AgentReadinessIT {
 
   private void awaitProblem(String text) {
     await().until(() -> cluster.agent().problem().orElse(""), why -> why.contains(text));
+  }
+
+  @Test
+  void anAgentThatStartsNothingKnowsOfItsQuarantine() throws IOException {
+    // No task can make its folder in a file.
+    Files.move(tasks, tasks.resolveSibling("former"));
+    Files.createFile(tasks);
+    cluster
+        .ecs()
+        .call(
+            "RegisterTaskDefinition",
+            """
+            {'family': 'work', 'containerDefinitions':
+              [{'name': 'c', 'image': 'any', 'memory': 16, 'command': ['true']}]}
+            """);
+    for (int i = 0; i < 3; i++) {
+      cluster.awaitStatus(cluster.ecs().run("{'taskDefinition': 'work'}"), "STOPPED");
+    }
+
+    await().until(cluster.agent()::exclusion, Optional.of("in quarantine")::equals);
+    assertThat(cluster.agent().problem()).isEmpty();
   }
 
   @Test
