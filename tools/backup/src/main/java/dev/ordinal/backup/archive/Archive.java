@@ -73,11 +73,14 @@ public final class Archive implements AutoCloseable {
     return archive;
   }
 
-  /** Whether {@code key} opens the backup in {@code destination}; empty if there is no backup. */
+  /** Whether {@code key} opens the backup in {@code destination}; empty if it has no data. */
   public static Optional<Boolean> opensWith(Destination destination, BackupKey key) {
     try {
       return ArchiveIdentity.find(destination, key).map(_ -> true);
     } catch (BackupException e) {
+      if (e.kind() == Kind.DAMAGED && ArchiveIdentity.isLostWithAllData(destination)) {
+        return Optional.empty();
+      }
       // A wrong bucket is invalid too, and then the listing fails.
       if (e.kind() != Kind.INVALID || destination.list("").isEmpty()) {
         throw e;
@@ -88,10 +91,18 @@ public final class Archive implements AutoCloseable {
 
   /**
    * The same backup, which does not begin again in an emptied destination by itself. While {@link
-   * #IDENTITY} is missing, {@code proof} runs before each change, and throws to refuse it.
+   * #IDENTITY} is missing, {@code proof} runs before each change, and throws to refuse it. If it
+   * passes, that piece is written again, because a head alone does not identify a backup.
    */
   public Archive requiring(Runnable proof) {
-    return new Archive(destination.target(), new ArchiveIdentity(envelope, history), proof);
+    ArchiveIdentity identity = new ArchiveIdentity(envelope, history);
+    return new Archive(
+        destination.target(),
+        identity,
+        () -> {
+          proof.run();
+          identity.putIfAbsent(destination.target());
+        });
   }
 
   /** Another process may be doing the same. */
@@ -103,7 +114,12 @@ public final class Archive implements AutoCloseable {
             destination, object.name());
       }
     }
-    destination.putIfAbsent(IDENTITY, identity.envelope().seal(IDENTITY, identity.content()));
+    identity.putIfAbsent(destination);
+  }
+
+  /** Whether {@code destination} has a backup, or what is left of one. */
+  public static boolean hasPieces(Destination destination) {
+    return destination.list("").stream().anyMatch(each -> isPiece(each.name()));
   }
 
   /** Whether the format knows this name. Other objects at a destination are ignored. */

@@ -40,6 +40,13 @@ record ArchiveIdentity(Envelope envelope, long history) {
         .or(() -> Optional.of(read(destination, Archive.IDENTITY, key)));
   }
 
+  /** Whether no piece is left that has the identity. Nothing can be restored then. */
+  static boolean isLostWithAllData(Destination destination) {
+    return destination.list("").stream()
+        .map(StoredObject::name)
+        .noneMatch(name -> name.equals(Archive.IDENTITY) || hasHistory(name));
+  }
+
   private static boolean hasHistory(String name) {
     return SegmentName.of(name).isPresent()
         || BaseName.ofPiece(name).filter(base -> base.piece(0).equals(name)).isPresent();
@@ -62,6 +69,10 @@ record ArchiveIdentity(Envelope envelope, long history) {
     return name.startsWith(SegmentName.FOLDER)
         ? Frames.parse(content, ChangeBatch.parser(), address).getFirst().getHistory()
         : Frames.parse(content, BasePart.parser(), address).getFirst().getHeader().getHistory();
+  }
+
+  void putIfAbsent(Destination destination) {
+    destination.putIfAbsent(Archive.IDENTITY, envelope.seal(Archive.IDENTITY, content()));
   }
 
   /** The content of its own piece. */

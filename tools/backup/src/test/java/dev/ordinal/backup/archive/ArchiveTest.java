@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.destination.FolderDestination;
 import dev.ordinal.backup.error.BackupException;
+import dev.ordinal.backup.format.BackupKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,27 @@ class ArchiveTest {
             .hasMessageContaining("another backup");
         assertThat(second.head()).contains(head);
       }
+    }
+  }
+
+  @Test
+  void aProvedDestinationGetsItsIdentityBeforeAnyOtherPiece() throws IOException {
+    try (Archive archive = begin().requiring(() -> {})) {
+      Files.delete(dir.resolve(Archive.IDENTITY));
+      archive.writeHead(JournalHead.NONE);
+      try (Archive reopened = begin()) {
+        assertThat(reopened.id()).isEqualTo(archive.id());
+      }
+    }
+  }
+
+  @Test
+  void aHeadAloneIsNoData() throws IOException {
+    BackupKey key = BackupKey.of(BackupKey.random());
+    try (Archive archive = Archive.openFor(new FolderDestination(dir), key, 1)) {
+      archive.writeHead(JournalHead.NONE);
+      Files.delete(dir.resolve(Archive.IDENTITY));
+      assertThat(Archive.opensWith(archive.destination(), key)).isEmpty();
     }
   }
 

@@ -105,7 +105,7 @@ public final class ClusterRestore {
   }
 
   private UUID load(Destination folder, Path dir, Members alone) throws InterruptedException {
-    if (folder.list("").stream().noneMatch(each -> Archive.isPiece(each.name()))) {
+    if (!Archive.hasPieces(folder)) {
       throw Kind.OUT_OF_RANGE.of("%s is empty", folder);
     }
     Archive archive = Archive.open(folder, BackupKey.of(plan.key()));

@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /** The last moment that a cluster's backup can restore. */
 public record SavedEnd(UUID history, RestorableEnd moment) {
-  /** Reads the newest history that has a base. Throws {@link BackupException} if none has. */
+  /** Reads the history that a restore would use. Throws {@link BackupException} if it cannot. */
   public static SavedEnd of(BackupPlan plan) {
     try (BackupRepository repository = new BackupRepository(plan.destination())) {
       repository.requireKeys();
@@ -29,9 +29,9 @@ public record SavedEnd(UUID history, RestorableEnd moment) {
   private static Optional<SavedEnd> of(BackupPlan plan, UUID history) {
     BackupKey key = BackupKey.of(plan.key());
     try (Destination folder = plan.folderOf(history).open()) {
-      return Archive.opensWith(folder, key).isEmpty()
-          ? Optional.empty()
-          : RestorableEnd.of(Archive.open(folder, key)).map(end -> new SavedEnd(history, end));
+      return Archive.hasPieces(folder)
+          ? RestorableEnd.of(Archive.open(folder, key)).map(end -> new SavedEnd(history, end))
+          : Optional.empty();
     }
   }
 
