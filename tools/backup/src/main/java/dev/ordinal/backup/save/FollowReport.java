@@ -9,7 +9,10 @@ public interface FollowReport {
   /** The journal is followed after {@code order}: at the start, and after each problem. */
   void following(long order);
 
-  /** How far the journal is durable; called every few seconds. */
+  /**
+   * How far the journal is durable; called every few seconds. {@link JournalHead#NONE} says that
+   * its end cannot be restored.
+   */
   void reached(JournalHead head);
 
   void saved(BaseManifest base);

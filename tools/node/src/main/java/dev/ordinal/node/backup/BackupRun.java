@@ -41,6 +41,9 @@ final class BackupRun implements FollowReport {
   /** The keys are checked once in this many segments of the journal. */
   private static final int SEGMENTS_A_CHECK = 30;
 
+  private static final String DATA_LOST =
+      "saved data is lost or damaged, and a new copy comes next; check the destination";
+
   private final ClientBuilder client;
   private final FollowPace pace;
   private final UUID history;
@@ -153,13 +156,14 @@ final class BackupRun implements FollowReport {
   /** Data without its keys cannot be restored, so it is no progress. */
   @Override
   public synchronized void reached(JournalHead head) {
-    if (!hasKeys) {
-      return;
+    if (head.equals(JournalHead.NONE)) {
+      reached = Optional.empty();
+      problem = Optional.of(DATA_LOST);
+    } else if (hasKeys) {
+      reached = Optional.of(Instant.ofEpochMilli(head.timeMillis()));
+      problem = Optional.empty();
+      progressNanos = System.nanoTime();
     }
-    reached =
-        Optional.of(head.timeMillis()).filter(millis -> millis > 0).map(Instant::ofEpochMilli);
-    problem = Optional.empty();
-    progressNanos = System.nanoTime();
   }
 
   @Override

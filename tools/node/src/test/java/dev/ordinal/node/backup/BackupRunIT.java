@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.backup.archive.Archive;
+import dev.ordinal.backup.catalog.JournalHead;
 import dev.ordinal.backup.format.BackupKey;
 import dev.ordinal.backup.save.FollowPace;
 import dev.ordinal.client.Key;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -121,6 +123,24 @@ class BackupRunIT {
   }
 
   @Test
+  void lostDataIsSavedAgain() throws Exception {
+    Files.move(backup.dir().resolve(HISTORY.toString()), dir.resolve("lost"));
+    awaitHealthy();
+    stop();
+
+    new TrialRestore(backup.destination(), PASSPHRASE).run(dir, notes::add);
+    assertThat(notes).endsWith("verified " + backup.dir());
+  }
+
+  @Test
+  void aBackupThatCannotRestoreItsEndFails() {
+    stop();
+    run.reached(JournalHead.NONE);
+    assertThat(run.report("s", "a").reached()).isEmpty();
+    assertThat(run.report("s", "a").problem().orElseThrow()).contains("lost or damaged");
+  }
+
+  @Test
   void itWaitsForItsVolume() throws IOException {
     mount("nothing");
     awaitProblem(backup.dir().toString());
@@ -151,6 +171,22 @@ class BackupRunIT {
         .hasMessageContaining("restores history");
     Files.delete(backup.dir().resolve(HISTORY + "/head"));
     assertThatThrownBy(() -> trial.run(dir, notes::add)).hasMessageContaining("head is missing");
+  }
+
+  @Test
+  void aTrialRestoreSkipsOnlyAHistoryThatHasLostNothing() {
+    stop();
+    UUID next = Succession.after(HISTORY);
+    try (BackupRepository repository = new BackupRepository(backup.destination());
+        Archive data =
+            Archive.openFor(backup.plan().folderOf(next).open(), BackupKey.of(backup.key()), 2)) {
+      repository.save(backup.sealed(next, 2));
+      assertThat(SavedEnd.of(backup.plan()).history()).isEqualTo(HISTORY);
+
+      data.writeHead(new JournalHead(1, 2, 3));
+      assertThatThrownBy(() -> new TrialRestore(backup.destination(), PASSPHRASE))
+          .hasMessageContainingAll(next.toString(), "no intact base");
+    }
   }
 
   @Test
