@@ -1,5 +1,6 @@
 package dev.ordinal.backup.destination;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.backup.error.BackupException.Kind;
 import java.net.URI;
 import java.nio.file.Path;
@@ -50,7 +51,10 @@ public class DestinationOptions {
   public Destination destination(String address) {
     if (address.startsWith(S3Destination.SCHEME)) {
       return new S3Destination(
-          address, endpoint(address), region(), S3Credentials.of(credentials, role));
+          address,
+          endpoint(address, System.getenv()),
+          region(System.getenv()),
+          S3Credentials.of(credentials, role));
     }
     if (address.isBlank() || LocalPaths.looksRemote(address)) {
       throw Kind.INVALID.of(
@@ -68,22 +72,47 @@ public class DestinationOptions {
   /**
    * Resolves the defaults and reads the credentials, so that another machine can open it.
    *
-   * @param former gives the omitted options, and goes before the environment
+   * @param former gives what neither an option nor {@link #variablesOfRepeat} has
    */
   public PortableDestination portable(String address, Optional<PortableDestination.S3> former) {
+    return portable(address, former, System.getenv());
+  }
+
+  PortableDestination portable(
+      String address, Optional<PortableDestination.S3> former, Map<String, String> environment) {
     if (!address.startsWith(S3Destination.SCHEME)) {
       destination(address).close();
       return new PortableDestination(
           Path.of(address).toAbsolutePath().normalize().toString(), Optional.empty());
     }
+    Map<String, String> variables = variablesOfRepeat(environment);
+    boolean hasEndpoint = endpoint != null || endpointIn(variables).isPresent();
+    boolean hasRegion = region != null || variables.containsKey(REGION_VARIABLE);
+    boolean hasKey = credentials != null || role || variables.containsKey("AWS_ACCESS_KEY_ID");
     PortableDestination.S3 access =
         new PortableDestination.S3(
-            endpoint == null && former.isPresent() ? former.get().endpoint() : endpoint(address),
-            region == null && former.isPresent() ? former.get().region() : region(),
-            credentials == null && !role && former.isPresent()
-                ? former.get().key()
-                : S3Credentials.lasting(credentials, role));
+            hasEndpoint || former.isEmpty()
+                ? endpoint(address, environment)
+                : former.get().endpoint(),
+            hasRegion || former.isEmpty() ? region(environment) : former.get().region(),
+            hasKey || former.isEmpty()
+                ? S3Credentials.lasting(credentials, role)
+                : former.get().key());
     return new PortableDestination(address.replaceFirst("(?<=[^/:])/+$", ""), Optional.of(access));
+  }
+
+  /**
+   * Returns the variables that replace stored options. A region and a key are meant for this backup
+   * only if an endpoint is named too, and if a cluster's profile has not set them for its manager.
+   */
+  private Map<String, String> variablesOfRepeat(Map<String, String> environment) {
+    Map<String, String> set = Maps.filterValues(environment, value -> !value.isBlank());
+    boolean isProfile =
+        set.keySet().containsAll(List.of("ORDINAL_ADDRESSES", "AWS_ENDPOINT_URL", "AWS_CA_BUNDLE"));
+    if (isProfile) {
+      return Maps.filterKeys(set, ENDPOINT_VARIABLES.getFirst()::equals);
+    }
+    return endpoint != null || endpointIn(set).isPresent() ? set : Map.of();
   }
 
   /** Whether one of the options for S3 was given. */
@@ -91,10 +120,10 @@ public class DestinationOptions {
     return endpoint != null || region != null || credentials != null || role;
   }
 
-  private URI endpoint(String address) {
+  private URI endpoint(String address, Map<String, String> environment) {
     URI url =
         Optional.ofNullable(endpoint)
-            .or(() -> endpointIn(System.getenv()))
+            .or(() -> endpointIn(environment))
             .orElseThrow(() ->
                 Kind.INVALID.of(
                     "%s needs --s3-endpoint or %s, such as https://s3.eu-west-1.amazonaws.com",
@@ -114,8 +143,8 @@ public class DestinationOptions {
         .map(URI::create);
   }
 
-  private String region() {
-    String given = region == null ? System.getenv(REGION_VARIABLE) : region;
+  private String region(Map<String, String> environment) {
+    String given = region == null ? environment.get(REGION_VARIABLE) : region;
     return given == null || given.isBlank() ? USUAL_REGION : given;
   }
 }

@@ -17,8 +17,13 @@ class DestinationOptionsTest {
           S3, "north", Optional.of(new PortableDestination.AccessKey("id", "secret")));
 
   private static Optional<PortableDestination.S3> repeat(String address, String... options) {
+    return repeat(Map.of(), address, options);
+  }
+
+  private static Optional<PortableDestination.S3> repeat(
+      Map<String, String> environment, String address, String... options) {
     return CommandLine.populateCommand(new DestinationOptions(), options)
-        .portable(address, Optional.of(FORMER))
+        .portable(address, Optional.of(FORMER), environment)
         .s3();
   }
 
@@ -28,6 +33,27 @@ class DestinationOptionsTest {
     assertThat(DestinationOptions.endpointIn(environment)).contains(OTHER);
     environment.put("AWS_ENDPOINT_URL_S3", S3.toString());
     assertThat(DestinationOptions.endpointIn(environment)).contains(S3);
+  }
+
+  @Test
+  void variablesReplaceStoredOptionsOnlyBesideAnEndpoint() {
+    assertThat(repeat(Map.of("AWS_REGION", "south", "AWS_ACCESS_KEY_ID", "own"), "s3://b/p"))
+        .contains(FORMER);
+    assertThat(
+            repeat(Map.of("AWS_REGION", "south", "AWS_ENDPOINT_URL", OTHER.toString()), "s3://b/p"))
+        .contains(new PortableDestination.S3(OTHER, "south", FORMER.key()));
+  }
+
+  @Test
+  void theVariablesOfAProfileReplaceNothing() {
+    Map<String, String> profile =
+        Map.of(
+            "ORDINAL_ADDRESSES", "127.0.0.1:3",
+            "AWS_ENDPOINT_URL", OTHER.toString(),
+            "AWS_CA_BUNDLE", "ca.pem",
+            "AWS_REGION", "south",
+            "AWS_ACCESS_KEY_ID", "admin");
+    assertThat(repeat(profile, "s3://b/p")).contains(FORMER);
   }
 
   @Test

@@ -50,7 +50,7 @@ public record Profiles(OrdinalClient client) {
   /**
    * Adds a profile, or extends one. It forgets those that are both revoked and expired.
    *
-   * @param life empty: as the last time, or {@code usualLife} for a new profile
+   * @param life empty: as the last time, or {@code usualLife} if that is not recorded
    */
   public Entry create(
       String name, String keys, Instant now, Optional<Duration> life, Duration usualLife) {
@@ -63,15 +63,13 @@ public record Profiles(OrdinalClient client) {
         .transact(view -> {
           makeRoom(view, name, now);
           Optional<Entry> former = ROWS.get(view, name);
-          Optional<Duration> kept =
-              life.or(() ->
-                  former
-                      .filter(known -> !known.revoked())
-                      .map(known -> lifeOf(known, now))
-                      .orElse(Optional.of(usualLife)));
-          Instant expiry = now.plus(kept.orElse(Duration.ZERO)).truncatedTo(ChronoUnit.SECONDS);
+          Duration kept =
+              life.or(() -> former.filter(known -> !known.revoked()).flatMap(Entry::life))
+                  .orElse(usualLife);
+          Instant expiry = now.plus(kept).truncatedTo(ChronoUnit.SECONDS);
           Entry fresh =
-              new Entry(name, ClusterKey.random(), expiry, false, Optional.of(keys), kept);
+              new Entry(
+                  name, ClusterKey.random(), expiry, false, Optional.of(keys), Optional.of(kept));
           Entry next =
               former
                   .filter(known -> now.isBefore(known.expiry()))
@@ -81,16 +79,6 @@ public record Profiles(OrdinalClient client) {
           return next;
         })
         .orThrow();
-  }
-
-  /** Empty if it is unknown. The profile then keeps its expiry. */
-  private static Optional<Duration> lifeOf(Entry known, Instant now) {
-    if (known.life().isEmpty() && !known.isValid(now)) {
-      throw EcsException.client(
-          "profile %s expired at %s, and its --ttl was not recorded; give one",
-          known.name(), known.expiry());
-    }
-    return known.life();
   }
 
   private static void makeRoom(TransactionView view, String name, Instant now) {

@@ -80,9 +80,6 @@ public final class ProfileVerbs {
       System.out.printf(
           "The profile %s is valid until %s. To use it:%n  . %s%n",
           name, profile.expiry(), ProfileFolder.quoted(target.script().toString()));
-      if (profile.life().isEmpty()) {
-        System.out.println("Its --ttl was not recorded, so it keeps its end. --ttl extends it.");
-      }
       if (isAdmin) {
         server.grants().makeAdministrator(name);
       } else {

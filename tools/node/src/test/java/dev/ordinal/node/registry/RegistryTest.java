@@ -286,17 +286,14 @@ class RegistryTest {
   }
 
   @Test
-  void aProfileOfAnOlderReleaseIsExtendedOnlyByAGivenLife() {
+  void aProfileOfAnOlderReleaseIsRenewedAsThatReleaseDid() {
     Instant end = NOW.plus(HOUR);
     Map<String, Object> row = Map.of("name", "guest", "salt", "s", "expiry", end, "revoked", false);
     Rows.update(client, view -> new Rows<>("profile", Object.class).put(view, "guest", row));
     Profiles profiles = new Profiles(client);
 
-    assertThat(profiles.create("guest", "", NOW, Optional.empty(), YEAR).expiry()).isEqualTo(end);
-    assertThatThrownBy(() -> profiles.create("guest", "", end, Optional.empty(), YEAR))
-        .hasMessageContaining("--ttl");
-    assertThat(profiles.create("guest", "", end, Optional.of(HOUR), YEAR).expiry())
-        .isEqualTo(end.plus(HOUR));
+    assertThat(profiles.create("guest", "", NOW, Optional.empty(), YEAR).expiry())
+        .isEqualTo(NOW.plus(YEAR));
   }
 
   @Test
