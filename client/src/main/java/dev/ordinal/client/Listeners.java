@@ -18,11 +18,16 @@ final class Listeners<E> {
     return new Listener(consumer);
   }
 
+  /** Calls each listener that is still open at its turn. */
   void tell(E event) {
-    active.forEach(listener -> listener.tell(event));
+    for (Listener listener : active) {
+      if (!listener.closed && !feed.isClosed()) {
+        listener.tell(event);
+      }
+    }
   }
 
-  /** One registration. Any thread may close it, and no call begins after that. */
+  /** One registration. Any thread may close it. */
   final class Listener implements Mirror.Registration {
     private final Consumer<E> consumer;
     private volatile boolean closed;
@@ -36,12 +41,10 @@ final class Listeners<E> {
     }
 
     void tell(E event) {
-      if (!closed && !feed.isClosed()) {
-        feed.callbacks()
-            .run(
-                () -> consumer.accept(event),
-                "a mirror's listener failed; it is called again with the next event");
-      }
+      feed.callbacks()
+          .run(
+              () -> consumer.accept(event),
+              "a mirror's listener failed; it is called again with the next event");
     }
 
     @Override

@@ -74,7 +74,10 @@ public interface Mirror extends AutoCloseable {
     int size();
   }
 
-  /** A listener's registration. After it is closed, only a call in progress may continue. */
+  /**
+   * A listener's registration. Closing it does not wait: a call in progress continues, and a
+   * listener of a loaded mirror still gets its first event. No other call begins.
+   */
   interface Registration extends AutoCloseable {
     @Override
     void close();

@@ -145,6 +145,19 @@ class CallbacksIT {
     assertThat(seen).containsExactly(start);
   }
 
+  @ParameterizedTest(name = "the whole mirror: {0}")
+  @ValueSource(booleans = {false, true})
+  void aListenerThatIsClosedAtOnceGetsOnlyItsFirstEvent(boolean whole) {
+    CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    mirror.listen(_ -> closed.join());
+    Mirror.Registration registration = mirror.listen(event -> seen.add(event.view().order()));
+    Runnable closing = whole ? mirror::close : registration::close;
+    closing.run();
+    closed.complete(true);
+    mirror.awaitOrder(put()).exceptionally(_ -> mirror.view()).join();
+    await().untilAsserted(() -> assertThat(seen).containsExactly(start));
+  }
+
   @ParameterizedTest
   @MethodSource("failures")
   void anInvalidMirrorTellsItsWaitersAndEveryListener(Throwable failure) {
