@@ -92,7 +92,7 @@ class CallbacksIT {
   void aFailingListenerCostsOthersNoEvent(Throwable failure) {
     mirror.listen(_ -> raise(failure));
     assertThatAListenerGetsAllEvents();
-    assertThat(warnings.lines()).filteredOn(line -> line.contains("listener failed")).hasSize(6);
+    assertThat(warnings.lines("listener failed")).hasSize(6);
   }
 
   @Test
@@ -163,10 +163,15 @@ class CallbacksIT {
   void anInvalidMirrorTellsItsWaitersAndEveryListener(Throwable failure) {
     Mirror invalid = client.mirror(IntStream.range(0, 257).mapToObj(i -> Key.of(i + "/")).toList());
     CompletableFuture<OrdinalException> told = new CompletableFuture<>();
+    CompletableFuture<Thread> thread = new CompletableFuture<>();
+    invalid.listenForRefusals(_ -> thread.complete(Thread.currentThread()));
     invalid.listenForRefusals(_ -> raise(failure));
     invalid.listenForRefusals(told::complete);
     assertThat(told.join().kind()).isEqualTo(OrdinalException.Kind.INVALID);
     assertThatThrownBy(invalid.awaitLoaded()::join).hasMessageContaining("256");
+    // A late warning of this mirror would count in the next test.
+    invalid.close();
+    await().until(() -> !thread.join().isAlive());
   }
 
   @ParameterizedTest
@@ -216,10 +221,10 @@ class CallbacksIT {
   void aReadOutsideAMirrorIsLoggedOnce() {
     assertThat(mirror.view().scan(KeyRange.all())).hasSize(1);
     assertThat(mirror.view().get(Key.of("key/missing"))).isEmpty();
-    assertThat(warnings.lines()).isEmpty();
+    assertThat(warnings.lines("outside a mirror")).isEmpty();
     assertThat(mirror.view().get(Key.of("other"))).isEmpty();
     assertThat(mirror.view().scan(KeyRange.prefix("other"))).isEmpty();
-    assertThat(warnings.lines()).singleElement().asString().contains("outside a mirror");
+    assertThat(warnings.lines("outside a mirror")).hasSize(1);
   }
 
   @ParameterizedTest

@@ -26,12 +26,12 @@ final class ClientWarnings extends AppenderBase<ILoggingEvent> implements AutoCl
     lines.add(event.getFormattedMessage());
   }
 
-  List<String> lines() {
-    return lines;
+  List<String> lines(String part) {
+    return lines.stream().filter(line -> line.contains(part)).toList();
   }
 
   void awaitLine(String part) {
-    await().until(() -> lines.stream().anyMatch(line -> line.contains(part)));
+    await().until(() -> !lines(part).isEmpty());
   }
 
   @Override
