@@ -16,6 +16,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalTls;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,6 +45,29 @@ class ChaosIT {
     assertThat(result.history().commits())
         .filteredOn(commit -> result.history().isBy(ClientRole.PARTIAL_MIRROR, commit))
         .anyMatch(commit -> commit.outcome() instanceof Told.Committed);
+  }
+
+  @Test
+  void theJournalIsCheckedAlthoughAReplicaStaysDown(TestInfo test) throws Exception {
+    Seed seed = Seed.of(1, test);
+    Fault.Strike strike =
+        scene -> {
+          scene.follower().kill();
+          throw new IOException("the replica does not return");
+        };
+    Fault lasting = new Fault("lasting", "a replica stays down", true, strike);
+    try (ChaosCluster cluster =
+        ProcessCluster.start(Servers.faultyLauncher(seed.processors()), 3, folder)) {
+      RunResult result =
+          ChaosRun.run(
+              new Scenario(seed.value(), 3, 3, 1, List.of(lasting)), cluster, System.out::println);
+
+      assertThat(result.complaints()).singleElement().asString().contains("does not return");
+      assertThat(result.checks())
+          .filteredOn(check -> check.guarantee().equals("no acknowledged outcome is lost"))
+          .singleElement()
+          .matches(check -> check.checked() > 0);
+    }
   }
 
   @Tag("long")

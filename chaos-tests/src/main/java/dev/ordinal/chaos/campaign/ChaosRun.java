@@ -54,7 +54,6 @@ public final class ChaosRun {
   private final List<String> late = new ArrayList<>();
   private final List<String> idle = new ArrayList<>();
   private final long beganNanos;
-  private long endedNanos;
 
   private ChaosRun(
       Scenario scenario,
@@ -95,22 +94,11 @@ public final class ChaosRun {
   }
 
   private RunResult carryOut() throws InterruptedException {
-    History history;
-    try {
-      awaitCommits(LEAD_IN_COMMITS, "before the first fault");
-      strikeAndHeal();
-      endedNanos = System.nanoTime();
-      progress.accept(
-          "%,d commits acknowledged; checking the history".formatted(load.acknowledged()));
-      history = load.finish();
-      judge(history);
-    } catch (ConditionTimeoutException | IOException | OrdinalException | IllegalStateException e) {
-      // What the run waits for in vain, or is refused, is what it looks for.
-      brokeOff(e, SystemLoad.now());
-      history = load.unfinished();
-      findings.judged(Judges.judgeWithoutJournal(history));
-    }
-    long nanos = (endedNanos == 0 ? System.nanoTime() : endedNanos) - beganNanos;
+    boolean recovered = survivesFaults();
+    long nanos = System.nanoTime() - beganNanos;
+    progress.accept(
+        "%,d commits acknowledged; checking the history".formatted(load.acknowledged()));
+    History history = judge(recovered);
     return new RunResult(
         scenario,
         beganNanos,
@@ -121,6 +109,18 @@ public final class ChaosRun {
         findings.violations(),
         late,
         idle);
+  }
+
+  private boolean survivesFaults() throws InterruptedException {
+    try {
+      awaitCommits(LEAD_IN_COMMITS, "before the first fault");
+      strikeAndHeal();
+      return true;
+    } catch (ConditionTimeoutException | IOException | OrdinalException | IllegalStateException e) {
+      // What the run waits for in vain, or is refused, is what it looks for.
+      brokeOff(e, SystemLoad.now());
+      return false;
+    }
   }
 
   /** Clients go on while the backup is checked, so that its last base is taken under load. */
@@ -218,10 +218,29 @@ public final class ChaosRun {
     awaitCommits(COMMITS, "after all faults were removed");
   }
 
-  private void judge(History history) {
-    findings.judged(Judges.judge(history));
-    List<String> replicas = scene.cluster().addresses();
-    findings.comparedReplicas(replicas.size(), load.disagreements(replicas, history));
+  /**
+   * Checks the history. A replica that stays down may be the sign of a lost commit, so it reads the
+   * journal from the others even if the store has not recovered.
+   */
+  private History judge(boolean recovered) {
+    try {
+      History history = load.finish();
+      findings.judged(Judges.judge(history));
+      if (recovered) {
+        List<String> replicas = scene.cluster().addresses();
+        findings.comparedReplicas(replicas.size(), load.disagreements(replicas, history));
+      }
+      return history;
+    } catch (ConditionTimeoutException | OrdinalException | IllegalStateException e) {
+      if (recovered) {
+        brokeOff(e, SystemLoad.now());
+      } else {
+        progress.accept("cannot read the journal: " + FailureText.of(e));
+      }
+      History history = load.unfinished();
+      findings.judged(Judges.judgeWithoutJournal(history));
+      return history;
+    }
   }
 
   private void awaitCommits(long more, String when) {

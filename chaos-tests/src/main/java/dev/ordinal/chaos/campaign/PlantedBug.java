@@ -21,12 +21,17 @@ record PlantedBug(
     Mutant mutant, List<String> faults, List<String> serverOptions, List<Kind> anomalies) {
   private static final List<String> THREADS = List.of("--threads=separate");
 
+  /** Readers and subscribers can have seen a lost commit whose writer got no answer. */
   private static final List<Kind> LOST_COMMIT =
       List.of(
           Kind.WRONG_OUTCOME,
+          Kind.WRONG_READ,
+          Kind.WRONG_SUBSCRIPTION,
           Kind.INCOMPATIBLE_ORDER,
+          Kind.G_SINGLE,
           Kind.G_SINGLE_REALTIME,
           Kind.NOT_LINEARIZABLE);
+
   private static final List<Kind> STALE_READ =
       List.of(Kind.OUTDATED, Kind.G_SINGLE_REALTIME, Kind.NOT_LINEARIZABLE);
   private static final List<Kind> MISSING_KEY =

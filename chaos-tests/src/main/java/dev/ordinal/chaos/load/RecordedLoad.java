@@ -13,7 +13,7 @@ public interface RecordedLoad extends AutoCloseable {
 
   /**
    * Stops the clients, waits for what is under way, reads everything once more, and reads the
-   * journal. The store must be healthy again.
+   * journal. It needs a majority of the replicas.
    */
   History finish();
 
