@@ -248,6 +248,12 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-backup</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-bench</artifactId>
         <version>${project.version}</version>
       </dependency>

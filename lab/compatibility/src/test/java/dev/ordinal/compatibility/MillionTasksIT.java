@@ -15,7 +15,6 @@ import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Value;
 import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.client.tls.TlsSettings;
-import dev.ordinal.local.Ports;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Keys;
@@ -27,19 +26,14 @@ import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.service.NodeProcess;
 import dev.ordinal.node.service.RunFiles;
-import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,8 +60,7 @@ class MillionTasksIT {
   private static final int TASK_CPU = 128;
   private static final long GROWTH_MIB_MAX = 32;
 
-  @TempDir private Path folder;
-
+  private final LoopbackServer server;
   private final List<Agent> agents = new ArrayList<>();
 
   /** These sums come from the journal, and not from the code that is tested. */
@@ -75,15 +68,19 @@ class MillionTasksIT {
 
   private final AtomicLong cpuMillis = new AtomicLong();
 
+  MillionTasksIT(@TempDir Path folder) {
+    this.server = new LoopbackServer(folder);
+  }
+
   @AfterEach
   void stop() throws Exception {
     agents.forEach(Agent::close);
-    run("./ordinal node stop");
+    server.stop();
   }
 
   @Test
   void memoryStaysFlatAndTheSumsAreExactAfterKills() throws Exception {
-    NodeFolder node = startNode();
+    NodeFolder node = server.start();
     TlsSettings tls = TlsSettings.of(node.admin().resolve("client.pem"), null, null).orElseThrow();
     List<String> store = List.of(node.settings().endpoints().address(Port.CLIENTS));
     try (HttpClient http = HttpTls.client(TlsSettings.of(null, null, node.authority()));
@@ -102,7 +99,7 @@ class MillionTasksIT {
                 .reduce(Usage.NONE, Usage::plus);
         assertThat(sum.attempts()).isEqualTo(TASKS).isEqualTo(ends.get());
         assertThat(sum.allocated().cpu()).isEqualTo(cpuMillis.get());
-        System.out.println(run("./ordinal cluster history; ./ordinal cluster usage"));
+        System.out.println(server.run("./ordinal cluster history; ./ordinal cluster usage"));
         measure("with history");
       } finally {
         http.shutdownNow();
@@ -121,7 +118,7 @@ class MillionTasksIT {
     int size = TASKS / ROUNDS;
     for (int round = 0; round < ROUNDS; round++) {
       Stopwatch took = Stopwatch.createStarted();
-      run(
+      server.run(
           """
           seq -f '{"name": "r%d-%%g", "definition": "short", "count": %d}' %d |
             ./ordinal batch submit-file -
@@ -134,7 +131,7 @@ class MillionTasksIT {
       }
       long all = (round + 1L) * size;
       await().atMost(Duration.ofMinutes(10)).until(() -> ends.get() >= all);
-      run("./ordinal batch wait --prefix r%d-".formatted(round));
+      server.run("./ordinal batch wait --prefix r%d-".formatted(round));
       System.out.printf(
           "%,d tasks, %,d of them in memory; this round took %s; resident KiB %s%n",
           all, client.snapshot().count(Keys.TASKS.under()), took, residentKib());
@@ -170,12 +167,12 @@ class MillionTasksIT {
       List<Long> millis = new ArrayList<>();
       for (int run = 0; run < 5; run++) {
         Stopwatch took = Stopwatch.createStarted();
-        run("./ordinal " + command);
+        server.run("./ordinal " + command);
         millis.add(took.elapsed().toMillis());
       }
       System.out.printf("%s, %s: %d ms%n", when, command, millis.stream().sorted().toList().get(2));
     }
-    run("./ordinal batch cancel-all --prefix probe-");
+    server.run("./ordinal batch cancel-all --prefix probe-");
     ProcessHandle old = process(NodeProcess.PROGRAMS);
     old.destroy();
     await()
@@ -189,8 +186,10 @@ class MillionTasksIT {
 
   /** Returns that of the programs, and that of the replica. */
   private List<String> residentKib() throws Exception {
-    return run("ps -o rss= %d; ps -o rss= %d"
-            .formatted(process(NodeProcess.PROGRAMS).pid(), process(NodeProcess.REPLICA).pid()))
+    return server
+        .run(
+            "ps -o rss= %d; ps -o rss= %d"
+                .formatted(process(NodeProcess.PROGRAMS).pid(), process(NodeProcess.REPLICA).pid()))
         .lines()
         .toList();
   }
@@ -201,7 +200,7 @@ class MillionTasksIT {
 
     long mib =
         Long.parseLong(
-                run(
+                server.run(
                     "'%s' %d GC.class_histogram | awk '/^Total/ { print $3 }'"
                         .formatted(jcmd, pid)))
             >> 20;
@@ -210,26 +209,12 @@ class MillionTasksIT {
     return mib;
   }
 
-  private NodeFolder startNode() throws Exception {
-    run("tar -xzf '%s' --strip-components=1".formatted(Program.built("ordinal-", ".tar.gz")));
-    Iterator<Integer> free = Ports.free(Port.values().length).iterator();
-    String ports =
-        Stream.of(Port.values())
-            .filter(port -> port != Port.DNS)
-            .map(port ->
-                " --port %s=%d".formatted(port.name().toLowerCase(Locale.ROOT), free.next()))
-            .collect(Collectors.joining());
-    // A reservation occupies the UDP port, which DNS needs.
-    try (ServerSocket any = new ServerSocket(0)) {
-      ports += " --port dns=" + any.getLocalPort();
-    }
-    run("./ordinal node init --address 127.0.0.1 --name server --timeout 5m" + ports);
-    return new NodeFolder(folder.resolve("node"));
-  }
-
   private void startAgents(NodeFolder node, HttpClient http) throws Exception {
     Signer signer =
-        new Signer(run("echo $AWS_ACCESS_KEY_ID"), run("echo $AWS_SECRET_ACCESS_KEY"), "us-east-1");
+        new Signer(
+            server.run("echo $AWS_ACCESS_KEY_ID"),
+            server.run("echo $AWS_SECRET_ACCESS_KEY"),
+            "us-east-1");
     ManagerClient manager =
         new ManagerClient(
             http, List.of(node.settings().endpoints().url(Port.MANAGER)), Optional.of(signer));
@@ -249,16 +234,10 @@ class MillionTasksIT {
   }
 
   private RunFiles files() {
-    return new RunFiles(folder.resolve("node"));
+    return new RunFiles(server.folder().resolve("node"));
   }
 
   private ProcessHandle process(NodeProcess which) {
     return files().process(which).orElseThrow();
-  }
-
-  private String run(String script) throws Exception {
-    String profile =
-        "export ORDINAL_NODE_DIR=$PWD/node; [ ! -e node/admin/env ] || . node/admin/env; ";
-    return Program.run(0, Program.of(folder, "bash", "-ec", profile + script)).strip();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.destination.Destination;
 import dev.ordinal.backup.destination.Destination.StoredObject;
+import dev.ordinal.backup.testing.SeaweedFs;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Transaction;

@@ -54,7 +54,7 @@ public class DestinationOptions {
           address,
           endpoint(address, System.getenv()),
           region(System.getenv()),
-          S3Credentials.of(credentials, role));
+          S3Credentials.of(credentials, role, System.getenv()));
     }
     if (address.isBlank() || LocalPaths.looksRemote(address)) {
       throw Kind.INVALID.of(
@@ -69,50 +69,49 @@ public class DestinationOptions {
     return new FolderDestination(Path.of(address));
   }
 
-  /**
-   * Resolves the defaults and reads the credentials, so that another machine can open it.
-   *
-   * @param former gives what neither an option nor {@link #variablesOfRepeat} has
-   */
-  public PortableDestination portable(String address, Optional<PortableDestination.S3> former) {
-    return portable(address, former, System.getenv());
-  }
-
-  PortableDestination portable(
-      String address, Optional<PortableDestination.S3> former, Map<String, String> environment) {
+  /** Resolves the defaults and reads the credentials, so that another machine can open it. */
+  public PortableDestination portable(String address) {
     if (!address.startsWith(S3Destination.SCHEME)) {
       destination(address).close();
       return new PortableDestination(
           Path.of(address).toAbsolutePath().normalize().toString(), Optional.empty());
     }
-    Map<String, String> variables = variablesOfRepeat(environment);
-    boolean hasEndpoint = endpoint != null || endpointIn(variables).isPresent();
-    boolean hasRegion = region != null || variables.containsKey(REGION_VARIABLE);
-    boolean hasKey = credentials != null || role || variables.containsKey("AWS_ACCESS_KEY_ID");
-    PortableDestination.S3 access =
+    Map<String, String> variables = System.getenv();
+    return inS3(
+        address,
         new PortableDestination.S3(
-            hasEndpoint || former.isEmpty()
-                ? endpoint(address, environment)
-                : former.get().endpoint(),
-            hasRegion || former.isEmpty() ? region(environment) : former.get().region(),
-            hasKey || former.isEmpty()
-                ? S3Credentials.lasting(credentials, role)
-                : former.get().key());
-    return new PortableDestination(address.replaceFirst("(?<=[^/:])/+$", ""), Optional.of(access));
+            endpoint(address, variables),
+            region(variables),
+            S3Credentials.lasting(credentials, role, variables)));
   }
 
   /**
-   * Returns the variables that replace stored options. A region and a key are meant for this backup
-   * only if an endpoint is named too, and if a cluster's profile has not set them for its manager.
+   * Resolves a destination whose options may be stored already.
+   *
+   * @param stored gives what neither an option nor a variable has
+   * @param environment the variables that may replace stored options. They count only if an option
+   *     or one of them names the endpoint, because a region or key alone may be for another service
    */
-  private Map<String, String> variablesOfRepeat(Map<String, String> environment) {
-    Map<String, String> set = Maps.filterValues(environment, value -> !value.isBlank());
-    boolean isProfile =
-        set.keySet().containsAll(List.of("ORDINAL_ADDRESSES", "AWS_ENDPOINT_URL", "AWS_CA_BUNDLE"));
-    if (isProfile) {
-      return Maps.filterKeys(set, ENDPOINT_VARIABLES.getFirst()::equals);
+  public PortableDestination portable(
+      String address, Optional<PortableDestination.S3> stored, Map<String, String> environment) {
+    if (stored.isEmpty() || !address.startsWith(S3Destination.SCHEME)) {
+      return portable(address);
     }
-    return endpoint != null || endpointIn(set).isPresent() ? set : Map.of();
+    boolean hasEndpoint = endpoint != null || endpointIn(environment).isPresent();
+    Map<String, String> variables =
+        hasEndpoint ? Maps.filterValues(environment, value -> !value.isBlank()) : Map.of();
+    boolean hasRegion = region != null || variables.containsKey(REGION_VARIABLE);
+    boolean hasKey = credentials != null || role || variables.containsKey("AWS_ACCESS_KEY_ID");
+    return inS3(
+        address,
+        new PortableDestination.S3(
+            hasEndpoint ? endpoint(address, variables) : stored.get().endpoint(),
+            hasRegion ? region(variables) : stored.get().region(),
+            hasKey ? S3Credentials.lasting(credentials, role, variables) : stored.get().key()));
+  }
+
+  private static PortableDestination inS3(String address, PortableDestination.S3 access) {
+    return new PortableDestination(address.replaceFirst("(?<=[^/:])/+$", ""), Optional.of(access));
   }
 
   /** Whether one of the options for S3 was given. */

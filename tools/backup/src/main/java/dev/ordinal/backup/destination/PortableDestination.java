@@ -2,6 +2,7 @@ package dev.ordinal.backup.destination;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** A destination with all that is needed to reach it. A folder has no {@code s3}. */
@@ -25,7 +26,10 @@ public record PortableDestination(String address, Optional<S3> s3) {
         address,
         s3.get().endpoint(),
         s3.get().region(),
-        s3.get().key().map(S3Credentials::of).orElseGet(() -> S3Credentials.of(null, true)));
+        s3.get()
+            .key()
+            .map(S3Credentials::of)
+            .orElseGet(() -> S3Credentials.of(null, true, Map.of())));
   }
 
   @Override

@@ -6,8 +6,10 @@ import dev.ordinal.terminal.Complaint;
 import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -15,9 +17,7 @@ import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.EnvironmentVariableCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 
@@ -29,7 +29,8 @@ final class S3Credentials {
    * @param file is reread for each request, so that another program can renew it
    * @param role whether to ask the metadata address
    */
-  static AwsCredentialsProvider of(@Nullable Path file, boolean role) {
+  static AwsCredentialsProvider of(
+      @Nullable Path file, boolean role, Map<String, String> environment) {
     if (role && file != null) {
       throw Kind.INVALID.of("--s3-role and --s3-credentials exclude each other");
     }
@@ -37,12 +38,13 @@ final class S3Credentials {
       return AwsCredentialsProviderChain.of(
           ContainerCredentialsProvider.create(), InstanceProfileCredentialsProvider.create());
     }
-    return file == null ? ofEnvironment() : () -> read(file);
+    return file == null ? ofEnvironment(environment) : () -> read(file);
   }
 
   /** The key in {@code file} or in the environment, which must not expire. A role has none. */
-  static Optional<PortableDestination.AccessKey> lasting(@Nullable Path file, boolean role) {
-    AwsCredentialsProvider source = of(file, role);
+  static Optional<PortableDestination.AccessKey> lasting(
+      @Nullable Path file, boolean role, Map<String, String> environment) {
+    AwsCredentialsProvider source = of(file, role, environment);
     if (role) {
       return Optional.empty();
     }
@@ -59,32 +61,37 @@ final class S3Credentials {
     return () -> AwsBasicCredentials.create(key.id(), key.secret());
   }
 
-  private static AwsCredentialsProvider ofEnvironment() {
-    try {
-      AwsCredentials found = EnvironmentVariableCredentialsProvider.create().resolveCredentials();
-      return () -> found;
-    } catch (SdkException e) {
-      throw new BackupException(
-          Kind.INVALID,
-          "no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or give"
-              + " --s3-credentials FILE or --s3-role",
-          e);
-    }
+  private static AwsCredentialsProvider ofEnvironment(Map<String, String> environment) {
+    AwsCredentials found =
+        keyIn(name -> environment.getOrDefault(name.toUpperCase(Locale.ROOT), ""))
+            .orElseThrow(() ->
+                Kind.INVALID.of(
+                    "no credentials for S3: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or"
+                        + " give --s3-credentials FILE or --s3-role"));
+    return () -> found;
   }
 
   /** Reads only keys. The SDK's provider would also run programs and ask the metadata address. */
   private static AwsCredentials read(Path file) {
     Map<String, String> profile = defaultProfile(file);
-    String id = profile.get("aws_access_key_id");
-    String secret = profile.get("aws_secret_access_key");
-    String token = profile.get("aws_session_token");
-    if (id == null || id.isBlank() || secret == null || secret.isBlank()) {
-      throw Kind.INVALID.of(
-          "%s needs a section [default] with aws_access_key_id and aws_secret_access_key", file);
+    return keyIn(name -> profile.getOrDefault(name, ""))
+        .orElseThrow(() ->
+            Kind.INVALID.of(
+                "%s needs a section [default] with aws_access_key_id and aws_secret_access_key",
+                file));
+  }
+
+  private static Optional<AwsCredentials> keyIn(UnaryOperator<String> settings) {
+    String id = settings.apply("aws_access_key_id").strip();
+    String secret = settings.apply("aws_secret_access_key").strip();
+    String token = settings.apply("aws_session_token").strip();
+    if (id.isEmpty() || secret.isEmpty()) {
+      return Optional.empty();
     }
-    return token == null
-        ? AwsBasicCredentials.create(id, secret)
-        : AwsSessionCredentials.create(id, secret, token);
+    return Optional.of(
+        token.isEmpty()
+            ? AwsBasicCredentials.create(id, secret)
+            : AwsSessionCredentials.create(id, secret, token));
   }
 
   private static Map<String, String> defaultProfile(Path file) {

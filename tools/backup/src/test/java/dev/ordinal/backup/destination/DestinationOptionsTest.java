@@ -45,15 +45,10 @@ class DestinationOptionsTest {
   }
 
   @Test
-  void theVariablesOfAProfileReplaceNothing() {
-    Map<String, String> profile =
-        Map.of(
-            "ORDINAL_ADDRESSES", "127.0.0.1:3",
-            "AWS_ENDPOINT_URL", OTHER.toString(),
-            "AWS_CA_BUNDLE", "ca.pem",
-            "AWS_REGION", "south",
-            "AWS_ACCESS_KEY_ID", "admin");
-    assertThat(repeat(profile, "s3://b/p")).contains(FORMER);
+  void variablesRenewTheStoredKey() {
+    Map<String, String> key = Map.of("AWS_ACCESS_KEY_ID", "new", "AWS_SECRET_ACCESS_KEY", "word");
+    assertThat(repeat(key, "s3://b/p", "--s3-endpoint=" + S3).orElseThrow().key())
+        .contains(new PortableDestination.AccessKey("new", "word"));
   }
 
   @Test

@@ -1,14 +1,18 @@
 package dev.ordinal.node.enrol;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.PrivateFiles;
 import dev.ordinal.terminal.StoreOptions;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The files with which a shell's {@code ordinal} and {@code aws} reach the cluster. */
@@ -47,10 +51,26 @@ public record ProfileFolder(Path dir) {
       variables.put(AwsEnvironment.STORE, store);
     }
     StringBuilder text = new StringBuilder(preamble());
-    variables.forEach((name, value) ->
-        text.append("export ").append(name).append('=').append(quoted(value)).append('\n'));
+    variables.forEach((name, value) -> text.append(export(name, value)).append('\n'));
     PrivateFiles.write(dir.resolve("ca.pem"), PrivateFiles.read(server.authority()));
     PrivateFiles.write(script(), text.toString());
+  }
+
+  /** Returns {@code environment} without the endpoint, region and key that a profile has set. */
+  public static Map<String, String> withoutProfile(Map<String, String> environment) {
+    List<String> lines =
+        Optional.ofNullable(environment.get("ORDINAL_TLS_CERT"))
+            .map(certificate -> Path.of(certificate).getParent())
+            .map(folder -> new ProfileFolder(folder).script())
+            .filter(script -> Files.isRegularFile(script) && Files.isReadable(script))
+            .map(script -> PrivateFiles.read(script).lines().toList())
+            .orElse(List.of());
+    return Maps.filterEntries(
+        environment, each -> !lines.contains(export(each.getKey(), each.getValue())));
+  }
+
+  private static String export(String name, String value) {
+    return "export " + name + "=" + quoted(value);
   }
 
   /** Bash and zsh tell a sourced file its path, so there the folder may be moved. */

@@ -4,6 +4,7 @@ import dev.ordinal.node.backup.BackupRequest;
 import dev.ordinal.node.backup.BackupState;
 import dev.ordinal.node.enrol.KeyChange;
 import dev.ordinal.node.enrol.Messages;
+import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.BackupPlan;
 import dev.ordinal.node.folder.NodeDirOption;
@@ -65,7 +66,8 @@ public final class BackupVerbs {
           new BackupRequest(
               options.portable(
                   address,
-                  folder.bundle().read().backup().flatMap(plan -> plan.destination().s3())),
+                  folder.bundle().read().backup().flatMap(plan -> plan.destination().s3()),
+                  ProfileFolder.withoutProfile(System.getenv())),
               GivenOptions.ofSubcommand(spec).of("--keep", keep),
               options.passphraseIfGiven());
       BackupPlan plan = request.plan(folder.bundle(), server.history(), keep);

@@ -9,8 +9,8 @@ import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.server.data.StoreLineage;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -48,7 +48,7 @@ final class BackupVerifyVerb implements Callable<Integer> {
     TrialRestore trial =
         address == null
             ? ofServer(dir.folder())
-            : new TrialRestore(options.portable(address, Optional.empty()), options.passphrase());
+            : new TrialRestore(options.portable(address), options.passphrase());
     trial.run(
         Objects.requireNonNullElse(scratch, Path.of(System.getProperty("java.io.tmpdir"))),
         System.out::println);
@@ -69,8 +69,9 @@ final class BackupVerifyVerb implements Callable<Integer> {
                         + " keeps no backup; name a destination, or run 'ordinal node backup set'"
                         + " on a server"));
     KeyBundle inForce = folder.bundle().read();
+    // The shell's variables could lead to another copy than the one that the servers write.
     TrialRestore trial =
-        new TrialRestore(options.portable(own.address(), own.s3()), options.passphrase());
+        new TrialRestore(options.portable(own.address(), own.s3(), Map.of()), options.passphrase());
     trial.requireOf(StoreLineage.of(folder.replica()).history(), inForce);
     return trial;
   }

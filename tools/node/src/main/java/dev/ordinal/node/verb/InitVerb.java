@@ -154,7 +154,7 @@ public final class InitVerb implements Callable<Integer> {
     }
     ClusterRestore saved =
         new ClusterRestore(
-            backup.portable(from, Optional.empty()),
+            backup.portable(from),
             backup.passphrase(),
             Optional.ofNullable(moment),
             System.out::println);

@@ -1,4 +1,4 @@
-package dev.ordinal.backup;
+package dev.ordinal.backup.testing;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -22,22 +22,23 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** A real S3 server with one bucket. It listens on loopback only, and sends no telemetry. */
-final class SeaweedFs implements AutoCloseable {
-  static final String BUCKET = "backups";
-  static final String CREDENTIALS =
+public final class SeaweedFs implements AutoCloseable {
+  public static final String BUCKET = "backups";
+  public static final String CREDENTIALS =
       "[default]\naws_access_key_id = test\naws_secret_access_key = test-secret\n";
 
   private static final String IDENTITIES =
       """
       {"identities": [{"name": "test", "actions": ["Admin", "Read", "Write", "List"],
-        "credentials": [{"accessKey": "test", "secretKey": "test-secret"}]}]}
+        "credentials": [{"accessKey": "test", "secretKey": "test-secret"},
+          {"accessKey": "renewed", "secretKey": "renewed-secret"}]}]}
       """;
 
   private final Process process;
   private final int port;
 
   /** Skips the test if the program is missing, unless {@code ORDINAL_S3} is {@code required}. */
-  SeaweedFs(Path folder) throws IOException {
+  public SeaweedFs(Path folder) throws IOException {
     String program = Objects.requireNonNullElse(System.getenv("WEED"), "weed");
     boolean isInstalled =
         Stream.of(System.getenv("PATH").split(":", -1))
@@ -103,7 +104,7 @@ final class SeaweedFs implements AutoCloseable {
     }
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 
