@@ -35,7 +35,7 @@ record PlantedBug(
   private static final List<Kind> STALE_READ =
       List.of(Kind.OUTDATED, Kind.G_SINGLE_REALTIME, Kind.NOT_LINEARIZABLE);
   private static final List<Kind> MISSING_KEY =
-      List.of(Kind.WRONG_READ, Kind.MISFIT, Kind.NOT_LINEARIZABLE);
+      List.of(Kind.WRONG_READ, Kind.WRONG_REFUSAL, Kind.MISFIT, Kind.NOT_LINEARIZABLE);
   private static final List<Kind> REPEATED_COMMIT =
       List.of(Kind.TWICE, Kind.DUPLICATE_ELEMENT, Kind.WRONG_OUTCOME);
   private static final List<Kind> SKIPPED_RECORD =
