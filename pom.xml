@@ -84,6 +84,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <cron-utils.version>9.2.1</cron-utils.version>
+    <record-builder.version>49</record-builder.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <jctools.version>4.0.7</jctools.version>
@@ -468,6 +469,12 @@
         <groupId>com.cronutils</groupId>
         <artifactId>cron-utils</artifactId>
         <version>${cron-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.soabase.record-builder</groupId>
+        <artifactId>record-builder-core</artifactId>
+        <version>${record-builder.version}</version>
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

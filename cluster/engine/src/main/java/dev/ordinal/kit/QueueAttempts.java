@@ -153,8 +153,8 @@ final class QueueAttempts {
   /** The cluster may still remember the attempts of an earlier submission of this name. */
   private int unusedAttempt(Catalog seen, AttemptRow row) {
     return Stream.iterate(row.attempt() + 1, attempt -> attempt + 1)
-        .filter(attempt ->
-            !Archive.including(seen).hasTask(self.cluster(), self.taskId(row.wish(), 0, attempt)))
+        .filter(
+            attempt -> !new StartedTasks(seen, self).contains(self.taskId(row.wish(), 0, attempt)))
         .findFirst()
         .orElseThrow();
   }

@@ -4,12 +4,16 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.scheduler.chain.Need;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -45,5 +49,13 @@ public final class SubmittedRows {
   public static Need need(Submission submission, TaskDefinition definition) {
     TaskTemplate plain = TaskTemplate.of("", definition, PlacementRules.of("", definition), "");
     return Needs.of(submission.spec().applyTo(plain).definition());
+  }
+
+  /** Returns the IDs of the tasks whose ends the queue of a scheduler still has to read. */
+  public static Set<String> awaitedTasks(Catalog seen, String cluster, String scheduler) {
+    Realm realm = Realm.of(seen.cluster(cluster).orElseThrow().clusterArn()).orElseThrow();
+    return seen.all(AttemptRow.shelf(cluster, scheduler)).stream()
+        .flatMap(row -> row.taskIds(new Scheduler.Identity(scheduler, realm, cluster)).stream())
+        .collect(Collectors.toSet());
   }
 }

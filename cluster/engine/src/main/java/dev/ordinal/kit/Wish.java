@@ -16,7 +16,7 @@ public sealed interface Wish {
    * Runs a task.
    *
    * @param name unique among the wishes of this scheduler. If its task has stopped, it is not
-   *     started again while the cluster remembers it: a day
+   *     started again while the cluster remembers it: by default a day
    * @param definition FAMILY, FAMILY:REVISION or an ARN
    */
   static Run run(String name, String definition, Choice choice) {

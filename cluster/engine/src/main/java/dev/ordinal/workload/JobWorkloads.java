@@ -1,14 +1,20 @@
 package dev.ordinal.workload;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Topology;
-import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of batch jobs, as far as they concern other schedulers. For one thread. */
@@ -19,15 +25,24 @@ public final class JobWorkloads {
   /** The name of the shelf that holds the jobs. */
   public static final String SHELF = "jobs";
 
-  /** An ended job is kept for this long. */
-  public static final Duration KEPT = Duration.ofDays(1);
+  /** The name of the shelf that holds the tasks of large jobs. */
+  public static final String SLICES = "job-slices";
 
   private static final Shelf<Head> HEADS = new Shelf<>(SHELF, Head.class);
 
   private final Catalog seen;
   private final Map<String, Optional<Request>> byGroup = new HashMap<>();
 
-  record Head(@Nullable Request wish) {}
+  record Head(
+      @JsonProperty("wish") @Nullable Request request, @Nullable Object end, boolean ending) {}
+
+  record Parts(@Nullable List<Part> parts) {}
+
+  record Part(@Nullable String state, @Nullable String task) {
+    boolean isPresent() {
+      return "STARTED".equals(state) || "STOPPING".equals(state);
+    }
+  }
 
   record Request(boolean gang, int priority, @Nullable Settings settings) {
     Topology topology() {
@@ -58,6 +73,29 @@ public final class JobWorkloads {
             seen.view()
                 .get(HEADS.key(group.substring(GROUP.length())))
                 .flatMap(row -> seen.documents().tryReadPart(row, Head.class))
-                .map(Head::wish));
+                .map(Head::request));
+  }
+
+  /**
+   * Returns the IDs of the tasks whose ends a job still has to read. A gang is judged by all of
+   * them.
+   */
+  public static Set<String> awaitedTasks(Catalog seen, String job) {
+    Optional<Row> own = seen.view().get(HEADS.key(job));
+    Request request =
+        own.flatMap(row -> seen.documents().tryReadPart(row, Head.class))
+            .filter(head -> head.end == null || head.ending)
+            .map(Head::request)
+            .orElse(null);
+    if (request == null) {
+      return Set.of();
+    }
+    KeyRange slices = KeyRange.prefix(new Shelf<>(SLICES, Parts.class).key(job + "."));
+    return Stream.concat(own.stream(), seen.view().scan(slices))
+        .flatMap(row -> seen.documents().tryReadPart(row, Parts.class).map(Parts::parts).stream())
+        .flatMap(List::stream)
+        .filter(part -> request.gang || part.isPresent())
+        .flatMap(part -> Stream.ofNullable(part.task))
+        .collect(Collectors.toSet());
   }
 }

@@ -7,13 +7,17 @@ import dev.ordinal.manager.catalog.Bundle;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
+import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.Within;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,7 +27,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "history",
     sortOptions = false,
-    description = "Shows the archive of ended tasks and jobs of all clusters, or bounds its size.")
+    description = "Shows the archive of ended tasks and jobs of all clusters, or sets its bounds.")
 final class HistoryVerb extends ClusterVerb {
   @Within(min = 1)
   @Option(
@@ -32,11 +36,22 @@ final class HistoryVerb extends ClusterVerb {
       description = "Delete the oldest records above this size. A new store has 4096.")
   private @Nullable Integer mebibytes;
 
+  @Option(
+      names = "--keep",
+      paramLabel = "DURATION",
+      converter = Durations.Converter.class,
+      description = "Keep the outcomes of jobs and wishes for this time. A new store has 1d.")
+  private @Nullable Duration keep;
+
   @Override
   protected int run(VerbContext context) {
-    context.rights().requireAll(mebibytes != null);
+    context.rights().requireAll(mebibytes != null || keep != null);
     Clusters store = context.store();
     Catalog seen = store.current();
+    OutcomeRetention retention =
+        keep == null
+            ? OutcomeRetention.of(seen)
+            : store.change(new OutcomeRetention(keep.toSeconds())::writeTo);
     ArchiveLimit limit =
         mebibytes == null
             ? ArchiveLimit.of(seen)
@@ -52,6 +67,10 @@ final class HistoryVerb extends ClusterVerb {
             Math.ceilDiv(Archive.size(seen, ArchiveKeys.BYTES), 1 << 20),
             effective >> 20,
             effective < limit.bytes() ? ", lowered by the store's quota" : "");
+    out()
+        .println(
+            "keep    "
+                + retention.time().toString().substring("PT".length()).toLowerCase(Locale.ROOT));
     EarlyDeletion.warning(seen).ifPresent(err()::println);
     return 0;
   }
@@ -65,7 +84,7 @@ final class HistoryVerb extends ClusterVerb {
 
   private static String oldest(Clusters store) {
     return new ArchiveTrimmer(store)
-        .oldest(1).stream()
+        .oldest(EnumSet.allOf(Bundle.Kind.class), 1).stream()
             .map(row ->
                 Instant.ofEpochMilli(Bundle.endMillis(row.key()))
                     .truncatedTo(ChronoUnit.SECONDS)

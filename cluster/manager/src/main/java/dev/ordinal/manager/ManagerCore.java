@@ -16,6 +16,7 @@ import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.exec.ExecService;
 import dev.ordinal.manager.history.Archiver;
+import dev.ordinal.manager.history.UnrecordedEnds;
 import dev.ordinal.manager.http.AgentServices;
 import dev.ordinal.manager.http.RequestHandlers;
 import dev.ordinal.manager.keys.AccessKeys;
@@ -168,7 +169,9 @@ public final class ManagerCore implements AutoCloseable {
   /** Every manager does this; deleting a row twice does no harm. */
   private void forget() {
     try {
-      int _ = store.forget(new Moment(host.clock().millis() - stoppedKept.toMillis()));
+      int _ =
+          store.forget(
+              new Moment(host.clock().millis() - stoppedKept.toMillis()), UnrecordedEnds::new);
       AgentKeys.forget(store);
     } catch (RuntimeException failure) {
       LOG.atWarn()

@@ -25,30 +25,34 @@ final class BulkSubmission {
   private final Jobs jobs;
   private final JobAdmission admission;
   private final boolean reruns;
+
+  /** The ended jobs of other shares whose names the file takes. */
+  private final List<String> displaced = new ArrayList<>();
+
   private final List<Job> fresh = new ArrayList<>();
   private final List<JobState> ended = new ArrayList<>();
 
   /**
-   * Writes nothing.
+   * Checks the jobs, and writes nothing.
    *
    * @param reruns whether a job replaces an ended one of its name
    */
-  BulkSubmission(Jobs jobs, SequencedMap<String, JobRequest> wishes, boolean reruns) {
+  BulkSubmission(Jobs jobs, SequencedMap<String, JobRequest> requests, boolean reruns) {
     Catalog seen = Archive.including(jobs.store().current());
     this.jobs = jobs;
     this.reruns = reruns;
     this.admission = new JobAdmission(seen, jobs.rights());
     Map<String, Job> stored = new HashMap<>();
-    for (List<String> some : Iterables.partition(wishes.keySet(), READ_AT_ONCE)) {
+    for (List<String> some : Iterables.partition(requests.keySet(), READ_AT_ONCE)) {
       JobRows.prefetch(seen, some.stream());
       some.forEach(name -> JobRows.head(seen, name).ifPresent(job -> stored.put(name, job)));
     }
     long kept = stored.values().stream().filter(job -> !reruns || !job.isOver()).count();
-    jobs.requireRoom(wishes.size() - (int) kept);
+    jobs.requireRoom(requests.size() - (int) kept);
     Moment now = jobs.now();
-    wishes.forEach((name, wish) -> {
+    requests.forEach((name, request) -> {
       try {
-        add(admission.check(Job.submitted(name, wish, now, fresh.size())).job(), stored.get(name));
+        add(Job.submitted(name, request, now, fresh.size()), stored.get(name));
       } catch (EcsException | IllegalArgumentException invalid) {
         throw EcsException.client(
             "Nothing was submitted, because of job %s: %s",
@@ -57,18 +61,35 @@ final class BulkSubmission {
     });
     if (reruns) {
       requireOrder();
+      new Reruns(jobs.store().latest(), fresh).check();
     }
   }
 
-  private void add(Job job, @Nullable Job known) {
+  private void add(Job asked, @Nullable Job known) {
+    if (known == null) {
+      fresh.add(admission.check(asked).job());
+      return;
+    }
     boolean hasEnded =
-        known != null && known.isOver() && known.wish().cluster().equals(job.wish().cluster());
-    if (known != null && hasEnded) {
+        known.isOver() && known.request().cluster().equals(asked.request().cluster());
+    if (hasEnded) {
       ended.add(JobState.of(known));
     }
-    if (known == null || (reruns && hasEnded)) {
-      fresh.add(job);
-    } else if (!known.wish().equals(job.wish())) {
+    if (!reruns || !hasEnded) {
+      requireEqual(asked, known);
+    } else if (known.request().share().equals(asked.request().share())) {
+      fresh.add(admission.check(Reruns.of(known, asked)).job());
+    } else {
+      displaced.add(known.name());
+      fresh.add(admission.check(asked).job());
+    }
+  }
+
+  private void requireEqual(Job asked, Job known) {
+    // Later lines depend on the stored job, so this one is checked under that identity.
+    JobRequest request =
+        admission.check(asked.withFirstSubmittedAt(known.id().firstSubmittedAt())).job().request();
+    if (!known.request().equals(known.trimmed() ? request.withoutDetails() : request)) {
       throw EcsException.client("A different job has this name already.");
     }
   }
@@ -78,7 +99,7 @@ final class BulkSubmission {
     Set<String> later = new HashSet<>();
     for (Job job : fresh.reversed()) {
       later.add(job.name());
-      if (job.wish().optionsOrNone().dependencies().stream()
+      if (job.request().optionsOrNone().dependencies().stream()
           .map(Dependency::job)
           .anyMatch(later::contains)) {
         throw EcsException.client(
@@ -101,9 +122,7 @@ final class BulkSubmission {
   /** Makes way for the {@link #fresh} jobs, and returns them. */
   List<Job> prepare() {
     admission.registerImages(jobs.store());
-    if (reruns) {
-      jobs.forget(ended, Jobs.Progress.NONE);
-    }
+    jobs.forget(displaced.stream().map(jobs::job).toList(), Jobs.Progress.NONE);
     return fresh;
   }
 }

@@ -14,7 +14,11 @@ final class CancelAllVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
-    List<JobState> open = filter.open(jobs.store().current(), writableCluster(jobs)).toList();
+    List<JobState> open =
+        filter
+            .open(jobs.store().current(), writableCluster(jobs))
+            .filter(each -> each.job().isOpen())
+            .toList();
     jobs.cancelAll(open, progress("cancelled"));
     out().printf("cancelled %s%n", Phrases.count(open.size(), "job"));
     return 0;

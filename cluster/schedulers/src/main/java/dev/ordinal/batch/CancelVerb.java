@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.manager.remote.VerbContext;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -13,7 +14,8 @@ final class CancelVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
-    out().println(Lines.of(jobs.cancel(name), Optional.empty()));
+    jobs.cancelAll(List.of(named(jobs, jobs.store().current(), name)), Jobs.Progress.NONE);
+    out().println(Lines.of(jobs.job(name), Optional.empty()));
     return 0;
   }
 }

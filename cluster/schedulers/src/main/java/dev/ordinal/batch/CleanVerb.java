@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
     name = "clean",
     description =
         "Deletes the jobs that have ended, which frees their names."
-            + " The scheduler does so after a day.")
+            + " The scheduler does so after a day, or 'cluster history --keep'.")
 final class CleanVerb extends JobVerb {
   private static final int JOBS_AT_ONCE = 2_000;
 

@@ -20,8 +20,8 @@ final class ExplainVerb extends JobVerb {
   @Override
   int run(Jobs jobs, VerbContext context) {
     Catalog seen = context.mirror().get().current();
-    JobState job = jobs.known(seen, name);
-    String cluster = job.job().wish().cluster();
+    JobState job = named(jobs, seen, name);
+    String cluster = job.job().request().cluster();
     JobDiagnosis.warnings(seen, cluster, List.of(job)).forEach(err()::println);
     Forecast forecast = Forecast.of(seen, cluster, jobs.now());
     out().println(Lines.of(job, Optional.empty()));

@@ -36,7 +36,7 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
     Shapes shapes = new Shapes();
     more.forEach(backlog::put);
     JobRows.all(seen, "")
-        .filter(each -> !each.job().isOver() && each.job().wish().cluster().equals(cluster))
+        .filter(each -> !each.job().isOver() && each.job().request().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
     EmptyCluster empty = new EmptyCluster(seen, cluster);
     CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, new PastUsage(), now);

@@ -38,23 +38,23 @@ public final class ImageDefinitions {
     return MARK + image;
   }
 
-  static boolean isNamedBy(JobRequest wish) {
-    return wish.taskDefinition().startsWith(MARK);
+  static boolean isNamedBy(JobRequest request) {
+    return request.taskDefinition().startsWith(MARK);
   }
 
   /**
    * Returns the stored revision, or else the one to register. A gang gets the network of its host.
    */
-  static TaskDefinition of(Catalog seen, JobRequest wish) {
-    String image = wish.taskDefinition().substring(MARK.length());
+  static TaskDefinition of(Catalog seen, JobRequest request) {
+    String image = request.taskDefinition().substring(MARK.length());
     String family =
         FAMILY
             + Hashing.sha256()
                 .hashString(image, StandardCharsets.UTF_8)
                 .toString()
                 .substring(0, HASH_DIGITS)
-            + (wish.gang() ? "-gang" : "");
-    TaskDefinition next = next(seen, wish, family, image);
+            + (request.gang() ? "-gang" : "");
+    TaskDefinition next = next(seen, request, family, image);
     return seen.definition(family)
         .filter(stored -> content(stored).equals(content(next)))
         .orElse(next);
@@ -68,9 +68,11 @@ public final class ImageDefinitions {
         .without(List.of("taskDefinitionArn", "revision", "registeredAt"));
   }
 
-  private static TaskDefinition next(Catalog seen, JobRequest wish, String family, String image) {
+  private static TaskDefinition next(
+      Catalog seen, JobRequest request, String family, String image) {
     JsonMapper mapper = Times.MILLIS.mapper();
-    Realm realm = Realm.of(seen.cluster(wish.cluster()).orElseThrow().clusterArn()).orElseThrow();
+    Realm realm =
+        Realm.of(seen.cluster(request.cluster()).orElseThrow().clusterArn()).orElseThrow();
     int revision = seen.lastRevision(family) + 1;
     ObjectNode fields =
         mapper
@@ -80,7 +82,7 @@ public final class ImageDefinitions {
             .put("family", family)
             .put("revision", revision)
             .put("status", "ACTIVE")
-            .put("networkMode", wish.gang() ? "host" : null)
+            .put("networkMode", request.gang() ? "host" : null)
             .put("registeredAt", seen.documents().now().millis());
     fields
         .putArray("containerDefinitions")

@@ -2,7 +2,6 @@ package dev.ordinal.batch;
 
 import com.google.common.base.Suppliers;
 import dev.ordinal.batch.model.Dependency;
-import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
@@ -19,6 +18,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,8 +31,11 @@ final class JobAdmission {
   private final Rights rights;
   private final Supplier<Boolean> hasNoOldManager;
 
-  /** Later jobs of the submission may depend on these. So dependencies form no cycle. */
-  private final Map<String, JobRequest> earlier = new HashMap<>();
+  /**
+   * The checked jobs of the submission. Only later ones may depend on them, so dependencies form no
+   * cycle.
+   */
+  private final Map<String, Job> earlier = new HashMap<>();
 
   private final Map<String, TaskDefinition> newImages = new TreeMap<>();
 
@@ -44,41 +47,49 @@ final class JobAdmission {
 
   /** Returns the job with the ARN of its definition, or throws why it cannot run. */
   Candidate check(Job asked) {
-    JobRequest wish = asked.wish();
-    rights.require(ClusterRight.WRITE_CLUSTER, wish.cluster());
-    Jobs.requireActive(seen, wish.cluster());
-    TaskDefinition definition = definition(wish);
-    requireUse(rights, wish, definition);
-    if (wish.options() != null && !hasNoOldManager.get()) {
+    JobRequest request = asked.request();
+    rights.require(ClusterRight.WRITE_CLUSTER, request.cluster());
+    Jobs.requireActive(seen, request.cluster());
+    TaskDefinition definition = definition(request);
+    requireUse(rights, request, definition);
+    if (request.options() != null && !hasNoOldManager.get()) {
       throw EcsException.client(
           "A server of release 0.4.0 would ignore the options of this job. Upgrade it first.");
     }
-    wish.optionsOrNone().dependencies().forEach(each -> check(each, wish));
+    List<Dependency> dependencies = request.optionsOrNone().dependencies();
     Job job =
         asked
-            .with(wish.of(definition.taskDefinitionArn()))
-            .waitingFor(asked.waitsFor().stream().filter(this::isOpen).toList());
+            .with()
+            .request(request.withTaskDefinition(definition.taskDefinitionArn()))
+            .dependsOn(
+                dependencies.stream().map(each -> resolve(each, request).id()).distinct().toList())
+            .waitsFor(
+                dependencies.stream()
+                    .filter(each -> !resolve(each, request).hasSucceeded())
+                    .toList())
+            .build();
     Candidate candidate = new Candidate(JobState.of(job), Shape.of(job, definition));
     // The last task has the longest overrides, unless the ranks have their own.
-    int first = wish.gang() && wish.optionsOrNone().batch() != null ? 0 : wish.count() - 1;
-    IntStream.range(first, wish.count()).forEach(number -> JobItems.template(candidate, number));
-    earlier.put(job.name(), wish);
+    int first = request.gang() && request.optionsOrNone().batch() != null ? 0 : request.count() - 1;
+    IntStream.range(first, request.count()).forEach(number -> JobItems.template(candidate, number));
+    earlier.put(job.name(), job);
     return candidate;
   }
 
-  static void requireUse(Rights rights, JobRequest wish, TaskDefinition definition) {
-    rights.requireUse(Entitlement.OF_JOB, wish.entitlement());
+  static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {
+    rights.requireUse(Entitlement.OF_JOB, request.entitlement());
     DefinitionRights.requireUse(rights, definition);
   }
 
-  private TaskDefinition definition(JobRequest wish) {
-    if (!ImageDefinitions.isNamedBy(wish)) {
-      return seen.definition(wish.taskDefinition())
+  private TaskDefinition definition(JobRequest request) {
+    if (!ImageDefinitions.isNamedBy(request)) {
+      return seen.definition(request.taskDefinition())
           .filter(TaskDefinition::isActive)
           .orElseThrow(() ->
-              EcsException.client("There is no active task definition %s.", wish.taskDefinition()));
+              EcsException.client(
+                  "There is no active task definition %s.", request.taskDefinition()));
     }
-    TaskDefinition definition = ImageDefinitions.of(seen, wish);
+    TaskDefinition definition = ImageDefinitions.of(seen, request);
     if (definition.revision() > seen.lastRevision(definition.family())) {
       rights.require(ClusterRight.WRITE_FAMILY, definition.family());
       newImages.put(definition.family(), definition);
@@ -86,29 +97,23 @@ final class JobAdmission {
     return definition;
   }
 
-  /** A job that has succeeded may be deleted at any time. */
-  private boolean isOpen(Dependency dependency) {
-    return earlier.containsKey(dependency.job())
-        || JobRows.head(Archive.including(seen), dependency.job())
-            .map(Job::end)
-            .filter(end -> end.result() == End.Result.SUCCEEDED)
-            .isEmpty();
-  }
-
-  private void check(Dependency dependency, JobRequest wish) {
-    JobRequest other =
+  /** Returns the job that a dependency means, or throws why there is none. */
+  private Job resolve(Dependency dependency, JobRequest request) {
+    Job job =
         Optional.ofNullable(earlier.get(dependency.job()))
-            .or(() -> JobRows.head(Archive.including(seen), dependency.job()).map(Job::wish))
-            .filter(found -> found.cluster().equals(wish.cluster()))
+            .or(() -> JobRows.head(Archive.including(seen), dependency.job()))
+            .filter(found -> found.request().cluster().equals(request.cluster()))
             .orElseThrow(() ->
                 EcsException.client(
                     "The cluster has no job %s to depend on. Submit that one first.",
                     dependency.job()));
-    if (dependency.sameIndex() && (other.gang() || other.count() != wish.count())) {
+    JobRequest other = job.request();
+    if (dependency.sameIndex() && (other.gang() || other.count() != request.count())) {
       throw EcsException.client(
           "The same indexes need two arrays of one size. This job has %d tasks, and %s %s.",
-          wish.count(), dependency.job(), other.gang() ? "is a gang" : "has " + other.count());
+          request.count(), dependency.job(), other.gang() ? "is a gang" : "has " + other.count());
     }
+    return job;
   }
 
   /** Registers the definitions for the images that the checked jobs name. */

@@ -16,6 +16,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.Shelf;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,9 +28,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Moves ended jobs to the archive. Each is a bundle of its own, so that it can be deleted by name.
+ * A large request is a second bundle, which a full archive deletes before any job.
  */
 final class JobArchive {
+  private static final Shelf<JobRequest> REQUESTS = new Shelf<>("job-requests", JobRequest.class);
+  private static final Key REQUEST_COUNTER = Keys.ARCHIVE_SIZE.key("requests");
+
+  /** The largest request that stays in the row of its job. */
+  private static final int REQUEST_BYTES_MAX = 1_024;
+
   private JobArchive() {}
+
+  /** Returns a job with its whole request, if the archive still has that. */
+  static Job withDetails(Catalog all, Job job) {
+    return job.trimmed()
+        ? all.on(REQUESTS, job.name())
+            .map(request -> job.with().request(request).trimmed(false).build())
+            .orElse(job)
+        : job;
+  }
 
   /** Counts the archived jobs of a share in each state, or of all if it is null. It reads none. */
   static Multiset<JobState.Status> count(Catalog seen, String cluster, @Nullable String share) {
@@ -53,10 +70,15 @@ final class JobArchive {
             .view()
             .getAll(
                 jobs.stream()
-                    .map(each -> Job.SHELF.key(each.job().name()))
-                    .flatMap(key -> Stream.of(key, ArchiveKeys.of(key)))
+                    .map(JobState::job)
+                    .flatMap(job ->
+                        Stream.of(
+                            Job.SHELF.key(job.name()),
+                            ArchiveKeys.of(Job.SHELF.key(job.name())),
+                            Dependencies.key(job.id())))
                     .toList());
-    Bundle.createCounters(draft, jobs.stream().map(JobArchive::counter));
+    Bundle.createCounters(
+        draft, Stream.concat(Stream.of(REQUEST_COUNTER), jobs.stream().map(JobArchive::counter)));
     return draft.changeSome(jobs, JobArchive::move);
   }
 
@@ -69,42 +91,75 @@ final class JobArchive {
           .view()
           .get(key)
           .flatMap(row -> draft.documents().tryRead(row, Job.class))
-          .ifPresent(earlier -> Bundle.delete(draft, bundle(earlier)));
+          .ifPresent(earlier -> deleteBundles(draft, earlier));
       JobRows.delete(draft, job);
+      Dependencies.keepOutcome(draft, state);
       Map<Key, Value> rows = new LinkedHashMap<>();
-      rows.put(key, Documents.write(state.archived()));
-      rows.put(ArchiveKeys.definitionUse(job.wish().taskDefinition(), job.group()), Value.of(""));
-      Bundle.write(draft, bundle(job), rows, counter(state), 1);
+      rows.put(key, Documents.write(splitOffDetails(draft, state.archived())));
+      Dependencies.uses(job).forEach(use -> rows.put(use, Value.of("")));
+      rows.put(
+          ArchiveKeys.definitionUse(job.request().taskDefinition(), job.group()), Value.of(""));
+      Bundle.write(draft, bundle(Bundle.Kind.JOBS, job), rows, counter(state), 1);
     }
+  }
+
+  /** Archives the request of a job apart if it is large, and returns the rest. */
+  private static Job splitOffDetails(Draft draft, Job job) {
+    Value request = Documents.write(job.request());
+    if (request.size() <= REQUEST_BYTES_MAX) {
+      return job;
+    }
+    Bundle.write(
+        draft,
+        bundle(Bundle.Kind.REQUESTS, job),
+        Map.of(ArchiveKeys.of(REQUESTS.key(job.name())), request),
+        REQUEST_COUNTER,
+        1);
+    return job.withoutDetails();
   }
 
   /** Deletes the first of these ended jobs, archived or not, and returns their number. */
   static int deleteSome(Draft draft, List<JobState> jobs) {
+    prefetch(draft, jobs.stream().map(JobState::job));
+    return draft.changeSome(
+        jobs,
+        (own, state) -> {
+          if (JobRows.head(own, state.job().name()).equals(Optional.of(state.job()))) {
+            JobRows.delete(own, state.job());
+            Dependencies.keepOutcome(own, state);
+          }
+          deleteBundles(own, state.job());
+        });
+  }
+
+  /** Reads in one request what the deletion of these ended jobs needs. */
+  static void prefetch(Draft draft, Stream<Job> jobs) {
     var _ =
         draft
             .view()
             .getAll(
-                jobs.stream()
-                    .map(JobState::job)
-                    .flatMap(job -> Stream.of(Job.SHELF.key(job.name()), bundle(job)))
+                jobs.flatMap(job ->
+                        Stream.concat(
+                            Stream.of(Job.SHELF.key(job.name()), Dependencies.key(job.id())),
+                            bundles(job)))
                     .toList());
-    return draft.changeSome(
-        jobs,
-        (own, each) -> {
-          JobRows.head(own, each.job().name())
-              .filter(each.job()::equals)
-              .ifPresent(job -> JobRows.delete(own, job));
-          Bundle.delete(own, bundle(each.job()));
-        });
   }
 
-  static Key bundle(Job job) {
-    return Bundle.Kind.JOBS.key(Objects.requireNonNull(job.end()).at().millis(), job.name());
+  static void deleteBundles(Draft draft, Job job) {
+    bundles(job).forEach(key -> Bundle.delete(draft, key));
+  }
+
+  private static Stream<Key> bundles(Job job) {
+    return Stream.of(bundle(Bundle.Kind.JOBS, job), bundle(Bundle.Kind.REQUESTS, job));
+  }
+
+  private static Key bundle(Bundle.Kind kind, Job job) {
+    return kind.key(Objects.requireNonNull(job.end()).at().millis(), job.name());
   }
 
   private static Key counter(JobState state) {
-    JobRequest wish = state.job().wish();
+    JobRequest request = state.job().request();
     return Keys.ARCHIVE_SIZE.key(
-        "jobs", wish.cluster(), wish.share(), state.status().name().toLowerCase(Locale.ROOT));
+        "jobs", request.cluster(), request.share(), state.status().name().toLowerCase(Locale.ROOT));
   }
 }

@@ -1,18 +1,18 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.Cancellation;
 import dev.ordinal.batch.model.Dependency;
-import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.catalog.Archive;
-import dev.ordinal.manager.catalog.Bundle;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
 import java.util.List;
 import java.util.Optional;
@@ -29,78 +29,97 @@ public record JobChanges(Jobs jobs) {
     return DirectStore.beside(jobs.store())
         .change(draft -> {
           JobState state = writable(draft, name);
-          Job job = state.job();
+          Job job = Dependencies.identified(draft, state.job());
           requireRetryable(draft, state);
+          requireDependencies(draft, job);
+          Schedules.requireNoOverlap(draft, List.of(job));
           JobAdmission.requireUse(
-              jobs.rights(), job.wish(), draft.usableDefinition(job.wish().taskDefinition()));
-          Bundle.delete(draft, JobArchive.bundle(job));
-          JobRows.putAll(draft, state.slices().map(slice -> slice.reopened(jobs.now())).toList());
-          return job.wish().count()
-              - (job.wish().gang() ? 0 : state.count(JobTask.State.SUCCEEDED));
+              jobs.rights(), job.request(), draft.usableDefinition(job.request().taskDefinition()));
+          JobArchive.deleteBundles(draft, job);
+          Dependencies.dropOutcome(draft, job);
+          Dependencies.pin(draft, draft, job);
+          Moment now = jobs.now();
+          JobRows.putAll(
+              draft, state.slices().map(slice -> slice.with(job).reopened(now)).toList());
+          return job.request().count()
+              - (job.request().gang() ? 0 : state.count(JobTask.State.SUCCEEDED));
         });
   }
 
   private void requireRetryable(Catalog seen, JobState state) {
     Job job = state.job();
-    if (!job.isOver() || state.status() == JobState.Status.SUCCEEDED) {
+    if (job.ending()) {
+      throw notStopped(job);
+    } else if (!job.isOver() || state.status() == JobState.Status.SUCCEEDED) {
       throw EcsException.client(
           "Job %s is %s. Only a job that has ended without success can run again.",
           job.name(), state.status());
+    } else if (job.trimmed()) {
+      throw EcsException.client(
+          "The full archive has deleted the command of job %s. Submit it again.", job.name());
     } else if (job.deadlineMillis() <= jobs.now().millis()) {
       throw EcsException.client("The deadline of job %s has passed. Submit a new job.", job.name());
     }
-    Jobs.requireActive(seen, job.wish().cluster());
-    for (Dependency dependency : job.waitsFor()) {
-      Optional<End> end = JobRows.head(Archive.including(seen), dependency.job()).map(Job::end);
-      if (!dependency.sameIndex()
-          && end.isPresent()
-          && end.get().result() != End.Result.SUCCEEDED) {
-        throw EcsException.client(
-            "Job %s needs %s, which has not succeeded. Run 'ordinal batch retry %2$s %1$s'.",
-            job.name(), dependency.job());
-      }
-    }
-    // A stop is final, so these reads need not be part of the transaction.
+    Jobs.requireActive(seen, job.request().cluster());
+    // Release 0.5.0 ended a job before its tasks. A stop is final, so no transaction is needed.
     Stream<String> last =
-        IntStream.range(0, job.wish().count())
+        IntStream.range(0, job.request().count())
             .filter(number ->
                 state.part(number).starts() > 0 && !state.part(number).is(JobTask.State.SUCCEEDED))
             .mapToObj(number -> JobRows.taskId(job, number, state.part(number).starts() - 1));
     if (jobs.store()
         .current()
-        .tasks(job.wish().cluster(), last)
+        .tasks(job.request().cluster(), last)
         .anyMatch(task -> !task.progress().isStopped())) {
-      throw EcsException.client(
-          "A task of job %s has not stopped yet; see 'ordinal cluster tasks %1$s'.", job.name());
+      throw notStopped(job);
+    }
+  }
+
+  private static EcsException notStopped(Job job) {
+    return EcsException.client(
+        "A task of job %s has not stopped yet; see 'ordinal cluster tasks %1$s'.", job.name());
+  }
+
+  private static void requireDependencies(Catalog seen, Job job) {
+    for (Dependency dependency : job.request().optionsOrNone().dependencies()) {
+      Job other = job.idOf(dependency).flatMap(id -> Dependencies.find(seen, id)).orElse(null);
+      if (!dependency.sameIndex() && other != null && other.isOver() && !other.hasSucceeded()) {
+        boolean exists =
+            JobRows.head(Archive.including(seen), other.name())
+                .map(Job::id)
+                .equals(Optional.of(other.id()));
+        throw EcsException.client(
+            "Job %s needs %s, which has not succeeded. %s",
+            job.name(),
+            other.name(),
+            exists
+                ? "Run 'ordinal batch retry %s %s'.".formatted(other.name(), job.name())
+                : "That job is deleted, so submit both again.");
+      }
     }
   }
 
   /** Cancels a job unless one of its tasks has an instance. An array loses only the other tasks. */
   public void cancelUnstarted(String name, String reason) {
+    Cancellation cancellation = new Cancellation(reason, false);
     change(
         name,
         (draft, state) -> {
           if (state.present() == 0) {
-            JobRows.put(
+            JobRows.put(draft, state.slice(0), jobs.cancelled(state.slice(0), cancellation));
+          } else if (state.job().request().optionsOrNone().array()) {
+            Job job = state.job().withCancellation(cancellation);
+            Moment now = jobs.now();
+            JobRows.putAll(
                 draft,
-                state.slice(0),
-                state.slice(0).ended(new End(End.Result.CANCELLED, reason, jobs.now())));
-          } else if (state.job().wish().optionsOrNone().array()) {
-            state
-                .slices()
-                .forEach(slice ->
-                    JobRows.put(
-                        draft,
-                        slice,
-                        slice.with(
-                            slice.parts().stream()
-                                .map(part ->
-                                    part.isPresent() || part.is(JobTask.State.SUCCEEDED)
-                                        ? part
-                                        : part.in(JobTask.State.FAILED))
-                                .toList())));
+                state
+                    .slices()
+                    .map(slice ->
+                        slice.with(job).map(part -> part.isQueued() ? part.dropped(now) : part))
+                    .toList());
           }
         });
+    jobs.stopRemains(List.of(jobs.job(name)));
   }
 
   /** Gives up one task of an array. One that has an instance is spared unless {@code stops}. */
@@ -108,20 +127,19 @@ public record JobChanges(Jobs jobs) {
     change(
         name,
         (draft, state) -> {
-          if (!state.job().wish().optionsOrNone().array() || number >= state.job().wish().count()) {
+          if (!state.job().request().optionsOrNone().array()
+              || number >= state.job().request().count()) {
             throw EcsException.client(
                 "Job %s is no array with the index %d. Name the whole job.", name, number);
           }
           JobTask part = state.part(number);
           Slice slice = state.slice(number / Slice.TASKS_MAX);
-          if (!part.is(JobTask.State.SUCCEEDED) && (stops || !part.isPresent())) {
-            JobRows.put(draft, slice, slice.failed(number));
-            Optional.ofNullable(part.task())
-                .ifPresent(task ->
-                    draft.stop(
-                        state.job().wish().cluster(),
-                        task,
-                        Job.STOPPED_BY_SCHEDULER + ": " + reason));
+          if (part.isQueued() || (stops && part.isPresent())) {
+            JobTask after = part.isQueued() ? part.dropped(jobs.now()) : part.stopping();
+            JobRows.put(
+                draft,
+                slice,
+                slice.with(number, after.withCancellation(new Cancellation(reason, stops))));
           }
         });
   }
@@ -136,22 +154,23 @@ public record JobChanges(Jobs jobs) {
                 throw EcsException.client(
                     "Job %s has ended and is archived, so its tags cannot change.", name);
               }
-              JobOptions options = job.wish().optionsOrNone();
+              JobOptions options = job.request().optionsOrNone();
               draft.put(
                   Job.SHELF,
                   name,
-                  job.with(job.wish().with(options.withTags(change.apply(options.tags())))));
+                  job.withRequest(
+                      job.request().with(options.withTags(change.apply(options.tags())))));
               return job;
             });
   }
 
-  /** Leaves a job alone that has ended. */
+  /** Changes a job, if it is open. */
   private void change(String name, BiConsumer<Draft, JobState> change) {
     JobState _ =
         jobs.store()
             .change(draft -> {
               JobState state = writable(draft, name);
-              if (!state.job().isOver()) {
+              if (state.job().isOpen()) {
                 change.accept(draft, state);
               }
               return state;

@@ -34,7 +34,7 @@ public final class JobDiagnosis implements JobWaits {
   @Override
   public Optional<Diagnosis> diagnose(Catalog catalog, String cluster, String name, Moment now) {
     return JobRows.find(catalog, name)
-        .filter(state -> state.job().wish().cluster().equals(cluster) && !state.job().isOver())
+        .filter(state -> state.job().request().cluster().equals(cluster) && state.job().isOpen())
         .filter(state -> unstarted(state) > 0)
         .map(state -> findings(catalog, state, now).after(summary(state)));
   }
@@ -42,17 +42,17 @@ public final class JobDiagnosis implements JobWaits {
   @Override
   public Optional<String> summary(Catalog catalog, String cluster, String name) {
     return JobRows.find(Archive.including(catalog), name)
-        .filter(state -> state.job().wish().cluster().equals(cluster))
+        .filter(state -> state.job().request().cluster().equals(cluster))
         .map(JobDiagnosis::progress);
   }
 
   private static String progress(JobState state) {
     Job job = state.job();
-    End end = job.end();
+    End end = job.outcome().orElse(null);
     String done =
         "%d of %s done"
             .formatted(
-                state.count(JobTask.State.SUCCEEDED), Phrases.count(job.wish().count(), "task"));
+                state.count(JobTask.State.SUCCEEDED), Phrases.count(job.request().count(), "task"));
     return "Job %s is %s: %s."
         .formatted(
             job.name(),
@@ -80,10 +80,10 @@ public final class JobDiagnosis implements JobWaits {
   @Override
   public Map<String, QueueLength> queues(Catalog catalog) {
     return JobRows.all(catalog, "")
-        .filter(state -> !state.job().isOver() && state.count(JobTask.State.WAITING) > 0)
+        .filter(state -> state.job().isOpen() && state.count(JobTask.State.WAITING) > 0)
         .collect(
             Collectors.toMap(
-                state -> state.job().wish().cluster(),
+                state -> state.job().request().cluster(),
                 state ->
                     new QueueLength(
                         1, state.count(JobTask.State.WAITING), state.job().submittedAt()),
@@ -101,7 +101,7 @@ public final class JobDiagnosis implements JobWaits {
 
   private static Diagnosis findings(Catalog catalog, JobState state, Moment now) {
     Job job = state.job();
-    String cluster = job.wish().cluster();
+    String cluster = job.request().cluster();
     List<Diagnosis> found = new ArrayList<>();
     if (catalog.schedulers().stream().noneMatch(each -> each.scheduler().equals(Job.SCHEDULER))) {
       found.add(

@@ -149,21 +149,21 @@ final class JobFile {
    */
   static SequencedMap<String, JobRequest> read(String file, InputStream in, String cluster)
       throws IOException {
-    SequencedMap<String, JobRequest> wishes = new LinkedHashMap<>();
+    SequencedMap<String, JobRequest> requests = new LinkedHashMap<>();
     try (JsonParser parser = MAPPER.createParser(text(file, in))) {
       try {
         JsonToken token = next(parser);
         boolean isArray = token == JsonToken.START_ARRAY;
         for (token = isArray ? next(parser) : token; token != null; token = next(parser)) {
           if (token != JsonToken.END_ARRAY) {
-            add(wishes, parse(parser), cluster);
+            add(requests, parse(parser), cluster);
           }
         }
       } catch (IllegalArgumentException wrong) {
         throw at(file, parser.currentTokenLocation().getLineNr(), wrong);
       }
     }
-    return wishes;
+    return requests;
   }
 
   private static String text(String file, InputStream in) throws IOException {
@@ -201,11 +201,11 @@ final class JobFile {
     }
   }
 
-  private static void add(Map<String, JobRequest> wishes, Line line, String cluster) {
+  private static void add(Map<String, JobRequest> requests, Line line, String cluster) {
     String name = JobRequest.checkedName(required("name", line.name));
-    if (wishes.put(name, line.request(cluster)) != null) {
+    if (requests.put(name, line.request(cluster)) != null) {
       throw new IllegalArgumentException("an earlier job is named %s too".formatted(name));
-    } else if (wishes.size() > Jobs.JOBS_MAX) {
+    } else if (requests.size() > Jobs.JOBS_MAX) {
       throw tooLarge();
     }
   }

@@ -10,6 +10,7 @@ import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -40,6 +41,10 @@ final class JobFilter {
 
   boolean isGiven() {
     return prefix != null || share != null || !states.isEmpty();
+  }
+
+  boolean selectsEnded() {
+    return states.isEmpty() || !Collections.disjoint(states, ENDED);
   }
 
   String prefix() {
@@ -90,7 +95,7 @@ final class JobFilter {
   private Stream<Job> heads(Catalog seen, String cluster) {
     var _ = seen.cluster(cluster).orElseThrow(EcsException::clusterNotFound);
     return JobRows.heads(seen, prefix())
-        .filter(job -> job.wish().cluster().equals(cluster))
-        .filter(job -> share == null || share.equals(job.wish().share()));
+        .filter(job -> job.request().cluster().equals(cluster))
+        .filter(job -> share == null || share.equals(job.request().share()));
   }
 }

@@ -8,6 +8,7 @@ import dev.ordinal.batch.plan.Backlog;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.manager.catalog.Catalog;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Keeps the {@link Backlog} and the {@link Agenda} of a cluster in step with the rows of jobs. */
 final class JobIndex {
@@ -45,7 +46,7 @@ final class JobIndex {
     if (!now.equals(before)) {
       agenda.remove(before);
       agenda.add(now);
-      agenda.sliceChanged(id);
+      agenda.sliceChanged(now);
       backlog.put(new Candidate(known.state().with(now), known.shape()));
     }
   }
@@ -78,10 +79,13 @@ final class JobIndex {
   private void replace(Catalog seen, String name, Optional<JobState> stored) {
     Optional<Candidate> now =
         stored
-            .filter(each -> each.job().wish().cluster().equals(cluster))
+            .filter(each -> each.job().request().cluster().equals(cluster))
             .flatMap(each -> shapes.candidate(seen, each));
+    boolean goesOn =
+        Stream.of(backlog.job(name), now)
+            .allMatch(each -> each.isPresent() && !each.get().job().isOver());
     drop(name);
-    agenda.jobChanged(name, now.map(job -> job.job().isOver()).orElse(true));
+    agenda.jobChanged(name, !goesOn);
     now.ifPresent(job -> {
       backlog.put(job);
       agenda.add(job.state());

@@ -12,7 +12,6 @@ import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
-import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
@@ -23,9 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Turns what the queue has decided into items for the engine. */
 final class JobItems {
@@ -42,26 +39,26 @@ final class JobItems {
     TaskDefinition definition = candidate.shape().definition();
 
     return new TaskTemplate(
-        job.wish().cluster(),
+        job.request().cluster(),
         definition,
         candidate.rules(),
         job.overrides(number, definition, variables),
         job.name(),
         false,
-        TaskOptions.tagged(tags(job.wish())).queuedAt(queuedAt),
-        job.wish().entitlement());
+        TaskOptions.tagged(tags(job.request())).queuedAt(queuedAt),
+        job.request().entitlement());
   }
 
-  private static List<Tag> tags(JobRequest wish) {
-    BatchDetails batch = wish.optionsOrNone().batch();
+  private static List<Tag> tags(JobRequest request) {
+    BatchDetails batch = request.optionsOrNone().batch();
     // The request has what the tags of Ordinal say, and its rights were checked.
     List<Tag> own =
         batch != null && batch.propagatesTags()
-            ? wish.optionsOrNone().tags().stream()
+            ? request.optionsOrNone().tags().stream()
                 .filter(tag -> !tag.key().startsWith(JobOptions.OWN_TAGS))
                 .toList()
             : List.of();
-    return wish.limits() == null ? own : Tags.merged(own, wish.limits().tags());
+    return request.limits() == null ? own : Tags.merged(own, request.limits().tags());
   }
 
   /**
@@ -70,12 +67,16 @@ final class JobItems {
    * @param places the planned instance of each task, by number
    */
   static WorkItem item(Catalog seen, Candidate job, Slice slice, Map<Integer, String> places) {
+    Slice held = Dependencies.reviewed(seen, job.state(), slice, seen.documents().now());
+    if (!held.waiting().containsAll(places.keySet())) {
+      return changing(slice, held, List.of()); // A dependency has begun to run again.
+    }
     Map<Integer, String> ids = new HashMap<>();
     List<NewTask> tasks = new ArrayList<>();
-    boolean isGang = job.job().wish().gang();
+    boolean isGang = job.job().request().gang();
     String mainAddress =
         Optional.ofNullable(isGang ? places.get(0) : null)
-            .flatMap(seen.fleet(job.job().wish().cluster())::instance)
+            .flatMap(seen.fleet(job.job().request().cluster())::instance)
             .map(instance -> instance.attribute(Traffic.ADDRESS))
             .orElse(null);
     places.forEach((number, instance) -> {
@@ -86,24 +87,19 @@ final class JobItems {
               template(
                   job,
                   number,
-                  queuedAt(seen, slice, number),
+                  queuedAt(slice, number),
                   JobVariables.of(slice, number, mainAddress)),
               id,
               new Where.Planned(instance, mainAddress != null && number == 0)));
     });
-    return changing(slice, slice.started(ids), tasks).usingReservation(job.job().group());
+    return changing(slice, slice.started(ids), tasks)
+        .onlyIf(now -> Dependencies.areUnchanged(seen, now, slice.job()))
+        .usingReservation(job.job().group());
   }
 
-  /** A later attempt waits from the end of the one before. */
-  private static Moment queuedAt(Catalog seen, Slice slice, int number) {
-    String last = slice.part(number).task();
-    return last == null
-        ? Objects.requireNonNullElse(slice.job().retriedAt(), slice.job().submittedAt())
-        : Archive.including(seen)
-            .tasks(slice.job().wish().cluster(), Stream.of(last))
-            .findAny()
-            .map(task -> task.progress().stoppedAt())
-            .orElseGet(seen.documents()::now);
+  /** Returns since when a task waits. A later attempt does so from the end of the one before. */
+  private static Moment queuedAt(Slice slice, int number) {
+    return slice.part(number).endedAt().orElseGet(slice.job()::queuedAt);
   }
 
   /** The item that replaces a slice and starts these tasks, unless the slice has changed. */

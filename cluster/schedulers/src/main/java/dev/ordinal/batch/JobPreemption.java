@@ -44,7 +44,7 @@ final class JobPreemption {
         job.job().group(),
         JobItems.template(job, next),
         job.waiting(),
-        job.job().wish().gang(),
+        job.job().request().gang(),
         Where.BEST,
         now -> JobRows.isUnchanged(now, slice));
   }

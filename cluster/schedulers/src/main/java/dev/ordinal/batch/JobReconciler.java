@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.Streams;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Schedule;
@@ -28,7 +29,12 @@ import java.util.stream.Stream;
 public final class JobReconciler implements Reconciler {
   private static final String SCHEDULES = "schedules";
 
+  /** The item that cleans up after deleted jobs and clusters. */
+  private static final Name LEFTOVERS = new Name("", "leftovers");
+
   private final Engine engine;
+  private final StoreClock clock;
+  private final ScheduleRunner schedules;
 
   /** By cluster. */
   private final Map<String, QueueRunner> queues = new HashMap<>();
@@ -36,15 +42,17 @@ public final class JobReconciler implements Reconciler {
   /** Uses the store and the clock of {@code engine}. */
   public JobReconciler(Engine engine) {
     this.engine = engine;
+    this.clock = new StoreClock(engine.store(), engine.clock());
+    this.schedules = new ScheduleRunner(engine.store(), clock);
   }
 
-  /** Also reads all jobs, because changes may have been missed. */
+  /** Returns all items. It reads all jobs, because changes may have been missed. */
   @Override
   public List<Name> all(Catalog seen) {
     Map<String, String> clusterOfJob = new HashMap<>();
     JobRows.all(seen, "")
         .forEach(state -> {
-          String cluster = state.job().wish().cluster();
+          String cluster = state.job().request().cluster();
           clusterOfJob.put(state.job().name(), cluster);
           queue(cluster).index().verify(seen, state);
         });
@@ -56,7 +64,8 @@ public final class JobReconciler implements Reconciler {
           .toList()
           .forEach(queue.index()::remove);
     });
-    return Stream.concat(
+    return Streams.concat(
+            Stream.of(LEFTOVERS),
             seen.clusters().stream().map(cluster -> item(cluster.clusterName())),
             withSchedules(seen))
         .toList();
@@ -92,7 +101,7 @@ public final class JobReconciler implements Reconciler {
   /** The cluster that has this job, and the one that had a job of this name. */
   private Set<String> clustersOf(Catalog seen, String job) {
     Set<String> clusters = new HashSet<>();
-    JobRows.head(seen, job).ifPresent(found -> clusters.add(found.wish().cluster()));
+    JobRows.head(seen, job).ifPresent(found -> clusters.add(found.request().cluster()));
     queues.forEach(
         (cluster, queue) -> queue.index().backlog().job(job).ifPresent(_ -> clusters.add(cluster)));
     return clusters;
@@ -100,7 +109,9 @@ public final class JobReconciler implements Reconciler {
 
   @Override
   public Revisit reconcile(Catalog seen, Name item, Shares shares) {
-    if (item.name().equals(SCHEDULES)) {
+    if (item.equals(LEFTOVERS)) {
+      return removeLeftovers(seen);
+    } else if (item.name().equals(SCHEDULES)) {
       return runSchedules(seen, item.cluster());
     }
     Revisit next = queue(item.cluster()).run(shares);
@@ -108,6 +119,17 @@ public final class JobReconciler implements Reconciler {
       queues.remove(item.cluster());
     }
     return next;
+  }
+
+  private Revisit removeLeftovers(Catalog seen) {
+    if (Dependencies.PINS.names(seen, "").findAny().isPresent()) {
+      Dependencies.sweep(engine.store());
+    }
+    Stream.concat(queues.keySet().stream(), withSchedules(seen).map(Name::cluster))
+        .distinct()
+        .sorted()
+        .forEach(new Jobs(engine.store(), clock)::endWorkOfDeleted);
+    return Revisit.NEVER;
   }
 
   private static Stream<Name> withSchedules(Catalog seen) {
@@ -118,14 +140,14 @@ public final class JobReconciler implements Reconciler {
 
   private Revisit runSchedules(Catalog seen, String cluster) {
     List<Schedule> all = Schedules.of(seen, cluster);
-    Schedules schedules = new Schedules(new Jobs(engine.store(), engine.clock()));
+
     all.forEach(each ->
         ReconcileLoop.attempt("schedule", each.name(), () -> schedules.advance(seen, each)));
     return all.isEmpty() ? Revisit.NEVER : Revisit.SOON;
   }
 
   private QueueRunner queue(String cluster) {
-    return queues.computeIfAbsent(cluster, _ -> new QueueRunner(engine, cluster));
+    return queues.computeIfAbsent(cluster, _ -> new QueueRunner(engine, clock, cluster));
   }
 
   private static Name item(String cluster) {

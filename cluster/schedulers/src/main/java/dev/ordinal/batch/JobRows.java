@@ -4,14 +4,20 @@ import com.google.common.collect.Comparators;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.plan.JobReview;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
 import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.UnreadableRowException;
+import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.TaskDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -67,7 +73,7 @@ public final class JobRows {
   }
 
   public static Optional<JobState> withSlices(Catalog seen, Job job) {
-    if (!job.isLarge() || job.runs() != null) {
+    if (!job.isLarge() || job.packed() != null) {
       return Optional.of(JobState.of(job));
     }
     // The scan stands outside, because a store that fails is no malformed row.
@@ -79,7 +85,7 @@ public final class JobRows {
   private static JobState state(Catalog seen, Job job, List<String> rows) {
     JobState state = JobState.of(job);
     for (String row : rows) {
-      state = state.with(slice(seen, job, sliceIn(row).orElseThrow().index()));
+      state = state.with(read(seen, job, sliceIn(row).orElseThrow().index()));
     }
     return state;
   }
@@ -89,7 +95,8 @@ public final class JobRows {
     return Job.SHELF
         .tolerating(seen, name, () -> Optional.of(Job.SHELF.key(name)))
         .flatMap(seen.view()::get)
-        .flatMap(row -> head(seen, name, row));
+        .flatMap(row -> head(seen, name, row))
+        .map(job -> JobArchive.withDetails(seen, job));
   }
 
   private static Optional<Job> head(Catalog seen, String name, Row row) {
@@ -106,15 +113,19 @@ public final class JobRows {
   }
 
   static Optional<Slice> slice(Catalog seen, Slice.Id id) {
-    return head(seen, id.job())
-        .filter(job -> id.index() < job.sliceCount())
-        .flatMap(job ->
-            Slice.SHELF.tolerating(seen, row(id), () -> Optional.of(slice(seen, job, id.index()))));
+    return head(seen, id.job()).flatMap(job -> slice(seen, job, id.index()));
   }
 
-  private static Slice slice(Catalog seen, Job job, int index) {
+  static Optional<Slice> slice(Catalog seen, Job job, int index) {
+    return index >= job.sliceCount()
+        ? Optional.empty()
+        : Slice.SHELF.tolerating(
+            seen, row(new Slice.Id(job.name(), index)), () -> Optional.of(read(seen, job, index)));
+  }
+
+  private static Slice read(Catalog seen, Job job, int index) {
     Optional<Slice.Stored> row =
-        job.isLarge()
+        job.isLarge() && job.packed() == null
             ? Slice.SHELF.strictly(seen, row(new Slice.Id(job.name(), index)))
             : Optional.empty();
     return row.isPresent() ? new Slice(job, index, row.get().parts()) : Slice.of(job, index);
@@ -143,13 +154,16 @@ public final class JobRows {
     if (!job.equals(before.job())) {
       draft.put(Job.SHELF, job.name(), job);
     }
+    if (!job.dependsOn().equals(before.job().dependsOn())) {
+      Dependencies.pin(draft, draft, job);
+    }
     if (job.isLarge() && !after.parts().equals(before.parts())) {
       draft.put(Slice.SHELF, row(after.id()), new Slice.Stored(after.parts()));
     }
-    prefetchTasks(draft, job.wish().cluster(), after.stopping());
+    prefetchTasks(draft, job.request().cluster(), after.stopping());
     for (String task : after.stopping()) {
       draft.stop(
-          job.wish().cluster(),
+          job.request().cluster(),
           task,
           "%s (job %s)".formatted(Job.STOPPED_BY_SCHEDULER, job.name()));
     }
@@ -177,6 +191,22 @@ public final class JobRows {
     draft.delete(Job.SHELF, job.name());
     if (job.isLarge()) {
       draft.writes().deleteRange(KeyRange.prefix(Slice.SHELF.key(job.name() + ".")));
+    }
+  }
+
+  /**
+   * Returns a slice as its dependencies and tasks make it. If a task is unreadable, it stays as it
+   * is.
+   */
+  static Slice reviewed(
+      Catalog live, JobState state, TaskDefinition definition, Slice before, Moment now) {
+    Catalog all = Archive.including(live);
+    String cluster = state.job().request().cluster();
+    try {
+      return new JobReview(state, definition, task -> all.task(cluster, task).map(Versioned::value))
+          .of(Dependencies.reviewed(live, state, before, now), now);
+    } catch (UnreadableRowException logged) {
+      return before;
     }
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.remote.OneClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import java.io.IOException;
@@ -26,5 +28,12 @@ abstract class JobVerb extends OneClusterVerb {
 
   final Jobs.Progress progress(String verb) {
     return new ProgressLines(verb, err());
+  }
+
+  /** Returns a job. It must be in the cluster of {@code --cluster}, if that is given. */
+  final JobState named(Jobs jobs, Catalog seen, String name) {
+    JobState state = jobs.known(seen, name);
+    requireNamed(name, state.job().request().cluster());
+    return state;
   }
 }

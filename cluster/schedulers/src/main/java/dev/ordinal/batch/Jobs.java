@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import com.google.common.collect.Iterables;
+import dev.ordinal.batch.model.Cancellation;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
@@ -9,6 +10,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.EndReview;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
@@ -22,7 +24,9 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiFunction;
@@ -32,11 +36,14 @@ import java.util.function.UnaryOperator;
 
 /** Submits, cancels and deletes the jobs in a store, for a caller with these rights. */
 public record Jobs(Clusters store, InstantSource clock, Rights rights) {
-  /** Of one store, without the archived ones. Every manager and scheduler keeps them in memory. */
+  /**
+   * The most jobs of one store, without the archived ones. Every manager and scheduler keeps them
+   * in memory.
+   */
   static final int JOBS_MAX = 200_000;
 
   /**
-   * Of one transaction, because more jobs or tasks would too often conflict with their progress.
+   * The most jobs or tasks of one transaction. More would too often conflict with their progress.
    */
   private static final int ROWS_MAX = 200;
 
@@ -58,9 +65,9 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
    * @throws EcsException if the job exists, the cluster or task definition does not, or the store
    *     has too many jobs
    */
-  public Job submit(String name, JobRequest wish) {
+  public Job submit(String name, JobRequest request) {
     JobAdmission admission = new JobAdmission(store.current(), rights);
-    Job job = admission.check(Job.submitted(name, wish, now(), 0)).job();
+    Job job = admission.check(Job.submitted(name, request, now(), 0)).job();
     requireRoom(1);
     admission.registerImages(store);
     submitAll(List.of(job), Progress.NONE);
@@ -71,24 +78,48 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
    * Checks many jobs for {@link #submitAll}, and keeps their order. It leaves out each job that
    * exists with the same request, so an interrupted submission can be repeated.
    *
-   * @param wishes by name
+   * @param requests by name
    * @throws EcsException that names the first job that is not valid, or if they are too many
    */
-  public List<Job> prepare(SequencedMap<String, JobRequest> wishes) {
-    return new BulkSubmission(this, wishes, false).prepare();
+  public List<Job> prepare(SequencedMap<String, JobRequest> requests) {
+    return new BulkSubmission(this, requests, false).prepare();
   }
 
   /** Adds {@linkplain #prepare prepared} jobs to their queues, in several transactions. */
   public void submitAll(List<Job> jobs, Progress progress) {
+    Reruns reruns = new Reruns(store.latest(), jobs);
+    Clusters writer = jobs.stream().anyMatch(Reruns::isRerun) ? DirectStore.beside(store) : store;
     inBatches(
         jobs,
-        _ -> 1,
-        batch ->
-            store.change(draft -> {
-              JobRows.prefetch(Archive.including(draft), batch.stream().map(Job::name));
-              return draft.changeSome(batch, Jobs::add);
-            }),
+        job -> 1 + job.dependsOn().size(),
+        batch -> writer.change(draft -> addSome(draft, batch, reruns)),
         progress);
+  }
+
+  private int addSome(Draft draft, List<Job> jobs, Reruns reruns) {
+    Catalog live = store.latest();
+    Catalog all = Archive.including(draft);
+    List<Job.Id> dependencies = jobs.stream().flatMap(job -> job.dependsOn().stream()).toList();
+    JobRows.prefetch(all, jobs.stream().map(Job::name));
+    JobRows.prefetch(Archive.including(live), dependencies.stream().map(Job.Id::name));
+    var _ = draft.view().getAll(dependencies.stream().map(Dependencies::key).toList());
+    JobArchive.prefetch(
+        draft,
+        jobs.stream()
+            .filter(Reruns::isRerun)
+            .flatMap(job -> JobRows.head(all, job.name()).stream())
+            .filter(Job::isOver));
+    return draft.changeSome(
+        jobs,
+        (own, job) -> {
+          requireActive(own, job.request().cluster());
+          Dependencies.pin(own, live, job);
+          if (Reruns.isRerun(job)) {
+            reruns.replace(own, job);
+          } else {
+            add(own, job);
+          }
+        });
   }
 
   static void add(Draft draft, Job job) {
@@ -96,7 +127,10 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     draft.put(Job.SHELF, job.name(), job);
   }
 
-  /** No transaction checks this, so that submissions do not conflict with each other. */
+  /**
+   * Refuses more jobs than a store holds. No transaction checks this, so that submissions do not
+   * conflict with each other.
+   */
   void requireRoom(int more) {
     long stored =
         store instanceof ClusterStore
@@ -110,19 +144,19 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     }
   }
 
-  private static void requireNew(Catalog seen, String name) {
+  static void requireNew(Catalog seen, String name) {
     if (JobRows.head(Archive.including(seen), name).isPresent()) {
       throw EcsException.client("There is a job %s already.", name);
     }
   }
 
   /** What would happen if this job were submitted now. Writes nothing. */
-  public Forecast tryOut(String name, JobRequest wish) {
+  public Forecast tryOut(String name, JobRequest request) {
     Catalog seen = store.current();
-    Candidate job = new JobAdmission(seen, rights).check(Job.submitted(name, wish, now(), 0));
+    Candidate job = new JobAdmission(seen, rights).check(Job.submitted(name, request, now(), 0));
     requireNew(seen, name);
     requireRoom(1);
-    return Forecast.of(seen, wish.cluster(), List.of(job), now());
+    return Forecast.of(seen, request.cluster(), List.of(job), now());
   }
 
   /** Returns a job; throws {@link EcsException} if it does not exist. */
@@ -135,15 +169,18 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     JobState state =
         JobRows.find(Archive.including(seen), JobRequest.checkedName(name))
             .orElseThrow(() -> EcsException.client("There is no job %s.", name));
-    rights.require(ClusterRight.READ_CLUSTER, state.job().wish().cluster());
+    rights.require(ClusterRight.READ_CLUSTER, state.job().request().cluster());
     return state;
   }
 
   void requireWrite(JobState state) {
-    rights.require(ClusterRight.WRITE_CLUSTER, state.job().wish().cluster());
+    rights.require(ClusterRight.WRITE_CLUSTER, state.job().request().cluster());
   }
 
-  /** Cancels a job and stops its tasks. A finished job stays as it is. */
+  /**
+   * Cancels a job and stops its tasks. It has ended when they have stopped. An ended job stays as
+   * it is.
+   */
   public JobState cancel(String name) {
     cancelAll(List.of(job(name)), Progress.NONE);
     return job(name);
@@ -157,11 +194,12 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   /** The same with a reason. */
   public void cancelAll(List<JobState> jobs, String reason, Progress progress) {
     jobs.forEach(this::requireWrite);
-    End end = new End(End.Result.CANCELLED, reason, now());
+    Cancellation cancellation = new Cancellation(reason, true);
     inBatches(
         jobs,
         _ -> 1,
-        batch -> end(batch, end, first -> first.parts().stream().noneMatch(JobTask::isPresent)),
+        batch ->
+            end(batch, cancellation, first -> first.parts().stream().noneMatch(JobTask::isPresent)),
         progress);
     Catalog seen = store.latest();
     List<JobState> running = new ArrayList<>();
@@ -172,13 +210,13 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     inBatches(
         running,
         each -> each.slice(0).parts().size(),
-        batch -> end(batch, end, _ -> true),
+        batch -> end(batch, cancellation, _ -> true),
         progress);
     stopRemains(jobs);
   }
 
   /** Ends the first of these jobs, if their first slice qualifies, and returns their number. */
-  private int end(List<JobState> jobs, End end, Predicate<Slice> qualifies) {
+  private int end(List<JobState> jobs, Cancellation cancellation, Predicate<Slice> qualifies) {
     return store.change(draft -> {
       JobRows.prefetch(draft, jobs.stream().map(each -> each.job().name()));
       return draft.changeSome(
@@ -186,37 +224,75 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
           (own, each) ->
               openSlice(own, each.job())
                   .filter(qualifies)
-                  .ifPresent(first -> JobRows.put(own, first, first.ended(end))));
+                  .ifPresent(first -> JobRows.put(own, first, cancelled(first, cancellation))));
     });
+  }
+
+  /** Returns the first slice of a job after its cancellation. A large job is only ending then. */
+  Slice cancelled(Slice first, Cancellation cancellation) {
+    Moment now = now();
+    return new EndReview(JobState.of(first.job()))
+        .of(
+            first
+                .with(first.job().withCancellation(cancellation))
+                .ending(new End(End.Result.CANCELLED, cancellation.reason(), now)),
+            now);
   }
 
   /** The first slice of a job as it is now, unless the job has ended. */
   private static Optional<Slice> openSlice(Catalog seen, Job job) {
     return JobRows.slice(seen, new Slice.Id(job.name(), 0))
         .filter(
-            first -> !first.job().isOver() && first.job().submittedAt().equals(job.submittedAt()));
+            first -> first.job().isOpen() && first.job().submittedAt().equals(job.submittedAt()));
   }
 
-  /** Stops what still runs of large jobs that have ended. A scheduler would do the same. */
-  private void stopRemains(List<JobState> jobs) {
+  /**
+   * Stops what still runs of cancelled large jobs, or ends them if nothing does. A scheduler would
+   * do the same.
+   */
+  void stopRemains(List<JobState> jobs) {
     Catalog seen = store.latest();
-    List<Slice> running =
-        jobs.stream()
-            .filter(each -> each.job().isLarge())
-            .flatMap(each -> JobRows.find(seen, each.job().name()).stream())
-            .flatMap(each -> each.begun().stream())
-            .filter(slice -> slice.job().isOver() && slice.count(JobTask.State.STARTED) > 0)
-            .toList();
+    Map<Slice, Slice> changes = new LinkedHashMap<>();
+    jobs.stream()
+        .filter(each -> each.job().isLarge())
+        .flatMap(each -> JobRows.find(seen, each.job().name()).stream())
+        .filter(each -> !each.job().isOpen())
+        .forEach(state -> {
+          if (state.job().ending() && state.present() == 0) {
+            changes.put(state.slice(0), new EndReview(state).of(state.slice(0), now()));
+          }
+          state.begun().stream()
+              .filter(slice -> slice.count(JobTask.State.STARTED) > 0)
+              .forEach(slice -> changes.put(slice, slice.stopped()));
+        });
     inBatches(
-        running,
-        slice -> slice.parts().size(),
-        batch -> store.change(draft -> draft.changeSome(batch, Jobs::stop)),
+        List.copyOf(changes.entrySet()),
+        change -> change.getKey().parts().size(),
+        batch -> store.change(draft -> draft.changeSome(batch, Jobs::replace)),
         Progress.NONE);
   }
 
-  private static void stop(Draft draft, Slice slice) {
-    if (JobRows.isUnchanged(draft, slice)) {
-      JobRows.put(draft, slice, slice.stopped());
+  private static void replace(Draft draft, Map.Entry<Slice, Slice> change) {
+    if (JobRows.isUnchanged(draft, change.getKey())) {
+      JobRows.put(draft, change.getKey(), change.getValue());
+    }
+  }
+
+  /** Deletes the schedules of a cluster and cancels its jobs, if that cluster is deleted. */
+  void endWorkOfDeleted(String cluster) {
+    Catalog seen = store.latest();
+    if (seen.cluster(cluster).filter(each -> !each.isActive()).isPresent()) {
+      inBatches(
+          Schedules.of(seen, cluster),
+          _ -> 1,
+          batch -> store.change(draft -> draft.changeSome(batch, Schedules::deleteIfUnchanged)),
+          Progress.NONE);
+      cancelAll(
+          JobRows.all(seen, "")
+              .filter(each -> each.job().isOpen() && each.job().request().cluster().equals(cluster))
+              .toList(),
+          "its cluster was deleted",
+          Progress.NONE);
     }
   }
 

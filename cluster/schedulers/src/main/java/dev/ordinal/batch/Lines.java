@@ -42,9 +42,9 @@ final class Lines {
         line(
             job.name(),
             state.status().name(),
-            "%d/%d".formatted(state.count(JobTask.State.SUCCEEDED), job.wish().count()),
-            Integer.toString(job.wish().priority()),
-            job.wish().share());
+            "%d/%d".formatted(state.count(JobTask.State.SUCCEEDED), job.request().count()),
+            Integer.toString(job.shownPriority()),
+            job.request().share());
     String why = turn.map(Lines::of).orElseGet(() -> withoutTurn(state));
     return (what + why).stripTrailing();
   }
@@ -52,7 +52,9 @@ final class Lines {
   private static String withoutTurn(JobState state) {
     End end = state.job().end();
     if (end != null) {
-      return Printable.line(end.reason());
+      return state.job().ending()
+          ? "It ends as %s when its tasks have stopped.".formatted(end.result())
+          : Printable.line(end.reason());
     }
     if (state.count(JobTask.State.HELD) > 0) {
       return held(state.job());
@@ -64,7 +66,9 @@ final class Lines {
 
   static String held(Job job) {
     return job.waitsFor().isEmpty()
-        ? "Its dependencies have succeeded."
+        ? job.request().optionsOrNone().sequential()
+            ? "Its tasks run one after the other."
+            : "Its dependencies have succeeded."
         : "It waits for %s."
             .formatted(Phrases.some(job.waitsFor().stream().map(Dependency::job).toList()));
   }

@@ -51,7 +51,7 @@ final class ListVerb extends JobVerb {
     while (found.hasNext() && !out().checkError()) {
       JobState state = found.next();
       Job job = state.job();
-      boolean waits = !job.isOver() && state.count(JobTask.State.WAITING) > 0;
+      boolean waits = job.isOpen() && state.count(JobTask.State.WAITING) > 0;
       out().println(Lines.of(state, waits ? forecast.get().turn(job.name()) : Optional.empty()));
       if (!job.isOver() && state.present() > 0) {
         running.add(state);

@@ -1,14 +1,10 @@
 package dev.ordinal.batch;
 
-import com.google.common.collect.Iterables;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
-import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.DependencyReview;
-import dev.ordinal.batch.plan.JobReview;
 import dev.ordinal.batch.plan.QueuePlanner;
 import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.engine.Engine;
@@ -19,22 +15,18 @@ import dev.ordinal.engine.work.ItemTooLargeException;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
-import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.UnreadableRowException;
-import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.workload.JobWorkloads;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
@@ -46,10 +38,8 @@ final class QueueRunner {
   /** Each start causes several reviews, which must not fall behind. */
   private static final int REVIEWS_MAX = 5 * STARTS_MAX;
 
-  /** Their tasks fit into the cache of the archive. */
-  private static final int SLICES_A_READ = 32;
-
   private final Engine engine;
+  private final StoreClock clock;
   private final ClusterStore store;
   private final String cluster;
   private final JobIndex index;
@@ -61,7 +51,8 @@ final class QueueRunner {
   /** Null after a change of the instances. */
   private @Nullable EmptyCluster empty;
 
-  QueueRunner(Engine engine, String cluster) {
+  QueueRunner(Engine engine, StoreClock clock, String cluster) {
+    this.clock = clock;
     this.engine = engine;
     this.store = engine.store();
     this.cluster = cluster;
@@ -93,66 +84,38 @@ final class QueueRunner {
     } else if (!duty.isServing(shares)) {
       return Revisit.SOON;
     }
-    Moment now = new Moment(engine.clock().millis());
+    Moment now = clock.now(time -> index.agenda().hasLate(time) || !expired(time).isEmpty());
     boolean hasReviewed = review(now);
     boolean hasDeleted = expire(now) || archive(now);
     boolean hasStarted = !index.agenda().hasLate(now) && plan(now);
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
   }
 
-  /** Returns whether a slice had to change. */
+  /** Reviews the slices that are due, and returns whether one had to change. */
   private boolean review(Moment now) {
-    Catalog live = store.latest();
-    Catalog seen = Archive.including(live);
+    Catalog seen = store.latest();
     Map<Slice.Id, WorkItem> changes = new LinkedHashMap<>();
-    for (List<Slice.Id> some :
-        Iterables.partition(index.agenda().due(now, REVIEWS_MAX), SLICES_A_READ)) {
-      prefetchArchived(live, some);
-      for (Slice.Id id : some) {
-        Candidate job = known(id.job());
-        Slice before = job.state().slice(id.index());
-        Slice after = reviewed(seen, job, before, now);
-        if (after.equals(before)) {
-          index.agenda().reviewed(id);
-        } else {
-          changes.put(id, JobItems.changing(before, after, List.of()));
-        }
+    for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
+      Candidate job = known(id.job());
+      Slice before = job.state().slice(id.index());
+      Slice after = JobRows.reviewed(seen, job.state(), job.shape().definition(), before, now);
+      if (after.equals(before)) {
+        index.agenda().reviewed(id);
+      } else {
+        changes.put(id, JobItems.changing(before, after, List.of()));
       }
     }
     commit(changes);
     return !changes.isEmpty();
   }
 
-  /** A scheduler that was away finds many ends in the archive, and reads them together. */
-  private void prefetchArchived(Catalog live, List<Slice.Id> slices) {
-    Stream<String> missing =
-        slices.stream()
-            .flatMap(id -> known(id.job()).state().slice(id.index()).parts().stream())
-            .filter(JobTask::isPresent)
-            .flatMap(part -> Stream.ofNullable(part.task()))
-            .filter(task -> !live.hasTask(cluster, task));
-    Archive.prefetch(live, cluster, missing);
-  }
-
-  /** A task whose row is unreadable may still run, so its slice waits until that row changes. */
-  private Slice reviewed(Catalog seen, Candidate job, Slice before, Moment now) {
-    try {
-      return new JobReview(
-              job.state(),
-              job.shape().definition(),
-              task -> seen.task(cluster, task).map(Versioned::value))
-          .of(new DependencyReview(other -> JobRows.slice(seen, other)).of(before, now), now);
-    } catch (UnreadableRowException logged) {
-      return before;
-    }
-  }
-
   /** Returns whether there were old jobs to delete. */
   private boolean expire(Moment now) {
-    Moment end = new Moment(now.millis() - JobWorkloads.KEPT.toMillis());
-    return remove(
-        index.agenda().endedBy(end, STARTS_MAX),
-        (jobs, old) -> jobs.forget(old, Jobs.Progress.NONE));
+    return remove(expired(now), (jobs, old) -> jobs.forget(old, Jobs.Progress.NONE));
+  }
+
+  private List<Job> expired(Moment now) {
+    return index.agenda().endedBy(OutcomeRetention.of(store.latest()).cutoff(now), STARTS_MAX);
   }
 
   /**
@@ -174,8 +137,7 @@ final class QueueRunner {
 
   private boolean remove(List<Job> old, BiConsumer<Jobs, List<JobState>> removal) {
     removal.accept(
-        new Jobs(store, engine.clock()),
-        old.stream().map(job -> known(job.name()).state()).toList());
+        new Jobs(store, clock), old.stream().map(job -> known(job.name()).state()).toList());
     refresh(old.stream().map(job -> new Slice.Id(job.name(), 0)).toList());
     return !old.isEmpty();
   }
@@ -282,8 +244,8 @@ final class QueueRunner {
 
   private WorkItem failing(Slice.Id id, String reason) {
     Slice before = known(id.job()).state().slice(id.index());
-    End end = new End(End.Result.FAILED, reason, new Moment(engine.clock().millis()));
-    return JobItems.changing(before, before.ended(end), List.of());
+    End end = new End(End.Result.FAILED, reason, new Moment(clock.millis()));
+    return JobItems.changing(before, before.ending(end), List.of());
   }
 
   private void refresh(Collection<Slice.Id> slices) {

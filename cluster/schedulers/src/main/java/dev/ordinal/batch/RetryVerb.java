@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.remote.VerbContext;
 import java.util.List;
@@ -20,7 +21,7 @@ final class RetryVerb extends JobVerb {
   @Override
   int run(Jobs jobs, VerbContext context) {
     for (String name : names) {
-      requireNamed(name, jobs.job(name).job().wish().cluster());
+      JobState _ = named(jobs, jobs.store().current(), name);
       out()
           .printf(
               "retrying %s of %s%n", Phrases.count(new JobChanges(jobs).retry(name), "task"), name);

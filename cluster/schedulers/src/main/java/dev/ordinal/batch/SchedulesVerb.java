@@ -34,6 +34,7 @@ final class SchedulesVerb extends JobVerb {
         new Table("schedule", "cron", "zone", "missed", "overlap", "next", "runs", "skips");
     for (Schedule each : shown) {
       jobs.rights().require(ClusterRight.READ_CLUSTER, each.job().cluster());
+      requireNamed(each.name(), each.job().cluster());
       Schedule.Timing timing = each.timing();
       table.row(
           each.name(),

@@ -25,10 +25,10 @@ final class Shapes {
   /** Empty if the job is not valid. A revision is never deleted while a job names it. */
   Optional<Candidate> candidate(Catalog seen, JobState state) {
     Job job = state.job();
-    TaskSettings settings = job.wish().settingsOrNone();
+    TaskSettings settings = job.request().settingsOrNone();
     Kind kind =
         new Kind(
-            job.wish().taskDefinition(),
+            job.request().taskDefinition(),
             settings.size(),
             settings.strategy(),
             settings.topologyOrAny());

@@ -42,21 +42,21 @@ final class SubmitFileVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) throws IOException {
-    SequencedMap<String, JobRequest> wishes =
+    SequencedMap<String, JobRequest> requests =
         JobFile.read(
             file.equals("-") ? "standard input" : file, context.input(), writableCluster(jobs));
-    BulkSubmission checked = new BulkSubmission(jobs, wishes, rerun);
+    BulkSubmission checked = new BulkSubmission(jobs, requests, rerun);
     if (!dryRun) {
       jobs.submitAll(checked.prepare(), progress("submitted"));
     }
     List<Job> fresh = checked.fresh();
-    int known = wishes.size() - fresh.size();
+    int known = requests.size() - fresh.size();
     out()
         .printf(
             "%s %s, %s%s%n",
             dryRun ? "would submit" : "submitted",
             Phrases.count(fresh.size(), "job"),
-            Phrases.count(fresh.stream().mapToLong(job -> job.wish().count()).sum(), "task"),
+            Phrases.count(fresh.stream().mapToLong(job -> job.request().count()).sum(), "task"),
             known == 0
                 ? ""
                 : "; %s had been submitted before".formatted(Phrases.count(known, "job")));

@@ -44,10 +44,10 @@ final class SubmitVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
-    JobRequest wish = job.request(writableCluster(jobs), after, afterEach);
+    JobRequest request = job.request(writableCluster(jobs), after, afterEach);
     if (dryRun) {
       Forecast forecast =
-          new Jobs(context.mirror().get(), jobs.clock(), jobs.rights()).tryOut(job.name(), wish);
+          new Jobs(context.mirror().get(), jobs.clock(), jobs.rights()).tryOut(job.name(), request);
       out()
           .printf(
               "at order ID %d: %s%n",
@@ -55,18 +55,18 @@ final class SubmitVerb extends JobVerb {
               forecast.turn(job.name()).map(Lines::of).orElse("It starts after its dependencies."));
       return 0;
     }
-    Job submitted = jobs.submit(job.name(), wish);
-    out().printf("submitted %s, %s%n", job.name(), Phrases.count(wish.count(), "task"));
+    Job submitted = jobs.submit(job.name(), request);
+    out().printf("submitted %s, %s%n", job.name(), Phrases.count(request.count(), "task"));
     Catalog seen = jobs.store().latest();
     new Shapes()
         .candidate(seen, JobState.of(submitted))
         .flatMap(it ->
             EmptyCluster.probe(
                 seen,
-                wish.cluster(),
+                request.cluster(),
                 it.need(),
                 it.shape().rules(),
-                wish.gang() ? wish.count() : 1))
+                request.gang() ? request.count() : 1))
         .ifPresent(why -> err().println(Printable.line(WaitWords.line(why))));
     return 0;
   }

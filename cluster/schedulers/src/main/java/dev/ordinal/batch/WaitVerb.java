@@ -18,13 +18,16 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.history.EarlyDeletion;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -64,6 +67,9 @@ final class WaitVerb extends JobVerb {
       description = "Give up after this time, such as 90s or 2h. Default: never.")
   private @Nullable Duration timeout;
 
+  /** Whether the full archive may have deleted one of the selected jobs. */
+  private boolean isIncomplete;
+
   @Override
   protected boolean isRepeatable() {
     return true;
@@ -77,7 +83,13 @@ final class WaitVerb extends JobVerb {
 
     Collection<JobState.Status> states = await(jobs, context);
     out().println(Lines.summary(states));
-    return states.stream().allMatch(JobState.Status.SUCCEEDED::equals) ? 0 : 1;
+    if (isIncomplete) {
+      err()
+          .println(
+              "The full archive has deleted ended jobs, so a failure may be missing. Name the jobs,"
+                  + " and raise 'ordinal cluster history --mib N'.");
+    }
+    return !isIncomplete && states.stream().allMatch(JobState.Status.SUCCEEDED::equals) ? 0 : 1;
   }
 
   private Collection<JobState.Status> await(Jobs jobs, VerbContext context) {
@@ -85,12 +97,15 @@ final class WaitVerb extends JobVerb {
     Stopwatch waited = Stopwatch.createStarted();
     Catalog first = store.current();
     Multiset<JobState.Status> states = EnumMultiset.create(JobState.Status.class);
-    Set<String> open = new HashSet<>(names);
+    Map<String, Job.Id> open = new HashMap<>();
+    read(jobs, Set.copyOf(names)).forEach(each -> open.put(each.job().name(), each.job().id()));
     if (names.isEmpty()) {
-      EarlyDeletion.warning(first).ifPresent(err()::println);
+      isIncomplete = EarlyDeletion.hasLostOutcomes(first) && filter.selectsEnded();
       states.addAll(
           Multisets.filter(filter.count(first, readableCluster(jobs)), JobFilter.ENDED::contains));
-      filter.open(first, readableCluster(jobs)).forEach(each -> open.add(each.job().name()));
+      filter
+          .open(first, readableCluster(jobs))
+          .forEach(each -> open.put(each.job().name(), each.job().id()));
     }
     int all = states.size() + open.size();
     if (all == 0 && filter.isGiven()) {
@@ -100,13 +115,14 @@ final class WaitVerb extends JobVerb {
     }
     BlockingQueue<String> changed = new LinkedBlockingQueue<>();
     Jobs.Progress progress = progress("ended");
-    try (Mirror.Registration _ = follow(store, Set.copyOf(open), changed)) {
+    try (Mirror.Registration _ = follow(store, Set.copyOf(open.keySet()), changed)) {
       while (!open.isEmpty() && left(waited).isPositive() && context.hasCaller()) {
         Set<String> due = new HashSet<>();
         int _ = Queues.drainUninterruptibly(changed, due, 1, Comparators.min(PAUSE, left(waited)));
         changed.drainTo(due);
-        due.retainAll(open);
+        due.retainAll(open.keySet());
         read(jobs, due).stream()
+            .map(each -> requireSame(each, open))
             .filter(each -> each.job().isOver())
             .forEach(each -> {
               open.remove(each.job().name());
@@ -115,7 +131,7 @@ final class WaitVerb extends JobVerb {
         progress.reached(states.size(), all);
       }
     }
-    read(jobs, open).forEach(each -> states.add(each.status()));
+    read(jobs, open.keySet()).forEach(each -> states.add(requireSame(each, open).status()));
     return states;
   }
 
@@ -148,12 +164,21 @@ final class WaitVerb extends JobVerb {
     return mirror::close;
   }
 
-  private static List<JobState> read(Jobs jobs, Set<String> names) {
+  private static JobState requireSame(JobState found, Map<String, Job.Id> awaited) {
+    if (!found.job().id().equals(awaited.get(found.job().name()))) {
+      throw EcsException.client(
+          "Job %s was deleted, and another has its name. Its outcome is unknown.",
+          found.job().name());
+    }
+    return found;
+  }
+
+  private List<JobState> read(Jobs jobs, Set<String> names) {
     List<JobState> states = new ArrayList<>();
     for (List<String> some : Iterables.partition(names, READ_AT_ONCE)) {
       Catalog seen = jobs.store().current();
       JobRows.prefetch(seen, some.stream().map(JobRequest::checkedName));
-      some.forEach(name -> states.add(jobs.known(seen, name)));
+      some.forEach(name -> states.add(named(jobs, seen, name)));
     }
     return states;
   }

@@ -156,9 +156,9 @@ class PipelinesIT {
 
   @Test
   void anImageNeverRunsWithARevisionThatSomebodyHasEdited() {
-    JobRequest plain = request(1, 0).of(ImageDefinitions.reference("any"));
-    String first = jobs.submit("a", plain).wish().taskDefinition();
-    assertThat(jobs.submit("b", plain).wish().taskDefinition()).isEqualTo(first);
+    JobRequest plain = request(1, 0).withTaskDefinition(ImageDefinitions.reference("any"));
+    String first = jobs.submit("a", plain).request().taskDefinition();
+    assertThat(jobs.submit("b", plain).request().taskDefinition()).isEqualTo(first);
     cluster.call(
         "RegisterTaskDefinition",
         Map.of(
@@ -166,6 +166,6 @@ class PipelinesIT {
             DefinitionRights.family(first),
             "containerDefinitions",
             List.of(Map.of("name", "main", "image", "any", "memory", 512, "privileged", true))));
-    assertThat(jobs.submit("c", plain).wish().taskDefinition()).endsWith(":3");
+    assertThat(jobs.submit("c", plain).request().taskDefinition()).endsWith(":3");
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.UnplacedRows;
+import dev.ordinal.manager.inspect.JobRuns;
 import dev.ordinal.manager.model.AccountSetting;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
@@ -53,6 +54,8 @@ record ClusterCalls(ApiContext site) {
   One create(Create asked, ApiRequest request) {
     String name = ApiRequest.name("cluster", Cluster.nameIn(asked.clusterName()));
     List<Tag> tags = Tags.checked(asked.tags());
+    endJobsIfDeleted(name); // The manager that deleted it may have crashed before this step.
+
     site.store()
         .update(draft -> {
           if (draft.cluster(name).filter(Cluster::isActive).isEmpty()) {
@@ -169,7 +172,7 @@ record ClusterCalls(ApiContext site) {
 
   record Delete(@Nullable String cluster) {}
 
-  /** Deletes an empty cluster. It can still be described. */
+  /** Deletes an empty cluster, and ends its jobs and schedules. It can still be described. */
   One delete(Delete asked, ApiRequest request) {
     String given = ApiRequest.given(asked.cluster(), "cluster");
     DescribedCluster deleted =
@@ -195,7 +198,14 @@ record ClusterCalls(ApiContext site) {
           draft.put(cluster);
           return DescribedCluster.of(cluster, draft, DescribedCluster.CHANGED);
         });
+    endJobsIfDeleted(Cluster.nameIn(given));
     return new One(deleted);
+  }
+
+  private void endJobsIfDeleted(String cluster) {
+    if (site.store().current().cluster(cluster).filter(each -> !each.isActive()).isPresent()) {
+      JobRuns.PROVIDER.ifPresent(jobs -> jobs.endWorkOfDeleted(site.store(), cluster));
+    }
   }
 
   private static void requireNone(long count, EcsException.Kind kind, String what) {

@@ -8,9 +8,11 @@ import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.workload.JobWorkloads;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -123,11 +125,16 @@ public record TaskSelection(
 
   private static TaskSelection group(
       Catalog catalog, Kind kind, String cluster, String name, String group) {
+    Predicate<Task> isMeant = ofLatestRun(catalog, cluster, group);
     List<Task> archived =
-        Archive.newest(catalog, cluster, group, 0).limit(ARCHIVED_MAX + 1L).toList();
+        Archive.newest(catalog, cluster, group, 0)
+            .limit(ARCHIVED_MAX + 1L)
+            .filter(isMeant)
+            .toList();
     Stream<Task> all =
         Stream.concat(
-            catalog.tasks(cluster, group).stream(), archived.stream().limit(ARCHIVED_MAX));
+            catalog.tasks(cluster, group).stream().filter(isMeant),
+            archived.stream().limit(ARCHIVED_MAX));
     return new TaskSelection(
         kind,
         cluster,
@@ -136,10 +143,23 @@ public record TaskSelection(
         archived.size() > ARCHIVED_MAX);
   }
 
+  /**
+   * Returns a test that leaves out the tasks of earlier runs, if the group is that of a stored job.
+   */
+  private static Predicate<Task> ofLatestRun(Catalog catalog, String cluster, String group) {
+    return JobRuns.PROVIDER
+        .filter(_ -> group.startsWith(JobWorkloads.GROUP))
+        .flatMap(
+            jobs -> jobs.tasksOf(catalog, cluster, group.substring(JobWorkloads.GROUP.length())))
+        .orElse(_ -> true);
+  }
+
   /** Returns the archived tasks that {@link #tasks} lacks. */
   Stream<Task> older(Catalog catalog) {
     return hasMore
-        ? Archive.newest(catalog, cluster, tasks.getFirst().group(), 0).skip(ARCHIVED_MAX)
+        ? Archive.newest(catalog, cluster, tasks.getFirst().group(), 0)
+            .skip(ARCHIVED_MAX)
+            .filter(ofLatestRun(catalog, cluster, tasks.getFirst().group()))
         : Stream.empty();
   }
 

@@ -23,6 +23,9 @@ public final class ArchiveKeys {
   /** This counter changes with every change of the archived records, and mirrors have it. */
   public static final Key BYTES = Keys.ARCHIVE_SIZE.key("bytes");
 
+  /** The keys of all {@link #pinUse} rows. */
+  public static final KeyRange PIN_USES = KeyRange.prefix(key("pin-uses", ""));
+
   private static final int LIVE_ROOT_BYTES = Keys.ROOT.toBytes().length;
   private static final int NUMBER_DIGITS = 19;
 
@@ -74,6 +77,13 @@ public final class ArchiveKeys {
   /** Returns the key of the empty row by which a bundle keeps a task definition from removal. */
   public static Key definitionUse(String definition, String bundle) {
     return key("definition-uses", Realm.name(Realm.Kind.TASK_DEFINITION, definition), bundle);
+  }
+
+  /**
+   * Returns the key of the empty row by which an archived job keeps the outcome of a dependency.
+   */
+  public static Key pinUse(String job, String pin) {
+    return key("pin-uses", job, pin);
   }
 
   static String sortable(long number) {

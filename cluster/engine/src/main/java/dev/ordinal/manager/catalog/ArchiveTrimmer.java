@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Deletes the oldest bundles of the archive. */
@@ -34,16 +35,18 @@ public record ArchiveTrimmer(Clusters store) {
   }
 
   /**
-   * Deletes the oldest records until the archive has at most this size. Returns whether it had
-   * more.
+   * Deletes the oldest records of these kinds until the archive has at most this size.
+   *
+   * @param announce runs once, before the first deletion
    */
-  public boolean shrink(long bytesMax) {
-    boolean hasDeleted = false;
-    for (List<Key> old = excess(bytesMax); !old.isEmpty(); old = excess(bytesMax)) {
-      Bundle.deleteAll(DirectStore.beside(store), old);
-      hasDeleted = true;
+  public void shrink(Set<Bundle.Kind> kinds, long bytesMax, Runnable announce) {
+    List<Key> old = excess(kinds, bytesMax);
+    if (!old.isEmpty()) {
+      announce.run();
     }
-    return hasDeleted;
+    for (; !old.isEmpty(); old = excess(kinds, bytesMax)) {
+      Bundle.deleteAll(DirectStore.beside(store), old);
+    }
   }
 
   /** Deletes the counters if an operator has deleted the archive by hand. */
@@ -64,13 +67,16 @@ public record ArchiveTrimmer(Clusters store) {
   }
 
   /** It reads the bundles before the size, so that two managers do not both free the excess. */
-  private List<Key> excess(long bytesMax) {
+  private List<Key> excess(Set<Bundle.Kind> kinds, long bytesMax) {
     if (Archive.size(store.latest(), ArchiveKeys.BYTES) <= bytesMax) {
       return List.of();
     }
-    Iterator<Row> oldest = oldest(BUNDLES_IN_STEP).iterator();
+    Iterator<Row> oldest = oldest(kinds, BUNDLES_IN_STEP).iterator();
     long excess = Archive.size(store.current(), ArchiveKeys.BYTES) - bytesMax;
     List<Key> keys = new ArrayList<>();
+    if (kinds.equals(Bundle.Kind.OUTCOMES) && !oldest(Bundle.Kind.DETAILS, 1).isEmpty()) {
+      return keys; // Another program has just archived details, which go first.
+    }
     while (excess > 0 && oldest.hasNext()) {
       Row row = oldest.next();
       keys.add(row.key());
@@ -79,9 +85,9 @@ public record ArchiveTrimmer(Clusters store) {
     return keys;
   }
 
-  /** Returns up to {@code count} bundles of any kind, the oldest first. */
-  public List<Row> oldest(int count) {
-    return Stream.of(Bundle.Kind.values())
+  /** Returns up to {@code count} bundles of these kinds, the oldest first. */
+  public List<Row> oldest(Set<Bundle.Kind> kinds, int count) {
+    return kinds.stream()
         .flatMap(kind -> first(kind.before(Long.MAX_VALUE)).stream())
         .sorted(Comparator.comparingLong(row -> Bundle.endMillis(row.key())))
         .limit(count)

@@ -27,7 +27,7 @@ record ArchiveView(ReadView live, ArchiveReader archive) implements ReadView {
   private static final int PAGE_ROWS = 256;
 
   private static final List<Key> PREFIXES =
-      Stream.of("tasks/", "tags/task/", "never-placed/", "jobs/")
+      Stream.of("tasks/", "tags/task/", "never-placed/", "jobs/", "job-requests/", "receipts/")
           .map(kind -> Key.of(Keys.ROOT.text() + kind))
           .toList();
 

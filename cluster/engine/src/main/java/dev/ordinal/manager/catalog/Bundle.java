@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.collect.Sets;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -9,6 +10,7 @@ import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +28,17 @@ public record Bundle(List<String> keys, String counter, int records, long bytes)
   /** Says what a bundle holds. */
   public enum Kind {
     TASKS,
-    JOBS;
+    /** The large requests of jobs. */
+    REQUESTS,
+    JOBS,
+    /** See {@link Receipts}. */
+    RECEIPTS;
+
+    /** The kinds that a full archive deletes first. */
+    public static final Set<Kind> DETAILS = Sets.immutableEnumSet(TASKS, REQUESTS);
+
+    /** The kinds that say whether and how work has ended. */
+    public static final Set<Kind> OUTCOMES = Sets.immutableEnumSet(JOBS, RECEIPTS);
 
     public Key key(long endMillis, String name) {
       return ArchiveKeys.key(

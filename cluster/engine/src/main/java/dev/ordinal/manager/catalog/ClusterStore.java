@@ -308,7 +308,13 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    * number.
    */
   public int forget(Moment moment) {
-    return new Sweep(this, client).forget(moment);
+    return forget(moment, _ -> _ -> false);
+  }
+
+  /** The same, but keeps the tasks that are {@code needed} in a state of the store. */
+  @Internal
+  public int forget(Moment moment, Function<Catalog, Predicate<EndedTask>> needed) {
+    return new Sweep(this, client, needed).forget(moment);
   }
 
   /**

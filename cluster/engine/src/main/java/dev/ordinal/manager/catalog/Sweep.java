@@ -11,9 +11,12 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.share.SharingPolicy;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Deletes the rows that are no longer needed. */
-record Sweep(ClusterStore store, OrdinalClient client) {
+record Sweep(
+    ClusterStore store, OrdinalClient client, Function<Catalog, Predicate<EndedTask>> needed) {
   /** In one transaction. */
   private static final int FORGOTTEN_MAX = 1_000;
 
@@ -75,7 +78,9 @@ record Sweep(ClusterStore store, OrdinalClient client) {
   private int forgetEnded(Catalog seen, Moment moment) {
     List<Key> instances = new Leftovers(seen).instancesDeregisteredBefore(moment);
     delete(seen, instances);
-    List<EndedTask> tasks = new Leftovers(seen).tasksStoppedBefore(moment);
+    List<EndedTask> tasks =
+        new Leftovers(seen)
+            .tasksStoppedBefore(moment).stream().filter(needed.apply(seen).negate()).toList();
     new TaskRemoval(DirectStore.beside(store)).delete(tasks);
     return instances.size() + tasks.size();
   }

@@ -118,8 +118,21 @@ public record TaskRemoval(DirectStore store) {
     if (mode != Mode.DELETE_UNCOUNTED) {
       UsageRows.add(draft, tasks.getFirst().cluster(), usage);
     }
-    if (mode == Mode.ARCHIVE && !removed.isEmpty()) {
+    List<EndedTask> receipts =
+        mode == Mode.DELETE_UNCOUNTED ? List.of() : Receipts.due(draft, removed);
+    boolean archives = mode == Mode.ARCHIVE && !removed.isEmpty();
+    if (archives || !receipts.isEmpty()) {
+      Bundle.createCounters(
+          draft,
+          Stream.concat(
+              Stream.of(ArchiveKeys.taskCount(tasks.getFirst().cluster())),
+              receipts.stream().map(_ -> Receipts.COUNTER)));
+    }
+    if (archives) {
       bundle(draft, removed, definitions, moved);
+    }
+    if (!receipts.isEmpty()) {
+      Receipts.write(draft, receipts, bundleName(draft, receipts.getLast()));
     }
     return done;
   }
@@ -150,7 +163,7 @@ public record TaskRemoval(DirectStore store) {
   private static void bundle(
       Draft draft, List<EndedTask> tasks, Set<String> definitions, Map<Key, Value> rows) {
     EndedTask last = tasks.getLast();
-    String name = last.cluster() + "." + draft.order() + "." + last.id();
+    String name = bundleName(draft, last);
     Map<Key, List<String>> index = new TreeMap<>();
     for (EndedTask task : tasks.reversed()) {
       // A group lists only placed tasks, as it does in memory.
@@ -168,7 +181,11 @@ public record TaskRemoval(DirectStore store) {
     index.forEach((key, ids) -> rows.put(key, Documents.write(new ArchiveIndex.Ids(ids))));
     definitions.forEach(each -> rows.put(ArchiveKeys.definitionUse(each, name), Value.of("")));
     Key counter = ArchiveKeys.taskCount(last.cluster());
-    Bundle.createCounters(draft, Stream.of(counter));
+
     Bundle.write(draft, Bundle.Kind.TASKS.key(last.endMillis(), name), rows, counter, tasks.size());
+  }
+
+  private static String bundleName(Draft draft, EndedTask last) {
+    return last.cluster() + "." + draft.order() + "." + last.id();
   }
 }

@@ -7,7 +7,6 @@ import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.manager.catalog.ArchiveAware;
-import dev.ordinal.manager.catalog.ArchiveTrimmer;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.EndedTask;
@@ -105,9 +104,7 @@ public final class ArchiveMigration {
               .flatMap(row -> EndedTask.of(first, row).flatMap(recent::offer).stream())
               .toList(),
           now.millis() - kept.toMillis());
-      if (new ArchiveTrimmer(store).shrink(bytesMax)) {
-        EarlyDeletion.record(store, bytesMax);
-      }
+      EarlyDeletion.shrink(store, bytesMax);
       rest = new KeyRange(Key.of(rows.getLast().key().text() + "\0"), rest.end());
     }
   }

@@ -9,11 +9,12 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.EndedTask;
+import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.catalog.TaskRemoval;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.workload.JobWorkloads;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 
 /** Moves stopped tasks to the archive, and keeps that within its bounds. Every manager runs one. */
@@ -30,7 +31,7 @@ public final class Archiver {
     this.store = store;
   }
 
-  /** It trims first, because a full store takes nothing new. */
+  /** Trims and archives. It trims first, because a full store takes nothing new. */
   public void run() {
     Catalog seen = store.latest();
     Moment now = seen.documents().now();
@@ -42,6 +43,7 @@ public final class Archiver {
         seen.clusters().stream()
             .flatMap(cluster -> EndedTask.in(seen, cluster.clusterName()))
             .flatMap(task -> recent.offer(task).stream())
+            .filter(new UnrecordedEnds(seen).negate())
             .toList();
     if (old.size() >= TASKS_MIN && isSupported(seen)) {
       new TaskRemoval(DirectStore.beside(store)).archive(old);
@@ -51,11 +53,11 @@ public final class Archiver {
   private void trim(Moment now, long bytesMax) {
     ArchiveTrimmer trimmer = new ArchiveTrimmer(store);
     trimmer.resetIfEmpty();
-    int _ =
-        trimmer.expire(Bundle.Kind.JOBS, new Moment(now.millis() - JobWorkloads.KEPT.toMillis()));
-    if (trimmer.shrink(bytesMax)) {
-      EarlyDeletion.record(store, bytesMax);
+    Moment cutoff = OutcomeRetention.of(store.latest()).cutoff(now);
+    for (Bundle.Kind kind : EnumSet.complementOf(EnumSet.of(Bundle.Kind.TASKS))) {
+      int _ = trimmer.expire(kind, cutoff);
     }
+    EarlyDeletion.shrink(store, bytesMax);
   }
 
   /** Returns whether every manager reads the archive. It came in one release with waiting tasks. */

@@ -193,7 +193,7 @@ final class LogSession implements AutoCloseable {
   private static boolean hasEnded(Catalog catalog, TaskSelection job) {
     return JobRows.find(Archive.including(catalog), job.name())
         .map(JobState::job)
-        .filter(found -> found.isOver() && found.wish().cluster().equals(job.cluster()))
+        .filter(found -> found.isOver() && found.request().cluster().equals(job.cluster()))
         .isPresent();
   }
 

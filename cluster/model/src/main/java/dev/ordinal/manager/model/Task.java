@@ -53,7 +53,9 @@ public record Task(
   @Internal public static final String NO_INSTANCE = "";
 
   static final String STOPPED_BY_USER = "Task stopped by user";
-  static final String CONTAINER_EXITED = "Essential container in task exited";
+
+  /** The reason of a task whose program has ended by itself. */
+  @Internal public static final String CONTAINER_EXITED = "Essential container in task exited";
 
   /** With the default setup. */
   @Released

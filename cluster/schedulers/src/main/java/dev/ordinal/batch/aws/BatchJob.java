@@ -39,8 +39,8 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
     FAILED
   }
 
-  JobRequest wish() {
-    return state.job().wish();
+  JobRequest request() {
+    return state.job().request();
   }
 
   int index() {
@@ -48,20 +48,20 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
   }
 
   boolean isArrayParent() {
-    return number == null && !wish().gang() && wish().count() > 1;
+    return number == null && !request().gang() && request().count() > 1;
   }
 
   Stream<BatchJob> children() {
-    return IntStream.range(0, wish().count()).mapToObj(each -> new BatchJob(seen, state, each));
+    return IntStream.range(0, request().count()).mapToObj(each -> new BatchJob(seen, state, each));
   }
 
   String name() {
-    BatchDetails details = wish().optionsOrNone().batch();
+    BatchDetails details = request().optionsOrNone().batch();
     return details == null ? state.job().name() : details.name();
   }
 
   String definition() {
-    return Realm.name(Realm.Kind.TASK_DEFINITION, wish().taskDefinition());
+    return Realm.name(Realm.Kind.TASK_DEFINITION, request().taskDefinition());
   }
 
   Status status() {
@@ -90,7 +90,7 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
   List<Task> attempts(int most) {
     int starts = isArrayParent() ? 0 : state.part(index()).starts();
     return seen.tasks(
-            wish().cluster(),
+            request().cluster(),
             IntStream.range(Math.max(0, starts - most), starts)
                 .mapToObj(start -> JobRows.taskId(state.job(), index(), start)))
         .toList();
@@ -111,10 +111,10 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
         .put("jobArn", BatchArn.JOB.of(realm, id))
         .put("jobName", name())
         .put("jobDefinition", BatchArn.JOB_DEFINITION.of(realm, definition()))
-        .put("shareIdentifier", wish().share())
+        .put("shareIdentifier", request().share())
         .put("createdAt", job.submittedAt().millis())
         .put("status", status.name());
-    End end = job.end();
+    End end = job.outcome().orElse(null);
     if (end != null && (number == null || !fields.hasNonNull("stoppedAt"))) {
       fields.put("stoppedAt", end.at().millis());
       if (status == Status.FAILED && end.result() != End.Result.SUCCEEDED) {
@@ -123,14 +123,14 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
     } else if (status == Status.FAILED && !fields.hasNonNull("statusReason")) {
       fields.put("statusReason", "It was cancelled, or the task that it depends on has failed.");
     }
-    if (wish().gang()) {
+    if (request().gang()) {
       fields
           .putObject("nodeProperties")
-          .put("numNodes", wish().count())
+          .put("numNodes", request().count())
           .put("nodeIndex", number)
           .put("isMainNode", number == null ? null : number == 0);
-    } else if (wish().count() > 1) {
-      fields.putObject("arrayProperties").put("size", wish().count()).put("index", number);
+    } else if (request().count() > 1) {
+      fields.putObject("arrayProperties").put("size", request().count()).put("index", number);
     }
     return fields;
   }
@@ -138,7 +138,7 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
   ObjectNode attempt(Task task) {
     Task.Progress progress = task.progress();
     Optional<ContainerDefinition> main =
-        seen.definition(wish().taskDefinition()).map(MainContainer::of);
+        seen.definition(request().taskDefinition()).map(MainContainer::of);
     Container container =
         progress.containers().stream()
             .filter(each -> main.isEmpty() || main.get().name().equals(each.name()))

@@ -76,7 +76,7 @@ final class BatchTags {
         inEcs(call)
             .map(resource -> call.forward("ListTagsForResource", resource).get("tags"))
             .map(found -> List.of(BatchCall.bind(found, Tag[].class)))
-            .orElseGet(() -> call.jobs().job(job(call)).job().wish().optionsOrNone().tags());
+            .orElseGet(() -> call.jobs().job(job(call)).job().request().optionsOrNone().tags());
     return BatchCall.object().set("tags", json(tags));
   }
 

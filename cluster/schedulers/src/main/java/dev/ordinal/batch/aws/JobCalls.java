@@ -66,8 +66,8 @@ final class JobCalls {
       JobId id = JobId.parse(call.realm(), text);
       JobRows.find(seen, id.job())
           .ifPresent(state -> {
-            call.rights().require(ClusterRight.READ_CLUSTER, state.job().wish().cluster());
-            if (id.number() == null || id.number() < state.job().wish().count()) {
+            call.rights().require(ClusterRight.READ_CLUSTER, state.job().request().cluster());
+            if (id.number() == null || id.number() < state.job().request().count()) {
               jobs.add(JobDescription.of(new BatchJob(seen, state, id.number()), call));
             }
           });

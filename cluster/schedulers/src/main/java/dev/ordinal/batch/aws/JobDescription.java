@@ -28,12 +28,12 @@ final class JobDescription {
   private JobDescription() {}
 
   static ObjectNode of(BatchJob job, BatchCall call) {
-    JobRequest wish = job.wish();
-    JobOptions options = wish.optionsOrNone();
+    JobRequest request = job.request();
+    JobOptions options = request.optionsOrNone();
     ObjectNode fields =
         job.summary(call.realm())
-            .put("jobQueue", BatchArn.JOB_QUEUE.of(call.realm(), wish.cluster()))
-            .put("schedulingPriority", wish.priority())
+            .put("jobQueue", BatchArn.JOB_QUEUE.of(call.realm(), request.cluster()))
+            .put("schedulingPriority", request.priority())
             .set("tags", BatchTags.json(options.tags()));
     if (options.batch() != null) {
       fields.setAll((ObjectNode) options.batch().described().json());
@@ -57,9 +57,9 @@ final class JobDescription {
     fields.withObjectProperty("container").setAll(container(job, job.index(), call.rights()));
     if (job.isArrayParent()) {
       fields.withObjectProperty("arrayProperties").set("statusSummary", statusSummary(job));
-    } else if (wish.gang() && job.number() != null) {
+    } else if (request.gang() && job.number() != null) {
       fields.set("nodeDetails", fields.remove("nodeProperties"));
-    } else if (wish.gang()) {
+    } else if (request.gang()) {
       fields
           .withObjectProperty("nodeProperties")
           .put("mainNode", 0)
@@ -79,7 +79,7 @@ final class JobDescription {
   }
 
   private static List<ObjectNode> ranges(BatchJob job, Rights rights) {
-    return Optional.ofNullable(job.wish().optionsOrNone().batch()).stream()
+    return Optional.ofNullable(job.request().optionsOrNone().batch()).stream()
         .flatMap(details -> details.nodes().stream())
         .map(range ->
             BatchCall.object()
@@ -93,7 +93,7 @@ final class JobDescription {
    * read it.
    */
   private static ObjectNode container(BatchJob job, int number, Rights rights) {
-    TaskDefinition definition = job.seen().definition(job.wish().taskDefinition()).orElse(null);
+    TaskDefinition definition = job.seen().definition(job.request().taskDefinition()).orElse(null);
     if (definition == null || !rights.has(ClusterRight.READ_FAMILY, definition.family())) {
       return BatchCall.object();
     }

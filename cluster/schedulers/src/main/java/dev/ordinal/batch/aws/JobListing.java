@@ -85,7 +85,7 @@ final class JobListing {
               wanted.equals(job.definition())
                   || RetryRule.fits(wanted, DefinitionRights.family(job.definition()));
         }
-        case SHARE_IDENTIFIER -> job -> job.wish().share().equals(value);
+        case SHARE_IDENTIFIER -> job -> job.request().share().equals(value);
         case BEFORE_CREATED_AT -> job -> job.state().job().submittedAt().millis() < millis();
         case AFTER_CREATED_AT -> job -> job.state().job().submittedAt().millis() > millis();
       };
@@ -134,7 +134,7 @@ final class JobListing {
             .orElse("");
     Stream<BatchJob> jobs =
         JobRows.heads(mayHaveEnded ? all : live, prefix, call.paging().after())
-            .filter(job -> job.wish().cluster().equals(cluster))
+            .filter(job -> job.request().cluster().equals(cluster))
             .flatMap(job -> JobRows.withSlices(live, job).stream())
             .map(state -> new BatchJob(all, state, null));
     return Page.searching(

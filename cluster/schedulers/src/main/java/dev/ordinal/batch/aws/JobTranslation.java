@@ -91,7 +91,9 @@ final class JobTranslation {
             asked.name(),
             ranges(ranks),
             Boolean.TRUE.equals(terms.propagateTags()),
-            new Kept(BatchCall.MAPPER.valueToTree(terms)));
+            new Kept(BatchCall.MAPPER.valueToTree(terms)),
+            false,
+            0);
     return new JobRequest(
         cluster,
         definition.taskDefinitionArn(),
@@ -113,6 +115,7 @@ final class JobTranslation {
         terms.limits(),
         new JobOptions(
             arraySize != null,
+            false,
             ApiRequest.orEmpty(asked.dependsOn).stream().map(this::dependency).toList(),
             terms.rules(),
             tags,

@@ -6,12 +6,17 @@ import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
 import dev.ordinal.manager.model.Moment;
 import java.time.DateTimeException;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Computes the times of a cron expression in a time zone.
@@ -21,17 +26,30 @@ import java.time.zone.ZoneOffsetTransition;
  * follows the real time.
  */
 public final class CronTimes {
-  private final ExecutionTime times;
+  private static final CronParser PARSER =
+      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+
+  /** The expression has the times of any of these. */
+  private final List<Times> times;
+
   private final ZoneId zone;
   private final boolean hasFixedHours;
 
   /** Throws {@link IllegalArgumentException} if either is not valid. */
   public CronTimes(String expression, String timeZone) {
+    this(expression, timeZone, true);
+  }
+
+  /** See {@link Schedule#vixie}. */
+  CronTimes(String expression, String timeZone, boolean vixie) {
     try {
       this.times =
-          ExecutionTime.forCron(
-              new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX))
-                  .parse(expression));
+          (vixie ? VixieCron.parse(expression).dates() : List.of(new VixieCron.Dates(expression)))
+              .stream()
+                  .map(each ->
+                      new Times(
+                          ExecutionTime.forCron(PARSER.parse(each.expression())), each.weekdays()))
+                  .toList();
     } catch (IllegalArgumentException malformed) {
       throw new IllegalArgumentException(
           "'%s' is no cron expression such as '30 2 * * MON-FRI': %s"
@@ -45,7 +63,7 @@ public final class CronTimes {
           "there is no time zone '%s'; write one such as Europe/Berlin or UTC".formatted(timeZone),
           unknown);
     }
-    this.hasFixedHours = !expression.strip().matches("\\S+\\s+\\*\\s.*");
+    this.hasFixedHours = !VixieCron.expanded(expression).matches("\\S+\\s+\\*\\s.*");
   }
 
   /** Returns the first time after {@code moment}, or throws {@link IllegalArgumentException}. */
@@ -73,14 +91,27 @@ public final class CronTimes {
   }
 
   private Instant firstFrom(Instant from, ZoneOffset offset) {
-    return times
-        .nextExecution(from.minusSeconds(1).atZone(offset))
+    return times.stream()
+        .flatMap(each -> each.after(from.minusSeconds(1).atZone(offset)).stream())
         .map(ZonedDateTime::toInstant)
+        .min(Comparator.naturalOrder())
         .orElseThrow(
             () -> new IllegalArgumentException("the cron expression names no date that exists"));
   }
 
   private boolean isRepeated(Instant time) {
     return time.atZone(zone).withEarlierOffsetAtOverlap().toInstant().isBefore(time);
+  }
+
+  private record Times(ExecutionTime all, Set<DayOfWeek> weekdays) {
+    /** Returns the next time. Each date falls on each weekday within 40 years. */
+    Optional<ZonedDateTime> after(ZonedDateTime time) {
+      Optional<ZonedDateTime> next = all.nextExecution(time);
+      while (next.isPresent() && !weekdays.contains(next.get().getDayOfWeek())) {
+        next =
+            all.nextExecution(next.get().truncatedTo(ChronoUnit.DAYS).plusDays(1).minusSeconds(1));
+      }
+      return next;
+    }
   }
 }

@@ -1,9 +1,12 @@
 package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.model.Moment;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import org.jspecify.annotations.Nullable;
 
 /** How and why a job ended. */
-public record End(Result result, String reason, Moment at) {
+@RecordBuilder
+public record End(Result result, String reason, Moment at) implements EndBuilder.With {
   /** The result of a job. */
   public enum Result {
     /** All its tasks have succeeded. */
@@ -13,5 +16,10 @@ public record End(Result result, String reason, Moment at) {
     CANCELLED,
     /** It was not done before its deadline. */
     LATE
+  }
+
+  /** Returns the end that came first. Of two at the same time, that is this one. */
+  public End orEarlier(@Nullable End other) {
+    return other != null && other.at.millis() < at.millis() ? other : this;
   }
 }

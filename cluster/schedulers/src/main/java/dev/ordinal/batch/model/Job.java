@@ -1,11 +1,14 @@
 package dev.ordinal.batch.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.workload.JobWorkloads;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,27 +20,46 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of a job: equal tasks that run to completion. {@link JobState} has all its tasks.
+ * The row of one run of a job: equal tasks that run to completion. {@link JobState} has all its
+ * tasks. A run is open, then ending while its tasks stop, and then over.
  *
+ * @param submittedAt tells this run from others of its name
  * @param position among the jobs that were submitted together, from 0
  * @param parts its tasks, by number from 0; empty if its {@linkplain Slice slices} have own rows
- * @param end null while the job waits or runs
- * @param runs stand for the slices of a large job in the archive; otherwise null
- * @param waitsFor the dependencies that have not succeeded yet. So the others may expire
- * @param retriedAt when a user last had it run again; null: never
+ * @param end null while the run is open
+ * @param ending whether its end is provisional, because tasks may still run
+ * @param packed the tasks of a large job in the archive; otherwise null
+ * @param dependsOn the jobs that the names of its dependencies meant at its submission
+ * @param waitsFor the dependencies that had not succeeded at its last review
+ * @param retriedAt when a user last retried it; null: never
+ * @param firstSubmittedAt the submission of the first run that it repeats; null: it is no rerun
+ * @param schedule the name of the schedule that has submitted it, if any
+ * @param cancellation null unless somebody has asked for its end
+ * @param trimmed whether its request is {@linkplain JobRequest#withoutDetails without details}
  */
+@RecordBuilder
 public record Job(
     String name,
-    JobRequest wish,
+    @JsonProperty("wish") JobRequest request,
     Moment submittedAt,
     int position,
     List<JobTask> parts,
     @Nullable End end,
-    @Nullable List<Run> runs,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Dependency> waitsFor,
-    @Nullable Moment retriedAt) {
-  /** Stands for so many successive tasks that are equal. */
-  public record Run(JobTask each, int count) {}
+    @JsonInclude(Include.NON_DEFAULT) boolean ending,
+    @JsonProperty("runs") @Nullable List<EqualTasks> packed,
+    @JsonInclude(Include.NON_EMPTY) List<Id> dependsOn,
+    @JsonInclude(Include.NON_EMPTY) List<Dependency> waitsFor,
+    @Nullable Moment retriedAt,
+    @Nullable Moment firstSubmittedAt,
+    @Nullable String schedule,
+    @Nullable Cancellation cancellation,
+    @JsonInclude(Include.NON_DEFAULT) boolean trimmed)
+    implements JobBuilder.With {
+  /** A number of successive tasks that are equal. */
+  public record EqualTasks(JobTask each, int count) {}
+
+  /** The identity of a job. A rerun keeps it, and any other job of that name has another. */
+  public record Id(String name, Moment firstSubmittedAt) {}
 
   /** The place of jobs in the store. */
   public static final Shelf<Job> SHELF = new Shelf<>(JobWorkloads.SHELF, Job.class);
@@ -56,10 +78,11 @@ public record Job(
   public Job {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(submittedAt, "submittedAt");
+    dependsOn = dependsOn == null ? List.of() : List.copyOf(dependsOn);
     waitsFor = waitsFor == null ? List.of() : List.copyOf(waitsFor);
-    if (parts.size() != partsInRow(wish)) {
+    if (parts.size() != partsInRow(request)) {
       throw new IllegalArgumentException(
-          "a job of %d tasks cannot list %d".formatted(wish.count(), parts.size()));
+          "a job of %d tasks cannot list %d".formatted(request.count(), parts.size()));
     }
     // Most jobs of a long queue have started nothing, and need no memory for their tasks.
     parts =
@@ -69,50 +92,69 @@ public record Job(
   }
 
   /** Creates a new job; throws {@link IllegalArgumentException} if the name is not valid. */
-  public static Job submitted(String name, JobRequest wish, Moment now, int position) {
-    List<JobTask> parts = Collections.nCopies(partsInRow(wish), newPart(wish));
-    return new Job(
-        JobRequest.checkedName(name),
-        wish,
-        now,
-        position,
-        parts,
-        null,
-        null,
-        wish.optionsOrNone().dependencies(),
-        null);
+  public static Job submitted(String name, JobRequest request, Moment now, int position) {
+    return JobBuilder.builder()
+        .name(JobRequest.checkedName(name))
+        .request(request)
+        .submittedAt(now)
+        .position(position)
+        .parts(Collections.nCopies(partsInRow(request), newPart(request)))
+        .waitsFor(request.optionsOrNone().dependencies())
+        .build();
   }
 
-  static JobTask newPart(JobRequest wish) {
-    return wish.optionsOrNone().dependencies().isEmpty() ? JobTask.NEW : JobTask.HELD;
+  static JobTask newPart(JobRequest request) {
+    return request.optionsOrNone().holdsTasks() ? JobTask.HELD : JobTask.NEW;
   }
 
   /** Returns the tasks of a large job as far as no slice is stored for them. */
   List<JobTask> impliedParts(int from, int count) {
-    if (runs == null) {
-      return Collections.nCopies(count, newPart(wish));
+    if (packed == null) {
+      return Collections.nCopies(count, newPart(request));
     }
     List<JobTask> implied = new ArrayList<>();
     int until = 0;
-    for (Run run : runs) {
-      until += run.count;
+    for (EqualTasks equal : packed) {
+      until += equal.count;
       while (implied.size() < count && from + implied.size() < until) {
-        implied.add(run.each);
+        implied.add(equal.each);
       }
     }
     return implied;
   }
 
-  public Job with(JobRequest other) {
-    return new Job(name, other, submittedAt, position, parts, end, runs, waitsFor, retriedAt);
+  /** Returns the {@link #request}, by the name that it has in the row and in earlier releases. */
+  public JobRequest wish() {
+    return request;
   }
 
-  public Job waitingFor(List<Dependency> open) {
-    return new Job(name, wish, submittedAt, position, parts, end, runs, open, retriedAt);
+  public Id id() {
+    return new Id(name, Objects.requireNonNullElse(firstSubmittedAt, submittedAt));
   }
 
-  Job retried(Moment now) {
-    return new Job(name, wish, submittedAt, position, parts, end, runs, waitsFor, now);
+  /** Returns the job that a dependency means. A row of release 0.5.0 does not say. */
+  public Optional<Id> idOf(Dependency dependency) {
+    return dependsOn.stream().filter(id -> id.name.equals(dependency.job())).findAny();
+  }
+
+  /** Returns the time of its submission, or of its last retry. */
+  public Moment queuedAt() {
+    return Objects.requireNonNullElse(retriedAt, submittedAt);
+  }
+
+  /** Returns the priority that orders it only among the jobs of its share, as in AWS Batch. */
+  public int priorityInShare() {
+    BatchDetails batch = request.optionsOrNone().batch();
+    return batch == null ? 0 : batch.priorityInShare();
+  }
+
+  /** Returns the priority that its author gave it. A job has only one of the two kinds. */
+  public int shownPriority() {
+    return request.priority() + priorityInShare();
+  }
+
+  public Job withoutDetails() {
+    return with().request(request.withoutDetails()).trimmed(true).build();
   }
 
   /** Returns the text from which the ID of a start of a task is derived. Both count from 0. */
@@ -120,8 +162,8 @@ public record Job(
     return "job/" + name + "/" + submittedAt.millis() + "/" + number + "/" + start;
   }
 
-  private static int partsInRow(JobRequest wish) {
-    return wish.count() > Slice.TASKS_MAX ? 0 : wish.count();
+  private static int partsInRow(JobRequest request) {
+    return request.count() > Slice.TASKS_MAX ? 0 : request.count();
   }
 
   /** The group of its tasks. */
@@ -136,8 +178,23 @@ public record Job(
         : Optional.empty();
   }
 
+  /** Whether it may still start tasks. */
+  public boolean isOpen() {
+    return end == null;
+  }
+
+  /** Whether it has ended, and all its tasks have stopped. */
   public boolean isOver() {
-    return end != null;
+    return end != null && !ending;
+  }
+
+  /** Returns its end, once that is final. */
+  public Optional<End> outcome() {
+    return ending ? Optional.empty() : Optional.ofNullable(end);
+  }
+
+  public boolean hasSucceeded() {
+    return outcome().filter(how -> how.result() == End.Result.SUCCEEDED).isPresent();
   }
 
   /** Whether its slices have rows of their own. */
@@ -146,14 +203,14 @@ public record Job(
   }
 
   public int sliceCount() {
-    return Math.ceilDiv(wish.count(), Slice.TASKS_MAX);
+    return Math.ceilDiv(request.count(), Slice.TASKS_MAX);
   }
 
   /** When it is late; {@link Long#MAX_VALUE}: never. */
   public long deadlineMillis() {
-    return wish.deadlineSeconds() == 0
+    return request.deadlineSeconds() == 0
         ? Long.MAX_VALUE
-        : submittedAt.millis() + wish.deadlineSeconds() * SECOND_MILLIS;
+        : submittedAt.millis() + request.deadlineSeconds() * SECOND_MILLIS;
   }
 
   /**
@@ -167,13 +224,14 @@ public record Job(
   public Task.Overrides overrides(
       int number, TaskDefinition definition, Map<String, String> variables) {
     Optional<BatchDetails.Nodes> node =
-        Optional.ofNullable(wish.optionsOrNone().batch()).flatMap(batch -> batch.ofRank(number));
+        Optional.ofNullable(request.optionsOrNone().batch()).flatMap(batch -> batch.ofRank(number));
     SortedMap<String, String> more = new TreeMap<>(variables);
     node.ifPresent(own -> more.putAll(own.environment()));
-    return wish.settingsOrNone()
+    return request
+        .settingsOrNone()
         .overrides(
             definition,
-            node.map(BatchDetails.Nodes::command).orElse(wish.command()),
+            node.map(BatchDetails.Nodes::command).orElse(request.command()),
             name,
             number,
             more);

@@ -3,6 +3,7 @@ package dev.ordinal.batch.model;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,22 +12,25 @@ import org.jspecify.annotations.Nullable;
  * Holds the parts of a request that most jobs lack.
  *
  * @param array whether its tasks fail alone
+ * @param sequential whether each task of an array waits for the success of the one before
  * @param batch null unless it came by the API of AWS Batch
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
+@RecordBuilder
 public record JobOptions(
     boolean array,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean sequential,
     List<Dependency> dependencies,
     List<RetryRule> retryRules,
     List<Tag> tags,
-    @Nullable BatchDetails batch) {
-  public static final JobOptions NONE =
-      new JobOptions(false, List.of(), List.of(), List.of(), null);
+    @Nullable BatchDetails batch)
+    implements JobOptionsBuilder.With {
+  public static final JobOptions NONE = JobOptionsBuilder.builder().build();
 
   /** The keys of the tags that set something begin with this text. */
   public static final String OWN_TAGS = "ordinal:";
 
-  /** A review reads them all. */
+  /** The most dependencies of a job. Each review reads them all. */
   private static final int DEPENDENCIES_MAX = 100;
 
   public JobOptions {
@@ -47,18 +51,32 @@ public record JobOptions(
   /** Returns the options that a command or a file gives. */
   public static JobOptions of(
       boolean array, List<String> after, List<String> afterEach, List<RetryRule> rules) {
-    return new JobOptions(
-        array,
-        Stream.concat(
-                after.stream().map(job -> new Dependency(job, false)),
-                afterEach.stream().map(job -> new Dependency(job, true)))
-            .toList(),
-        rules,
-        List.of(),
-        null);
+    return NONE.with()
+        .array(array)
+        .dependencies(
+            Stream.concat(
+                    after.stream().map(job -> new Dependency(job, false)),
+                    afterEach.stream().map(job -> new Dependency(job, true)))
+                .toList())
+        .retryRules(rules)
+        .build();
   }
 
-  public JobOptions withTags(List<Tag> others) {
-    return new JobOptions(array, dependencies, retryRules, others, batch);
+  /** Whether its tasks wait for other jobs or for each other. */
+  public boolean holdsTasks() {
+    return sequential || !dependencies.isEmpty();
+  }
+
+  /** See {@link BatchDetails#amazonRules}. */
+  public boolean hasAmazonRules() {
+    return batch != null && batch.amazonRules();
+  }
+
+  JobOptions withoutDetails() {
+    return with()
+        .tags(List.of())
+        .retryRules(List.of())
+        .batch(batch == null ? null : batch.withoutDetails())
+        .build();
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.TaskLimits;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param limits of each attempt; null: those of the cluster
  * @param options null: none
  */
+@RecordBuilder
 public record JobRequest(
     String cluster,
     String taskDefinition,
@@ -40,13 +42,14 @@ public record JobRequest(
     @Nullable TaskSettings settings,
     @Nullable Integer precedence,
     @Nullable TaskLimits limits,
-    @Nullable JobOptions options) {
+    @Nullable JobOptions options)
+    implements JobRequestBuilder.With {
   public static final int COUNT_MAX = 10_000;
 
-  /** A gang starts in one transaction. */
+  /** The most tasks of a gang, which starts in one transaction. */
   public static final int GANG_MAX = Slice.TASKS_MAX;
 
-  /** In milliseconds and added to the present time, it still fits a {@code long}. */
+  /** The longest deadline. As a time in milliseconds, it still fits a {@code long}. */
   public static final long DEADLINE_SECONDS_MAX = 1_000_000_000_000_000L;
 
   public JobRequest {
@@ -136,58 +139,18 @@ public record JobRequest(
         null);
   }
 
-  /** Returns the request with a precedence on the scale of {@link Precedence}. */
-  public JobRequest withPrecedence(int other) {
-    return new JobRequest(
-        cluster,
-        taskDefinition,
-        command,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        settings,
-        other,
-        limits,
-        options);
-  }
-
-  /** Returns the request with these limits for each attempt. */
-  @Internal
-  public JobRequest with(TaskLimits other) {
-    return new JobRequest(
-        cluster,
-        taskDefinition,
-        command,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        settings,
-        precedence,
-        other,
-        options);
+  /** Returns a builder with the defaults of {@code batch submit}. */
+  public static JobRequestBuilder builder(String cluster, String taskDefinition) {
+    return JobRequestBuilder.builder()
+        .cluster(cluster)
+        .taskDefinition(taskDefinition)
+        .command(List.of())
+        .count(1)
+        .share(Entitlement.DEFAULT_SHARE);
   }
 
   public JobRequest with(JobOptions other) {
-    return new JobRequest(
-        cluster,
-        taskDefinition,
-        command,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        settings,
-        precedence,
-        limits,
-        other);
+    return withOptions(other);
   }
 
   public JobOptions optionsOrNone() {
@@ -205,22 +168,17 @@ public record JobRequest(
     return Objects.requireNonNullElse(settings, TaskSettings.NONE);
   }
 
-  /** Returns the request with the ARN of its task definition. */
-  public JobRequest of(String definition) {
-    return new JobRequest(
-        cluster,
-        definition,
-        command,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        settings,
-        precedence,
-        limits,
-        options);
+  /**
+   * Returns the request without the parts that can be large, such as command and environment. It
+   * cannot run. Its deadline has passed, so that release 0.5.0 refuses a retry too.
+   */
+  public JobRequest withoutDetails() {
+    return with()
+        .command(List.of())
+        .deadlineSeconds(1)
+        .settings(settingsOrNone().withEnvironment(null))
+        .options(optionsOrNone().withoutDetails())
+        .build();
   }
 
   /** Returns {@code name} if it is a valid name for a job or share. */

@@ -10,10 +10,13 @@ import org.pcollections.TreePMap;
 
 /** A job with all its tasks. It is immutable, and counts them without looking at each. */
 public final class JobState {
+  /** The most groups of equal tasks whose reasons still fit into one row. */
+  private static final int PACKED_WITH_REASONS_MAX = 500;
+
   private final Job job;
 
   /**
-   * Only those that have started something or have dependencies, so a waiting job is small whatever
+   * The slices that have started something or have dependencies, so a waiting job is small whatever
    * its size.
    */
   private final TreePMap<Integer, Slice> begun;
@@ -60,9 +63,9 @@ public final class JobState {
   public static JobState of(Job job) {
     JobState state = new JobState(job, TreePMap.empty(), new BitSet(0), Counts.NONE);
     boolean hasBegun =
-        job.isLarge()
-            ? job.runs() != null || Job.newPart(job.wish()).is(JobTask.State.HELD)
-            : Collections.frequency(job.parts(), JobTask.NEW) < job.parts().size();
+        job.packed() != null
+            || job.request().optionsOrNone().holdsTasks()
+            || Collections.frequency(job.parts(), JobTask.NEW) < job.parts().size();
     for (int index = 0; hasBegun && index < job.sliceCount(); index++) {
       state = state.with(Slice.of(job, index));
     }
@@ -85,26 +88,28 @@ public final class JobState {
 
   /** Returns the one row that the archive keeps of the job. */
   public Job archived() {
-    return new Job(
-        job.name(),
-        job.wish(),
-        job.submittedAt(),
-        job.position(),
-        job.parts(),
-        job.end(),
-        job.isLarge() ? runs() : null,
-        job.waitsFor(),
-        job.retriedAt());
+    if (!job.isLarge()) {
+      return job;
+    }
+    List<Job.EqualTasks> packed = pack(parts());
+    return job.withPacked(
+        packed.size() <= PACKED_WITH_REASONS_MAX
+            ? packed
+            : pack(parts().map(JobTask::withoutReasons)));
   }
 
-  private List<Job.Run> runs() {
-    List<Job.Run> runs = new ArrayList<>();
-    for (JobTask part :
-        slices().flatMap(slice -> slice.parts().stream()).map(JobTask::archived).toList()) {
-      boolean goesOn = !runs.isEmpty() && runs.getLast().each().equals(part);
-      runs.add(new Job.Run(part, goesOn ? runs.removeLast().count() + 1 : 1));
+  private static List<Job.EqualTasks> pack(Stream<JobTask> parts) {
+    List<Job.EqualTasks> packed = new ArrayList<>();
+    for (JobTask part : parts.map(JobTask::archived).toList()) {
+      boolean goesOn = !packed.isEmpty() && packed.getLast().each().equals(part);
+      packed.add(new Job.EqualTasks(part, goesOn ? packed.removeLast().count() + 1 : 1));
     }
-    return runs;
+    return packed;
+  }
+
+  /** Returns all its tasks, by number. */
+  public Stream<JobTask> parts() {
+    return slices().flatMap(slice -> slice.parts().stream());
   }
 
   public Stream<Slice> slices() {
@@ -139,7 +144,7 @@ public final class JobState {
   public int count(JobTask.State state) {
     return switch (state) {
       case WAITING ->
-          job.wish().count() - present() - counts.succeeded - counts.held - counts.failed;
+          job.request().count() - present() - counts.succeeded - counts.held - counts.failed;
       case STARTED -> counts.started;
       case STOPPING -> counts.stopping;
       case SUCCEEDED -> counts.succeeded;
@@ -164,9 +169,9 @@ public final class JobState {
   }
 
   public Status status() {
-    End end = job.end();
+    End end = job.outcome().orElse(null);
     if (end == null) {
-      return counts.started > 0 ? Status.RUNNING : Status.WAITING;
+      return (job.isOpen() ? counts.started : present()) > 0 ? Status.RUNNING : Status.WAITING;
     }
     return switch (end.result()) {
       case SUCCEEDED -> Status.SUCCEEDED;

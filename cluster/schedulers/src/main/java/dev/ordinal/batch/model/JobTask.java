@@ -4,16 +4,21 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.ordinal.manager.attempt.Attempts;
 import dev.ordinal.manager.model.Moment;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One of the tasks of a job. It may be started several times. The row has its {@link Attempts} as
  * single fields, and its pause as no state of its own, so that all releases can read it.
  *
- * @param task the ID of its last start; null: none yet
+ * @param task the ID of its last start; null if there was none, or its row is no longer needed
  * @param starts the number of starts
  * @param pausedUntil null: it waits only for room, if it waits
+ * @param exit how its last attempt has ended, or why it never started; null: not yet
+ * @param cancellation null unless somebody has asked for the end of this task alone
  */
+@RecordBuilder
 public record JobTask(
     State state,
     @Nullable String task,
@@ -21,12 +26,24 @@ public record JobTask(
     int failures,
     @JsonInclude(Include.NON_DEFAULT) int faults,
     @JsonInclude(Include.NON_DEFAULT) int preemptions,
-    @Nullable Moment pausedUntil) {
-  static final JobTask NEW = new JobTask(State.WAITING, null, 0, 0, 0, 0, null);
+    @Nullable Moment pausedUntil,
+    @Nullable Exit exit,
+    @Nullable Cancellation cancellation)
+    implements JobTaskBuilder.With {
+  public static final JobTask NEW = JobTaskBuilder.builder().state(State.WAITING).build();
 
   static final JobTask HELD = NEW.in(State.HELD);
 
-  /** The state of a task. */
+  /**
+   * The state of a task.
+   *
+   * <ul>
+   *   <li>HELD becomes WAITING when its dependencies succeed, and FAILED when one fails.
+   *   <li>WAITING becomes STARTED when it gets room, and HELD when a dependency is rerun.
+   *   <li>STARTED becomes STOPPING when its gang breaks, it is cancelled, or its job is ending.
+   *   <li>Both become SUCCEEDED, WAITING or FAILED when the attempt has stopped.
+   * </ul>
+   */
   public enum State {
     /** It must be started. */
     WAITING,
@@ -36,7 +53,7 @@ public record JobTask(
     SUCCEEDED,
     /** It waits for another job. */
     HELD,
-    /** It gets no further attempt, and the rest of its array goes on. */
+    /** It gets no further attempt, unless its job is retried. */
     FAILED
   }
 
@@ -59,17 +76,26 @@ public record JobTask(
   }
 
   JobTask started(String id) {
-    return new JobTask(State.STARTED, id, starts + 1, failures, faults, preemptions, null);
+    return with()
+        .state(State.STARTED)
+        .task(id)
+        .starts(starts + 1)
+        .pausedUntil(null)
+        .exit(null)
+        .build();
   }
 
   public JobTask in(State next) {
-    return new JobTask(next, task, starts, failures, faults, preemptions, null);
+    return with().state(next).pausedUntil(null).build();
   }
 
   /** Returns what the archive keeps of it. The ID of its last start can be derived. */
   JobTask archived() {
-    return new JobTask(
-        isPresent() ? State.WAITING : state, null, starts, failures, faults, preemptions, null);
+    return in(isPresent() ? State.WAITING : state)
+        .with()
+        .task(null)
+        .exit(exit == null ? null : exit.withAt(null))
+        .build();
   }
 
   public JobTask stopping() {
@@ -78,18 +104,36 @@ public record JobTask(
 
   /** Returns the task that waits after these attempts. {@code until} is null without a pause. */
   public JobTask waiting(Attempts counted, @Nullable Moment until) {
-    return new JobTask(
-        State.WAITING,
-        task,
-        starts,
-        counted.failures(),
-        counted.faults(),
-        counted.preemptions(),
-        until);
+    return with()
+        .state(State.WAITING)
+        .failures(counted.failures())
+        .faults(counted.faults())
+        .preemptions(counted.preemptions())
+        .pausedUntil(until)
+        .build();
   }
 
   /** Returns the task without its pause, if that is over. */
   public JobTask resumedAt(Moment now) {
     return pausedUntil != null && pausedUntil.millis() <= now.millis() ? in(state) : this;
+  }
+
+  /** Whether it has yet to start, or to start again. */
+  public boolean isQueued() {
+    return is(State.WAITING) || is(State.HELD);
+  }
+
+  /** Returns the queued task that is given up at this time. */
+  public JobTask dropped(Moment at) {
+    return in(State.FAILED).withExit(exit == null ? new Exit(at, null, null) : exit.withAt(at));
+  }
+
+  /** Returns the time of its exit, if that is known. */
+  public Optional<Moment> endedAt() {
+    return Optional.ofNullable(exit).map(Exit::at);
+  }
+
+  JobTask withoutReasons() {
+    return with().exit(exit == null ? null : exit.withReason(null)).cancellation(null).build();
   }
 }

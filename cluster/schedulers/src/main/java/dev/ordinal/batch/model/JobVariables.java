@@ -18,20 +18,22 @@ public final class JobVariables {
   public static SortedMap<String, String> of(
       Slice slice, int number, @Nullable String mainAddress) {
     Job job = slice.job();
-    JobRequest wish = job.wish();
+    JobRequest request = job.request();
     SortedMap<String, String> all = new TreeMap<>();
-    if (!wish.gang() && !wish.optionsOrNone().array() && wish.optionsOrNone().batch() == null) {
+    if (!request.gang()
+        && !request.optionsOrNone().array()
+        && request.optionsOrNone().batch() == null) {
       return all;
     }
-    all.put("ORDINAL_TASKS", Integer.toString(wish.count()));
+    all.put("ORDINAL_TASKS", Integer.toString(request.count()));
     all.put("AWS_BATCH_JOB_ID", childId(job, number));
     all.put("AWS_BATCH_JOB_ATTEMPT", Integer.toString(slice.part(number).starts() + 1));
-    all.put("AWS_BATCH_JQ_NAME", wish.cluster());
-    all.put("AWS_BATCH_CE_NAME", wish.cluster());
-    if (wish.optionsOrNone().array()) {
+    all.put("AWS_BATCH_JQ_NAME", request.cluster());
+    all.put("AWS_BATCH_CE_NAME", request.cluster());
+    if (request.optionsOrNone().array()) {
       all.put("AWS_BATCH_JOB_ARRAY_INDEX", Integer.toString(number));
-    } else if (wish.gang()) {
-      all.put("AWS_BATCH_JOB_NUM_NODES", Integer.toString(wish.count()));
+    } else if (request.gang()) {
+      all.put("AWS_BATCH_JOB_NUM_NODES", Integer.toString(request.count()));
       all.put("AWS_BATCH_JOB_NODE_INDEX", Integer.toString(number));
       all.put("AWS_BATCH_JOB_MAIN_NODE_INDEX", "0");
     }
@@ -46,9 +48,9 @@ public final class JobVariables {
 
   /** Returns the ID that the API of AWS Batch has for one task of a job. */
   public static String childId(Job job, int number) {
-    if (job.wish().gang()) {
+    if (job.request().gang()) {
       return job.name() + "#" + number;
     }
-    return job.wish().count() > 1 ? job.name() + ":" + number : job.name();
+    return job.request().count() > 1 ? job.name() + ":" + number : job.name();
   }
 }

@@ -2,6 +2,8 @@ package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -15,11 +17,18 @@ import org.jspecify.annotations.Nullable;
  * on, so each time runs once.
  *
  * @param next the first time that has no outcome yet
+ * @param vixie whether its expression is read as Vixie cron does; false for one of release 0.5.0
  */
-public record Schedule(String name, Timing timing, JobRequest job, Moment next, Log log) {
+@RecordBuilder
+public record Schedule(
+    String name, Timing timing, JobRequest job, Moment next, Log log, boolean vixie)
+    implements ScheduleBuilder.With {
   public static final Shelf<Schedule> SHELF = new Shelf<>("schedules", Schedule.class);
 
-  /** The name of a run has the time too. */
+  /** The most that the clocks of two right machines differ by. */
+  private static final Duration SKEW_MAX = Duration.ofMinutes(1);
+
+  /** The longest name, which leaves room for the time in the name of a run. */
   private static final int NAME_LENGTH_MAX = 80;
 
   private static final DateTimeFormatter TIME =
@@ -40,7 +49,7 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
     SKIP
   }
 
-  /** Says what happens at a time if the last run goes on. */
+  /** Says what happens at a time if an earlier run has not ended. */
   public enum Overlap {
     SKIP,
     WAIT,
@@ -56,10 +65,6 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
             "all missed times cannot run if each replaces the one before; change one setting");
       }
     }
-
-    public CronTimes times() {
-      return new CronTimes(cron, timeZone);
-    }
   }
 
   /** Says what has become of one time. */
@@ -68,10 +73,16 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
   /**
    * Counts the times that have an outcome.
    *
+   * @param lastSubmittedAt tells the last run from other jobs of its name; null in release 0.5.0
    * @param latest the last outcomes, the oldest first
    */
-  public record Log(long runs, long skips, @Nullable String lastJob, List<Outcome> latest) {
-    public static final Log EMPTY = new Log(0, 0, null, List.of());
+  public record Log(
+      long runs,
+      long skips,
+      @Nullable String lastJob,
+      @Nullable Moment lastSubmittedAt,
+      List<Outcome> latest) {
+    public static final Log EMPTY = new Log(0, 0, null, null, List.of());
 
     private static final int OUTCOMES_MAX = 10;
 
@@ -82,20 +93,55 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
     }
   }
 
+  public static Schedule created(String name, Timing timing, JobRequest job, Moment now) {
+    return new Schedule(
+        name, timing, job, new CronTimes(timing.cron, timing.timeZone).after(now), Log.EMPTY, true);
+  }
+
+  public CronTimes times() {
+    return new CronTimes(timing.cron, timing.timeZone, vixie);
+  }
+
   /**
    * Returns the schedule with new settings. A time that is due stays so, unless the times change.
    */
   public Schedule changed(Timing other, JobRequest request, Moment now) {
-    long from =
-        log.latest.stream().mapToLong(each -> each.time.millis()).reduce(now.millis(), Math::max);
-    Schedule kept = new Schedule(name, other, request, next, log);
+    Schedule kept =
+        with().timing(other).job(request).vixie(vixie || !other.cron.equals(timing.cron)).build();
     if (other.cron.equals(timing.cron) && other.timeZone.equals(timing.timeZone)) {
       return kept;
     }
-    Moment first = other.times().after(new Moment(from));
-    return next.millis() <= from
+    Moment from = settledThrough(now);
+    Moment first = kept.times().after(from);
+    return next.millis() <= from.millis()
         ? kept.skipped("the times were changed", first)
-        : new Schedule(name, other, request, first, log);
+        : kept.withNext(first);
+  }
+
+  /** Returns the schedule with its true next time, if a clock that was ahead has moved it on. */
+  public Schedule rewound(Moment now) {
+    boolean isAhead =
+        times().after(new Moment(now.millis() + SKEW_MAX.toMillis())).millis() < next.millis();
+    return isAhead ? withNext(times().after(settledThrough(now))) : this;
+  }
+
+  /** Returns {@code now}, or a slightly later time that has an outcome already. */
+  private Moment settledThrough(Moment now) {
+    return new Moment(
+        log.latest.stream()
+            .mapToLong(each -> each.time.millis())
+            .filter(millis -> millis <= now.millis() + SKEW_MAX.toMillis())
+            .reduce(now.millis(), Math::max));
+  }
+
+  /**
+   * Returns whether a job is one of its runs. A run of release 0.5.0 does not name its schedule.
+   */
+  public boolean hasRun(Job run) {
+    boolean isLast =
+        run.name().equals(log.lastJob)
+            && (log.lastSubmittedAt == null || log.lastSubmittedAt.equals(run.submittedAt()));
+    return run.request().cluster().equals(job.cluster()) && (isLast || name.equals(run.schedule()));
   }
 
   /** Returns the name of the job for the next time. */
@@ -103,28 +149,21 @@ public record Schedule(String name, Timing timing, JobRequest job, Moment next, 
     return name + "-" + TIME.format(Instant.ofEpochMilli(next.millis()));
   }
 
-  /** Returns the schedule after its next time has run. */
-  public Schedule ran(Moment following) {
-    return new Schedule(
-        name,
-        timing,
-        job,
-        following,
-        new Log(
-            log.runs + 1,
-            log.skips,
-            nextJob(),
-            log.with(new Outcome(next, "submitted " + nextJob()))));
+  /** Returns the schedule after the job of its next time was submitted. */
+  public Schedule ran(Moment now) {
+    List<Outcome> latest = log.with(new Outcome(next, "submitted " + nextJob()));
+    return with()
+        .next(times().after(next))
+        .log(new Log(log.runs + 1, log.skips, nextJob(), now, latest))
+        .build();
   }
 
   /** Returns the schedule after its next time was skipped. */
   public Schedule skipped(String why, Moment following) {
-    return new Schedule(
-        name,
-        timing,
-        job,
-        following,
-        new Log(
-            log.runs, log.skips + 1, log.lastJob, log.with(new Outcome(next, "skipped: " + why))));
+    List<Outcome> latest = log.with(new Outcome(next, "skipped: " + why));
+    return with()
+        .next(following)
+        .log(new Log(log.runs, log.skips + 1, log.lastJob, log.lastSubmittedAt, latest))
+        .build();
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.workload.JobWorkloads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.function.UnaryOperator;
 
 /**
  * Up to {@value #TASKS_MAX} successive tasks of a job, which share a row. Every change of a job is
@@ -20,13 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param index from 0
  */
 public record Slice(Job job, int index, List<JobTask> parts) {
-  /** So many tasks easily start in one transaction. It is part of the stored format. */
+  /**
+   * The size of a slice, which easily starts in one transaction. It is part of the stored format.
+   */
   public static final int TASKS_MAX = 100;
 
   /**
    * The slices of large jobs, as {@code JOB.INDEX}. A slice that has started nothing has no row.
    */
-  public static final Shelf<Stored> SHELF = new Shelf<>("job-slices", Stored.class);
+  public static final Shelf<Stored> SHELF = new Shelf<>(JobWorkloads.SLICES, Stored.class);
 
   /** The row of a slice. */
   public record Stored(List<JobTask> parts) {
@@ -68,7 +71,7 @@ public record Slice(Job job, int index, List<JobTask> parts) {
   }
 
   private static int size(Job job, int index) {
-    return Math.min(TASKS_MAX, job.wish().count() - index * TASKS_MAX);
+    return Math.min(TASKS_MAX, job.request().count() - index * TASKS_MAX);
   }
 
   public Id id() {
@@ -139,55 +142,47 @@ public record Slice(Job job, int index, List<JobTask> parts) {
 
   /** Returns the slice with its running tasks told to stop. */
   public Slice stopped() {
-    return with(parts.stream().map(JobTask::stopping).toList());
+    return map(JobTask::stopping);
   }
 
-  /** The same, and its job has ended. The job's other slices must be stopped afterwards. */
-  public Slice ended(End how) {
-    return with(parts, how).stopped();
+  /** The same, and its job is ending. An earlier end stays. */
+  public Slice ending(End how) {
+    End known = job.end();
+    return with(job.with().end(known == null ? how : known.orEarlier(how)).ending(true).build())
+        .stopped();
   }
 
   /**
    * Returns the slice of an ended job that runs again what has not succeeded. A gang runs whole.
    */
   public Slice reopened(Moment now) {
-    JobTask.State next = job.waitsFor().isEmpty() ? JobTask.State.WAITING : JobTask.State.HELD;
-    return new Slice(job.retried(now), index, parts)
-        .with(
-            parts.stream()
-                .map(part ->
-                    part.is(JobTask.State.SUCCEEDED) && !job.wish().gang()
-                        ? part
-                        : new JobTask(next, null, part.starts(), 0, 0, 0, null))
-                .toList(),
-            null);
+    return with(job.with().retriedAt(now).end(null).packed(null).cancellation(null).build())
+        .map(part ->
+            part.is(JobTask.State.SUCCEEDED) && !job.request().gang()
+                ? part
+                : Job.newPart(job.request()).withStarts(part.starts()));
   }
 
-  /** Returns the slice in which one task of an array is given up. */
-  public Slice failed(int number) {
+  public boolean hasQueued() {
+    return parts.stream().anyMatch(JobTask::isQueued);
+  }
+
+  public Slice map(UnaryOperator<JobTask> change) {
+    return with(parts.stream().map(change).toList());
+  }
+
+  /** Replaces the task with this number in the job. */
+  public Slice with(int number, JobTask part) {
     List<JobTask> after = new ArrayList<>(parts);
-    after.set(number % TASKS_MAX, part(number).in(JobTask.State.FAILED));
+    after.set(number % TASKS_MAX, part);
     return with(after);
   }
 
   public Slice with(List<JobTask> other) {
-    return with(other, job.end());
+    return new Slice(job.isLarge() ? job : job.withParts(other), index, other);
   }
 
-  private Slice with(List<JobTask> other, @Nullable End end) {
-    List<JobTask> inRow = job.isLarge() ? List.of() : other;
-    return new Slice(
-        new Job(
-            job.name(),
-            job.wish(),
-            job.submittedAt(),
-            job.position(),
-            inRow,
-            end,
-            end == null ? null : job.runs(),
-            job.waitsFor(),
-            job.retriedAt()),
-        index,
-        other);
+  public Slice with(Job other) {
+    return new Slice(other, index, parts);
   }
 }

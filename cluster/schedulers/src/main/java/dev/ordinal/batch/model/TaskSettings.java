@@ -9,6 +9,7 @@ import dev.ordinal.manager.placement.MainContainer;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.Topology;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     #STRATEGY_USUAL}
  * @param topology null: any
  */
+@RecordBuilder
 public record TaskSettings(
     @Nullable Integer cpu,
     @Nullable Integer memory,
@@ -35,10 +37,11 @@ public record TaskSettings(
     @Nullable List<String> gpuModels,
     @Nullable String strategy,
     @Nullable SortedMap<String, String> environment,
-    @Nullable Topology topology) {
-  public static final TaskSettings NONE = new TaskSettings(null, null, null, null, null, null);
+    @Nullable Topology topology)
+    implements TaskSettingsBuilder.With {
+  public static final TaskSettings NONE = TaskSettingsBuilder.builder().build();
 
-  /** It packs tasks tightly, to leave room for large ones. */
+  /** The default strategy. It packs tasks tightly, to leave room for large ones. */
   public static final String STRATEGY_USUAL = "binpack:memory";
 
   private static final String JOB_VARIABLE = "ORDINAL_JOB";

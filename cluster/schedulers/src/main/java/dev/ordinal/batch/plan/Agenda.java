@@ -55,7 +55,7 @@ public final class Agenda {
 
   private long endedTasks;
 
-  /** Holds the slices with held tasks, by what they wait for. */
+  /** Holds the slices with queued tasks, by what they depend on. */
   private final SetMultimap<Dependency, Slice.Id> dependants = LinkedHashMultimap.create();
 
   private record Pause(long untilMillis, Slice.Id slice) {
@@ -63,7 +63,7 @@ public final class Agenda {
       return slice.pauses().stream()
           .map(Moment::millis)
           .min(Comparator.naturalOrder())
-          .filter(_ -> !slice.job().isOver())
+          .filter(_ -> slice.job().isOpen())
           .map(millis -> new Pause(millis, slice.id()));
     }
   }
@@ -76,8 +76,10 @@ public final class Agenda {
   public void add(JobState state) {
     Job job = state.job();
     if (job.isOver()) {
-      endedTasks += ended.add(job) ? job.wish().count() : 0;
-    } else if (job.wish().deadlineSeconds() > 0) {
+      endedTasks += ended.add(job) ? job.request().count() : 0;
+    } else if (job.ending()) {
+      due.add(new Slice.Id(job.name(), 0));
+    } else if (job.request().deadlineSeconds() > 0) {
       deadlines.add(job);
     }
     state.begun().forEach(this::add);
@@ -89,15 +91,16 @@ public final class Agenda {
       tasks(slice).forEach(task -> slices.put(task, slice.id()));
       Pause.of(slice).ifPresent(pauses::add);
       due.add(slice.id());
-      if (slice.count(JobTask.State.HELD) > 0) {
-        slice.job().waitsFor().forEach(dependency -> dependants.put(dependency, slice.id()));
+      if (slice.hasQueued()) {
+        dependencies(slice).forEach(dependency -> dependants.put(dependency, slice.id()));
       }
     }
   }
 
   public void remove(JobState state) {
-    endedTasks -= ended.remove(state.job()) ? state.job().wish().count() : 0;
+    endedTasks -= ended.remove(state.job()) ? state.job().request().count() : 0;
     deadlines.remove(state.job());
+    due.remove(new Slice.Id(state.job().name(), 0));
     state.begun().forEach(this::remove);
   }
 
@@ -105,7 +108,11 @@ public final class Agenda {
     tasks(slice).forEach(slices::remove);
     Pause.of(slice).ifPresent(pauses::remove);
     due.remove(slice.id());
-    slice.job().waitsFor().forEach(dependency -> dependants.remove(dependency, slice.id()));
+    dependencies(slice).forEach(dependency -> dependants.remove(dependency, slice.id()));
+  }
+
+  private static List<Dependency> dependencies(Slice slice) {
+    return slice.job().request().optionsOrNone().dependencies();
   }
 
   private static Stream<String> tasks(Slice slice) {
@@ -114,20 +121,26 @@ public final class Agenda {
         .map(part -> Objects.requireNonNull(part.task()));
   }
 
-  /** Makes the slices due that wait for the same indexes of this one. */
-  public void sliceChanged(Slice.Id slice) {
+  /** Makes the slices due that wait for tasks of this one. */
+  public void sliceChanged(Slice slice) {
+    Job job = slice.job();
+    if (job.request().optionsOrNone().sequential() && slice.index() + 1 < job.sliceCount()) {
+      due.add(new Slice.Id(job.name(), slice.index() + 1));
+    }
     if (!dependants.isEmpty()) {
-      dependants.get(new Dependency(slice.job(), true)).stream()
+      dependants.get(new Dependency(job.name(), true)).stream()
           .filter(each -> each.index() == slice.index())
           .forEach(due::add);
     }
   }
 
-  /** Makes the slices due that wait for a job. {@code isOver} also holds if it is gone. */
-  public void jobChanged(String job, boolean isOver) {
+  /**
+   * Makes the slices due that wait for a job. {@code isWhole}: it has begun, has ended, or is gone.
+   */
+  public void jobChanged(String job, boolean isWhole) {
     if (!dependants.isEmpty()) {
       due.addAll(dependants.get(new Dependency(job, true)));
-      if (isOver) {
+      if (isWhole) {
         due.addAll(dependants.get(new Dependency(job, false)));
       }
     }
@@ -175,7 +188,7 @@ public final class Agenda {
         break;
       }
       old.add(job);
-      tasks -= job.wish().count();
+      tasks -= job.request().count();
     }
     return old;
   }

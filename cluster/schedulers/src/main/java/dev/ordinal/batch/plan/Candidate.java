@@ -46,41 +46,41 @@ public record Candidate(JobState state, Shape shape) {
     return new Shape.Demands(
         need(),
         shape.definition().placementConstraints(),
-        job().wish().settingsOrNone().topologyOrAny(),
-        shape.rules().distinctInstance() && !job().wish().gang() ? job().group() : null);
+        job().request().settingsOrNone().topologyOrAny(),
+        shape.rules().distinctInstance() && !job().request().gang() ? job().group() : null);
   }
 
   public Entitlement entitlement() {
-    return job().wish().entitlement();
+    return job().request().entitlement();
   }
 
   /** See {@link Overruns#endMillis}. */
   public long endMillis(Moment launch) {
-    TaskLimits limits = job().wish().limits();
+    TaskLimits limits = job().request().limits();
     return limits == null ? Overruns.NEVER : Overruns.endMillis(launch, limits, shape.definition());
   }
 
   public boolean hasTimeLimit() {
-    TaskLimits limits = job().wish().limits();
+    TaskLimits limits = job().request().limits();
     return limits != null && limits.runSeconds() != null;
   }
 
   String share() {
-    return job().wish().share();
+    return job().request().share();
   }
 
   /** How many tasks wait for room. Those that pause do not. */
   public int waiting() {
-    return job().isOver() ? 0 : state.count(JobTask.State.WAITING) - state.paused();
+    return !job().isOpen() ? 0 : state.count(JobTask.State.WAITING) - state.paused();
   }
 
   /** How many tasks must find a place for any to start. */
   public int together() {
-    return job().wish().gang() ? waiting() : 1;
+    return job().request().gang() ? waiting() : 1;
   }
 
   /** Whether it is a gang whose old tasks must stop first. */
   boolean isRestarting() {
-    return job().wish().gang() && state.count(JobTask.State.STOPPING) > 0;
+    return job().request().gang() && state.count(JobTask.State.STOPPING) > 0;
   }
 }

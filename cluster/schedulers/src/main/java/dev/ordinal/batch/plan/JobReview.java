@@ -1,9 +1,10 @@
 package dev.ordinal.batch.plan;
 
 import com.google.common.collect.Lists;
-import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Exit;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
@@ -12,7 +13,7 @@ import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.attempt.Attempts;
-import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -22,13 +23,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Updates a slice of a job from the state of its tasks. It reviews a gang as one, and any other
  * task as a gang of one. {@link Attempts} decides what follows an attempt.
  *
- * @param tasks finds tasks by ID; those that stopped long ago may be gone
+ * @param tasks finds tasks by ID. Managers keep a task until its job has recorded its end
  */
 public record JobReview(
     JobState state, TaskDefinition definition, Function<String, Optional<Task>> tasks) {
@@ -37,136 +39,150 @@ public record JobReview(
    *
    * @param failure why they get no further attempt
    */
-  private record Reviewed(List<JobTask> parts, @Nullable String failure) {}
+  private record Reviewed(List<JobTask> parts, @Nullable String failure) {
+    Reviewed(Stream<JobTask> parts) {
+      this(parts.toList(), null);
+    }
+  }
 
   /** Returns the slice as it is {@code now}. Its job may have ended then. */
   public Slice of(Slice before, Moment now) {
-    Job job = before.job();
-    if (job.isOver()) {
-      return before.stopped();
+    if (before.job().isOver()) {
+      return before.stopped(); // Release 0.5.0 ended a job before its tasks.
     }
-    if (hasMainNodeSucceeded(before)) {
-      return before
-          .with(
-              before.parts().stream()
-                  .map(part ->
-                      part.is(State.STARTED) && breaksGang(part)
-                          ? part.in(State.FAILED)
-                          : continued(part, now))
-                  .toList())
-          .ended(new End(End.Result.SUCCEEDED, "", now));
+    JobRequest request = before.job().request();
+    Slice slice =
+        request.gang() && request.optionsOrNone().batch() != null
+            ? reviewNodes(before, now)
+            : reviewGangs(before, now);
+    return new EndReview(state).of(slice, now);
+  }
+
+  /**
+   * Reviews a gang of AWS Batch. Its other nodes serve the main one, and are stopped at its
+   * success.
+   */
+  private Slice reviewNodes(Slice before, Moment now) {
+    JobTask main = before.part(0);
+    if (main.is(State.SUCCEEDED)
+        || (main.isPresent() && end(main).filter(AttemptEnd::isSuccess).isPresent())) {
+      Slice after = before.map(node -> hasStopped(node) ? endedAlone(node) : node);
+      return after.ending(new End(End.Result.SUCCEEDED, "", after.part(0).endedAt().orElse(now)));
     }
+    Slice slice = before;
+    if (before.job().request().optionsOrNone().hasAmazonRules()) {
+      for (int rank : before.numbers(node -> node.is(State.STARTED) && hasStopped(node))) {
+        if (rank > 0 && end(before.part(rank)).filter(AttemptEnd::isInterruption).isEmpty()) {
+          slice = slice.with(rank, endedAlone(before.part(rank)));
+        }
+      }
+    }
+    return reviewGangs(slice, now);
+  }
+
+  private JobTask endedAlone(JobTask node) {
+    return withExit(node)
+        .in(end(node).filter(JobReview::isOwnFailure).isPresent() ? State.FAILED : State.SUCCEEDED);
+  }
+
+  private Slice reviewGangs(Slice before, Moment now) {
+    JobRequest request = before.job().request();
     List<JobTask> parts = new ArrayList<>();
-    String failure = null;
-    int size = job.wish().gang() ? before.parts().size() : 1;
-    for (List<JobTask> gang : Lists.partition(before.parts(), size)) {
-      Reviewed after = review(gang, now);
-      if (after.failure != null && job.wish().optionsOrNone().array()) {
+    End failure = null;
+    for (List<JobTask> gang :
+        Lists.partition(before.parts(), request.gang() ? request.count() : 1)) {
+      Reviewed after = review(gang.stream().map(this::withExit).toList(), now);
+      if (after.failure != null && request.optionsOrNone().array()) {
         parts.add(after.parts.getFirst().in(State.FAILED));
         continue;
       } else if (after.failure != null) {
         int number = before.index() * Slice.TASKS_MAX + parts.size() + culprit(gang);
-        failure = "task %d %s".formatted(number, after.failure);
+        Moment at = after.parts.get(culprit(gang)).endedAt().orElse(now);
+        failure =
+            new End(End.Result.FAILED, "task %d %s".formatted(number, after.failure), at)
+                .orEarlier(failure);
       }
       parts.addAll(after.parts);
     }
-    Slice slice = before.with(parts);
-    JobState whole = state.with(slice);
-    int succeeded = whole.count(State.SUCCEEDED);
-    if (succeeded == job.wish().count()) {
-      return slice.ended(new End(End.Result.SUCCEEDED, "", now));
-    } else if (succeeded + whole.count(State.FAILED) == job.wish().count()) {
-      return slice.ended(new End(End.Result.FAILED, failuresOf(whole), now));
-    } else if (failure != null) {
-      return slice.ended(new End(End.Result.FAILED, failure, now));
-    } else if (now.millis() >= job.deadlineMillis()) {
-      String reason =
-          "not done %d s after it was submitted".formatted(job.wish().deadlineSeconds());
-      return slice.ended(new End(End.Result.LATE, reason, now));
-    }
-    return slice;
-  }
-
-  /** In AWS Batch, the other nodes serve the main one, and are stopped at its end. */
-  private boolean hasMainNodeSucceeded(Slice slice) {
-    JobRequest wish = slice.job().wish();
-    return wish.gang()
-        && wish.optionsOrNone().batch() != null
-        && slice.part(0).isPresent()
-        && task(slice.part(0)).filter(task -> end(task).isSuccess()).isPresent();
-  }
-
-  private static String failuresOf(JobState array) {
-    List<Integer> failed =
-        array
-            .slices()
-            .flatMap(slice -> slice.numbers(part -> part.is(State.FAILED)).stream())
-            .toList();
-    String text =
-        "%d of %d tasks failed: %s"
-            .formatted(
-                failed.size(),
-                array.job().wish().count(),
-                Phrases.some(failed.stream().map(String::valueOf).toList()));
-    long unstarted = failed.stream().filter(number -> array.part(number).starts() == 0).count();
-    List<String> others = array.job().waitsFor().stream().map(Dependency::job).toList();
-    return unstarted == 0 || others.isEmpty()
-        ? text
-        : "%s; %d never started because of the dependency %s"
-            .formatted(text, unstarted, Phrases.some(others));
+    return failure == null ? before.with(parts) : before.with(parts).ending(failure);
   }
 
   /**
-   * A broken gang is judged only when all its tasks have stopped. The first to fail may just have
-   * missed another one, whose machine has died.
+   * Reviews one gang. A broken one is judged only when all its tasks have stopped. The first to
+   * fail may just have missed another one, whose machine has died.
    */
   private Reviewed review(List<JobTask> gang, Moment now) {
     if (gang.stream().noneMatch(this::breaksGang)) {
-      return new Reviewed(gang.stream().map(part -> continued(part, now)).toList(), null);
+      return new Reviewed(gang.stream().map(part -> continued(part, now)));
     } else if (gang.stream().anyMatch(this::isLive)) {
       return new Reviewed(
-          gang.stream()
-              .map(part -> part.in(isLive(part) ? State.STOPPING : State.WAITING))
-              .toList(),
-          null);
+          gang.stream().map(part -> part.in(isLive(part) ? State.STOPPING : State.WAITING)));
     }
     JobTask first = gang.getFirst();
     List<AttemptEnd> ends = ends(gang);
-    // Release 0.4.0 has counted a failure before it stopped the others.
-    if (ends.isEmpty() || first.attempts().total() >= first.starts()) {
-      return new Reviewed(waiting(gang, first.attempts(), null), null);
+    if (!ends.isEmpty() && ends.stream().allMatch(AttemptEnd::isSuccess)) {
+      return new Reviewed(gang.stream().map(this::succeeded));
+    } else if (first.cancellation() != null
+        || (!state.job().isOpen() && ends.stream().noneMatch(JobReview::isOwnFailure))) {
+      return new Reviewed(gang.stream().map(part -> part.in(State.FAILED)));
+    } else if (ends.isEmpty() || first.attempts().total() >= first.starts()) {
+      // Release 0.4.0 has counted a failure before it stopped the others.
+      return new Reviewed(gang.stream().map(part -> part.waiting(first.attempts(), null)));
     }
-    return switch (first.attempts().after(AttemptEnd.ofGang(ends), retries(gang))) {
-      case Attempts.Succeeded() ->
-          new Reviewed(gang.stream().map(part -> part.in(State.SUCCEEDED)).toList(), null);
-      case Attempts.Retry(Attempts counted, Duration pause) ->
-          new Reviewed(
-              waiting(
-                  gang,
-                  counted,
-                  pause.isZero() ? null : new Moment(now.millis() + pause.toMillis())),
-              null);
+    return judge(gang, AttemptEnd.ofGang(ends), now);
+  }
+
+  private Reviewed judge(List<JobTask> gang, AttemptEnd end, Moment now) {
+    return switch (gang.getFirst().attempts().after(end, retries(gang, end))) {
+      case Attempts.Succeeded() -> new Reviewed(gang.stream().map(this::succeeded));
+      case Attempts.Retry(Attempts counted, Duration pause) -> {
+        long ended =
+            gang.stream()
+                .mapToLong(part -> part.endedAt().orElse(now).millis())
+                .max()
+                .orElseThrow();
+        Moment until = pause.isZero() ? null : new Moment(ended + pause.toMillis());
+        yield new Reviewed(gang.stream().map(part -> part.waiting(counted, until)));
+      }
       case Attempts.Failed(Attempts counted, String reason) ->
-          new Reviewed(waiting(gang, counted, null), reason);
+          new Reviewed(gang.stream().map(part -> part.waiting(counted, null)).toList(), reason);
     };
   }
 
-  /** Returns 0 if a rule forbids a retry of this failure. */
-  private int retries(List<JobTask> gang) {
-    JobRequest wish = state.job().wish();
-    return task(gang.get(culprit(gang)))
-            .map(task -> RetryRule.allow(wish.optionsOrNone().retryRules(), task, definition))
-            .orElse(true)
-        ? wish.retries()
-        : 0;
+  /** Returns the retries of the job, or 0 if a rule forbids a retry of this failure. */
+  private int retries(List<JobTask> gang, AttemptEnd end) {
+    JobOptions options = state.job().request().optionsOrNone();
+    boolean isFinal =
+        (options.hasAmazonRules() && end.cause() == EndCause.LIMIT)
+            || task(gang.get(culprit(gang)))
+                .filter(task -> !RetryRule.allow(options.retryRules(), task, definition))
+                .isPresent();
+    return isFinal ? 0 : state.job().request().retries();
   }
 
-  private static List<JobTask> waiting(
-      List<JobTask> gang, Attempts counted, @Nullable Moment until) {
-    return gang.stream().map(part -> part.waiting(counted, until)).toList();
+  private static boolean isOwnFailure(AttemptEnd end) {
+    return !end.isSuccess() && !end.description().startsWith(Job.STOPPED_BY_SCHEDULER);
   }
 
-  /** A preempted task breaks its gang at once, so that the others free their room too. */
+  private JobTask withExit(JobTask part) {
+    return hasStopped(part)
+        ? task(part).map(task -> part.withExit(Exit.of(task, definition))).orElse(part)
+        : part;
+  }
+
+  /** Marks a success. Only a gang needs the task again, if it breaks later. */
+  private JobTask succeeded(JobTask part) {
+    return part.in(State.SUCCEEDED).withTask(state.job().request().gang() ? part.task() : null);
+  }
+
+  private boolean hasStopped(JobTask part) {
+    return part.isPresent() && !isLive(part);
+  }
+
+  /**
+   * Returns whether a task ends the attempt of its gang. A preempted one does so at once, so that
+   * the others free their room too.
+   */
   private boolean breaksGang(JobTask part) {
     return switch (part.state()) {
       case WAITING, SUCCEEDED, HELD, FAILED -> false;
@@ -182,14 +198,17 @@ public record JobReview(
   }
 
   private JobTask continued(JobTask part, Moment now) {
-    return part.is(State.STARTED) && !isLive(part) ? part.in(State.SUCCEEDED) : part.resumedAt(now);
+    return part.is(State.STARTED) && part.exit() != null ? succeeded(part) : part.resumedAt(now);
   }
 
   private boolean isLive(JobTask part) {
     return part.isPresent() && task(part).filter(task -> !task.progress().isStopped()).isPresent();
   }
 
-  /** Those that the scheduler has stopped come last, because they explain nothing. */
+  /**
+   * Returns the ends of a gang. Those that the scheduler has stopped come last, because they
+   * explain nothing.
+   */
   private List<AttemptEnd> ends(List<JobTask> gang) {
     return gang.stream()
         .flatMap(part -> end(part).stream())
@@ -197,7 +216,7 @@ public record JobReview(
         .toList();
   }
 
-  /** A task that was told to stop and is forgotten has not failed. */
+  /** Returns the end of a task. One that was told to stop and is forgotten has not failed. */
   private Optional<AttemptEnd> end(JobTask part) {
     return task(part)
         .map(this::end)

@@ -1,59 +1,96 @@
 package dev.ordinal.batch.plan;
 
 import dev.ordinal.batch.model.CronTimes;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Decides what becomes of the due times of a schedule.
  *
  * @param schedule without the times that are skipped
- * @param runs whether its next time runs now
  */
-public record ScheduleStep(Schedule schedule, boolean runs) {
-  /** A time that is late by less is not missed. A failover takes less. */
+public record ScheduleStep(Schedule schedule, Action action) {
+  /** The delay after which a time is missed. A failover takes less. */
   private static final Duration GRACE = Duration.ofMinutes(5);
 
   private static final int SKIPS_MAX = 1_000;
 
-  /** {@code busySince} is the submission of the last run, or null if that has ended. */
-  public static ScheduleStep of(Schedule before, @Nullable Moment busySince, Moment now) {
+  /** What the next time needs now. */
+  public enum Action {
+    NONE,
+    SUBMIT,
+    /** An earlier run must be cancelled. The time stays due until that run has ended. */
+    CANCEL
+  }
+
+  /** Returns the step of a schedule that has these runs, ended or not. */
+  public static ScheduleStep of(Schedule before, List<Job> runs, Moment now) {
     Schedule.Timing timing = before.timing();
-    if (busySince != null && waits(before, busySince, now)) {
-      return new ScheduleStep(before, false);
+    List<Job> busy = runs.stream().filter(run -> !run.isOver()).toList();
+    if (!busy.isEmpty() && waits(before, busy, now)) {
+      return new ScheduleStep(before, Action.NONE);
     }
-    CronTimes times = timing.times();
+    CronTimes times = before.times();
     Schedule schedule = before;
     for (int skips = 0; skips < SKIPS_MAX && schedule.next().millis() <= now.millis(); skips++) {
       Moment following = times.after(schedule.next());
-      boolean isOvertaken = following.millis() <= now.millis();
-      boolean isDropped =
-          switch (timing.missed()) {
-            case ALL -> false;
-            case LATEST -> isOvertaken;
-            case SKIP -> isOvertaken || isLate(schedule, now);
-          };
-      if (isDropped) {
-        schedule = schedule.skipped("it was missed", following);
-      } else if (busySince != null && timing.overlap() == Schedule.Overlap.SKIP) {
-        schedule = schedule.skipped(before.log().lastJob() + " had not ended", following);
-      } else {
-        return new ScheduleStep(schedule, true);
+      Optional<String> skip =
+          isMissed(schedule, following, now)
+              ? Optional.of("it was missed")
+              : overlapping(schedule, runs).map(run -> run.name() + " had not ended");
+      if (skip.isEmpty()) {
+        return new ScheduleStep(
+            schedule,
+            timing.overlap() == Schedule.Overlap.REPLACE && !busy.isEmpty()
+                ? Action.CANCEL
+                : Action.SUBMIT);
       }
+      schedule = schedule.skipped(skip.get(), following);
     }
-    return new ScheduleStep(schedule, false);
+    return new ScheduleStep(schedule, Action.NONE);
   }
 
-  /** Missed times that must all run take turns, or the first would make the others skip. */
-  private static boolean waits(Schedule schedule, Moment busySince, Moment now) {
+  private static boolean isMissed(Schedule schedule, Moment following, Moment now) {
+    boolean isOvertaken = following.millis() <= now.millis();
+    return switch (schedule.timing().missed()) {
+      case ALL -> false;
+      case LATEST -> isOvertaken;
+      case SKIP -> isOvertaken || isLate(schedule, now);
+    };
+  }
+
+  /** Returns a run for which the next time is skipped: it goes on, or it did at that time. */
+  private static Optional<Job> overlapping(Schedule schedule, List<Job> runs) {
+    Schedule.Timing timing = schedule.timing();
+    long time = schedule.next().millis();
+    return runs.stream()
+        .filter(_ -> timing.overlap() == Schedule.Overlap.SKIP)
+        .filter(run ->
+            run.outcome()
+                .map(end ->
+                    timing.missed() != Schedule.Missed.ALL
+                        && run.queuedAt().millis() < time
+                        && time < end.at().millis())
+                .orElse(true))
+        .findFirst();
+  }
+
+  /** Returns whether the next time waits for runs that have not ended. */
+  private static boolean waits(Schedule schedule, List<Job> busy, Moment now) {
     return switch (schedule.timing().overlap()) {
       case WAIT -> true;
-      case ALLOW, REPLACE -> false;
+      case ALLOW -> false;
+      case REPLACE -> busy.stream().noneMatch(Job::isOpen);
+      // Missed times that must all run take turns, or the first would make the others skip.
       case SKIP ->
           schedule.timing().missed() == Schedule.Missed.ALL
-              && (schedule.next().millis() <= busySince.millis() || isLate(schedule, now));
+              && (isLate(schedule, now)
+                  || busy.stream()
+                      .anyMatch(run -> schedule.next().millis() <= run.submittedAt().millis()));
     };
   }
 

@@ -34,7 +34,7 @@ public record Shape(TaskDefinition definition, Need need, Rules rules) {
       @Nullable String avoided) {}
 
   public static Shape of(Job job, TaskDefinition definition) {
-    TaskSettings settings = job.wish().settingsOrNone();
+    TaskSettings settings = job.request().settingsOrNone();
     Rules rules =
         PlacementRules.of("", definition, List.of(), List.of(settings.placementStrategy()));
     if (settings.strategy() == null) {

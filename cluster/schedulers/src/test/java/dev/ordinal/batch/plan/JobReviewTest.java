@@ -160,8 +160,8 @@ class JobReviewTest {
     Slice job = start(Samples.job("two", wish(2, true, 0, "x"), 0));
     exit(job, 0, 1);
     exit(job, 1, 143);
-    JobTask failed = new JobTask(JobTask.State.WAITING, job.part(0).task(), 1, 1, 0, 0, null);
-    JobTask stopping = new JobTask(JobTask.State.STOPPING, job.part(1).task(), 1, 1, 0, 0, null);
+    JobTask failed = job.part(0).in(JobTask.State.WAITING).withFailures(1);
+    JobTask stopping = job.part(1).stopping().withFailures(1);
 
     Slice after = review(job.with(List.of(failed, stopping)), NOW);
 

@@ -100,7 +100,9 @@ final class SimulatedQueue {
     Candidate job = backlog.job(name).orElseThrow();
     Slice slice = job.state().slice(number / Slice.TASKS_MAX);
     List<JobTask> parts = new ArrayList<>(slice.parts());
-    parts.set(number % Slice.TASKS_MAX, new JobTask(state, name + "/" + number, 1, 0, 0, 0, null));
+    parts.set(
+        number % Slice.TASKS_MAX,
+        JobTask.NEW.in(state).withTask(name + "/" + number).withStarts(1));
     backlog.put(new Candidate(job.state().with(slice.with(parts)), job.shape()));
   }
 }

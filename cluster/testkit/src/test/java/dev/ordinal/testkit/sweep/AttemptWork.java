@@ -159,7 +159,7 @@ final class AttemptWork {
           .as(name)
           .isEqualTo(job.status());
       if (job.status() == Status.SUCCEEDED) {
-        assertThat(IntStream.range(0, job.job().wish().count()))
+        assertThat(IntStream.range(0, job.job().request().count()))
             .as("the tasks of job:%s, which has succeeded", name)
             .allMatch(number -> programs.finished(name, number) > 0, "has run to its end");
       }

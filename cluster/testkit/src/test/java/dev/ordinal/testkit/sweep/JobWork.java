@@ -96,7 +96,7 @@ final class JobWork implements Work {
                     .map(ShippedPromises::number)
                     .distinct())
             .as("the numbers that have succeeded in %s", job.group())
-            .hasSize(job.wish().count());
+            .hasSize(job.request().count());
       }
     }
     assertThat(ReservationRows.in(seen, cluster.name()).owners(Job.GROUP))

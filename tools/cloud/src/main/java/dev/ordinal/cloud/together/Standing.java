@@ -1,6 +1,5 @@
 package dev.ordinal.cloud.together;
 
-import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.blox.model.DaemonDeployment;
 import dev.ordinal.blox.model.Environment;
@@ -91,10 +90,7 @@ final class Standing {
   Goal done(String prefix) {
     List<Job> jobs =
         seen.all(Job.SHELF).stream().filter(job -> job.name().startsWith(prefix)).toList();
-    long succeeded =
-        jobs.stream()
-            .filter(job -> job.end() != null && job.end().result() == End.Result.SUCCEEDED)
-            .count();
+    long succeeded = jobs.stream().filter(Job::hasSucceeded).count();
     return Goal.of(prefix + " jobs", succeeded, jobs.size());
   }
 

@@ -91,7 +91,7 @@ record WorkPages(Sources sources) {
     String name = request.required("name");
     Catalog catalog = scene(request).catalog();
     return JobRows.find(Archive.including(catalog), name)
-        .filter(job -> job.job().wish().cluster().equals(cluster))
+        .filter(job -> job.job().request().cluster().equals(cluster))
         .map(job -> JobLine.Detail.of(catalog, job))
         .orElseThrow(() -> Denied.missing("job", name));
   }

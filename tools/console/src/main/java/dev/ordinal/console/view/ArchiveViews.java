@@ -37,7 +37,7 @@ public record ArchiveViews(Catalog catalog, String cluster) {
         hasAny && prefix.matches("[\\w-]{0,255}") ? JobRows.all(all, prefix) : Stream.empty();
     return Paged.ofFirst(
             jobs.filter(each ->
-                each.job().wish().cluster().equals(cluster)
+                each.job().request().cluster().equals(cluster)
                     && Job.SHELF.version(catalog, each.job().name()) == 0),
             offset)
         .map(JobLine::of);

@@ -43,14 +43,14 @@ public record JobLine(
       return new Detail(
           JobLine.of(job),
           !job.job().isOver() && !hasScheduler,
-          job.job().wish().settingsOrNone().size());
+          job.job().request().settingsOrNone().size());
     }
   }
 
   /** The jobs of a cluster, the newest first. */
   public static List<JobState> all(Catalog catalog, String cluster) {
     return JobRows.all(catalog, "")
-        .filter(state -> state.job().wish().cluster().equals(cluster))
+        .filter(state -> state.job().request().cluster().equals(cluster))
         .sorted(Comparator.comparingLong(state -> -state.job().submittedAt().millis()))
         .toList();
   }
@@ -66,15 +66,15 @@ public record JobLine(
     return new JobLine(
         job.name(),
         job.group(),
-        TaskLine.definition(job.wish().taskDefinition()),
+        TaskLine.definition(job.request().taskDefinition()),
         state.status().name(),
-        job.wish().count(),
+        job.request().count(),
         state.count(JobTask.State.SUCCEEDED),
         state.count(JobTask.State.STARTED),
         state.failures(),
-        job.wish().priority(),
-        job.wish().gang(),
+        job.shownPriority(),
+        job.request().gang(),
         job.submittedAt(),
-        job.end());
+        job.outcome().orElse(null));
   }
 }

@@ -193,8 +193,8 @@ final class ClusterRows {
   }
 
   private void job(Job job) {
-    if (job.wish().cluster().equals(cluster)) {
-      hasGangs |= job.wish().gang() && !job.isOver();
+    if (job.request().cluster().equals(cluster)) {
+      hasGangs |= job.request().gang() && !job.isOver();
       jobs.job(job, now);
     }
   }

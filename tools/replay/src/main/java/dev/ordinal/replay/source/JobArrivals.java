@@ -31,12 +31,12 @@ final class JobArrivals {
   }
 
   void job(Job job, long now) {
-    if (job.isOver()) {
+    if (!job.isOpen()) {
       ended(job.name());
     } else if (open.containsKey(job.name())) {
       arrive(job.name(), 0, job.parts(), now);
     } else {
-      JobRequest wish = job.wish();
+      JobRequest wish = job.request();
       TaskDefinition definition = demands.definition(wish.taskDefinition());
       Demand demand =
           Demands.of(

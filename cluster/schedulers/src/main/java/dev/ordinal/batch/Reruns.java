@@ -1,0 +1,97 @@
+package dev.ordinal.batch;
+
+import com.google.common.base.Suppliers;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.ListMultimap;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Moment;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Replaces ended runs by new ones. A rerun keeps the identity and the schedule of its job, so the
+ * dependants that have not ended wait for it again. It is refused while one of them runs.
+ */
+final class Reruns {
+  /** The most dependants of a job that the transaction checks again. */
+  private static final int RECHECKED_MAX = 200;
+
+  private final Catalog seen;
+  private final List<Job> reruns;
+
+  /** The names of the jobs that have not ended, by each job that they depend on. */
+  private final Supplier<ListMultimap<Job.Id, String>> dependants =
+      Suppliers.memoize(this::findDependants);
+
+  /** Serves the reruns among these new jobs. */
+  Reruns(Catalog seen, List<Job> jobs) {
+    this.seen = seen;
+    this.reruns = jobs.stream().filter(Reruns::isRerun).toList();
+  }
+
+  /** Returns a new job as the next run of an ended one. */
+  static Job of(Job ended, Job asked) {
+    // The IDs of tasks are derived from this time.
+    Moment time =
+        asked.submittedAt().equals(ended.submittedAt())
+            ? new Moment(asked.submittedAt().millis() + 1)
+            : asked.submittedAt();
+    return asked
+        .with()
+        .submittedAt(time)
+        .firstSubmittedAt(ended.id().firstSubmittedAt())
+        .schedule(ended.schedule())
+        .build();
+  }
+
+  static boolean isRerun(Job job) {
+    return job.firstSubmittedAt() != null;
+  }
+
+  private ListMultimap<Job.Id, String> findDependants() {
+    ListMultimap<Job.Id, String> found = ArrayListMultimap.create();
+    JobRows.heads(seen, "")
+        .filter(job -> !job.isOver())
+        .forEach(job -> job.dependsOn().forEach(id -> found.put(id, job.name())));
+    return found;
+  }
+
+  /** Throws {@link EcsException} if a rerun would run beside a job that forbids it. */
+  void check() {
+    reruns.forEach(job -> check(seen, job, Integer.MAX_VALUE));
+    Schedules.requireNoOverlap(seen, reruns);
+  }
+
+  private void check(Catalog now, Job rerun, int dependantsMax) {
+    for (String name : Iterables.limit(dependants.get().get(rerun.id()), dependantsMax)) {
+      if (JobRows.find(now, name)
+          .filter(other -> !other.job().isOver() && other.present() > 0)
+          .isPresent()) {
+        throw EcsException.client(
+            "Job %s cannot run again while its dependant %s runs. Wait for that, or cancel it.",
+            rerun.name(), name);
+      }
+    }
+  }
+
+  /** Stores a rerun in the place of the ended run. The draft has no mirror. */
+  void replace(Draft draft, Job rerun) {
+    check(draft, rerun, RECHECKED_MAX);
+    Schedules.requireNoOverlap(draft, List.of(rerun));
+    JobRows.head(Archive.including(draft), rerun.name())
+        .ifPresent(old -> {
+          if (!old.isOver() || !old.id().equals(rerun.id())) {
+            throw EcsException.client("There is a job %s already.", rerun.name());
+          }
+          JobRows.delete(draft, old);
+          JobArchive.deleteBundles(draft, old);
+        });
+    Dependencies.dropOutcome(draft, rerun);
+    draft.put(Job.SHELF, rerun.name(), rerun);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.ordinal.batch;
+
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.catalog.StoreErrors;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Moment;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The clock of a job scheduler, corrected to the time of the store's leader. So one wrong clock
+ * cannot run schedules, miss deadlines or expire jobs. For one thread.
+ */
+final class StoreClock implements InstantSource {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreClock.class);
+
+  /** The row that is written to learn the store's time. */
+  private static final Shelf<Long> PROBE = new Shelf<>("job-clock", Long.class);
+
+  /** The largest difference between two clocks that still agree. */
+  private static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+  /** The time between two checks while the clocks disagree. */
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  private final ClusterStore store;
+  private final InstantSource own;
+  private Duration lead = Duration.ZERO;
+  private Instant checkedAt = Instant.EPOCH;
+  private long checkedNanos;
+
+  StoreClock(ClusterStore store, InstantSource own) {
+    this.store = store;
+    this.own = own;
+  }
+
+  /** Returns the time. A clock that was right at its last check is trusted. */
+  @Override
+  public Instant instant() {
+    return lead.isZero() && !checkedAt.equals(Instant.EPOCH) ? own.instant() : checked();
+  }
+
+  /**
+   * Returns the time. If something {@code isDue} by then, a jump of the clock is ruled out first.
+   */
+  Moment now(Predicate<Moment> isDue) {
+    Moment now = new Moment(millis());
+    return isDue.test(now) ? new Moment(checked().toEpochMilli()) : now;
+  }
+
+  private Instant checked() {
+    long nanos = store.host().nanoTime();
+    Instant now = own.instant();
+    Duration passed = Duration.ofNanos(nanos - checkedNanos);
+    boolean hasJumped =
+        Duration.between(checkedAt.plus(passed), now).abs().compareTo(TOLERANCE) > 0;
+    if (hasJumped || (!lead.isZero() && passed.compareTo(PAUSE) > 0)) {
+      lead = leadOf(now);
+      checkedAt = now;
+      checkedNanos = nanos;
+    }
+    return now.minus(lead);
+  }
+
+  /** Returns how far {@code now} is ahead of the store's time; negative if it is behind. */
+  private Duration leadOf(Instant now) {
+    Predicate<Instant> differs =
+        time -> time.isBefore(now.minus(TOLERANCE)) || time.isAfter(own.instant().plus(TOLERANCE));
+    Optional<Instant> other =
+        lastCommit().filter(differs).flatMap(_ -> storeTime()).filter(differs);
+    other.ifPresent(time ->
+        LOG.atWarn()
+            .addKeyValue("here", now)
+            .addKeyValue("store", time)
+            .log("this clock differs from the store's; jobs follow the store"));
+    return other.map(time -> Duration.between(time, own.instant())).orElse(Duration.ZERO);
+  }
+
+  /** Returns the present time of the store, which takes a commit. A full store does not tell. */
+  private Optional<Instant> storeTime() {
+    try {
+      store.update(draft -> draft.put(PROBE, "probe", own.millis()));
+      return lastCommit();
+    } catch (EcsException failure) {
+      if (!StoreErrors.isFull(failure)) {
+        throw failure;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Instant> lastCommit() {
+    return store.client().timeline().at(store.latest().view().order()).time();
+  }
+}
