@@ -52,7 +52,7 @@ add_programs_flags() {
 
 # Runs the node of `node_dir`, and exits when it is stopped, needs a person, or its machine was removed from the cluster.
 supervise_node() {
-  local replica='' programs='' stopping='' code
+  local replica='' programs='' stopping='' watcher code
   cd -- "$node_dir"
   if [ -f removed ]; then cat removed; exit 0; fi
   # Any user who can open the lock can keep the node from starting.
@@ -74,11 +74,38 @@ supervise_node() {
   fi
   keep_logged programs node programs --dir "$PWD" &
   programs=$!
+  watch_agent &
+  watcher=$!
   if [ -n "$stopping" ]; then kill "$programs"; fi
   while wait "$programs"; code=$?; is_job "$programs"; do :; done
+  if is_job "$watcher"; then kill "$watcher"; fi
   if is_job "$replica"; then kill "$replica"; fi
   until wait; do :; done
   exit "${stopping:-$code}"
+}
+
+# Starts the watchdog when the agent has tasks with lost-after, and has noted no confirmation for half a minute. That is half the least
+# lost-after. So a working agent costs no further JVM.
+watch_agent() {
+  local note confirmed=0 looks=0 silent=6 pattern='"confirmedNanos":([0-9]+)[0-9]{9}'
+  trap '' HUP
+  trap 'kill $(jobs -p) 2>/dev/null; exit' TERM
+  # The age of a note from before this start is unknown.
+  local first=1
+  while true; do
+    note=
+    read -r -n 200 note 2>/dev/null <agent/instance.fence
+    if [[ $note =~ $pattern ]]; then
+      if [ "${BASH_REMATCH[1]}" != "$confirmed" ]; then confirmed=${BASH_REMATCH[1]} looks=0; fi
+      if ((looks++ == silent || first)); then
+        "$ORDINAL_LAUNCHER" node watchdog --dir "$PWD" > >(write_log watchdog) 2>&1 &
+        wait $! || looks=$silent
+      fi
+    fi
+    first=0
+    sleep 5 9>&- >/dev/null 2>&1 &
+    wait $!
+  done
 }
 
 # keep_logged NAME ARGUMENT...: keeps ./ordinal running with these arguments.

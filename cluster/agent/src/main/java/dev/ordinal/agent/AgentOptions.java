@@ -6,6 +6,8 @@ import dev.ordinal.agent.runtime.ContainerRuntime;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
+import dev.ordinal.agent.runtime.TaskKiller;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.scheduler.chain.Gpu;
@@ -185,6 +187,14 @@ public final class AgentOptions {
         }
       }
     }
+  }
+
+  /** Returns the watchdog for the agent of {@code folder}. */
+  public Watchdog watchdog(Path folder) {
+    return new Watchdog(
+        Host.system(),
+        identity(folder),
+        docker ? TaskKiller.ofDocker() : TaskKiller.ofProcesses(folder.resolve("tasks")));
   }
 
   private static Identity identity(Path folder) {

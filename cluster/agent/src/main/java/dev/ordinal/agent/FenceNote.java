@@ -8,19 +8,27 @@ import dev.ordinal.manager.protocol.PayloadMessage.OfTask;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What the next agent needs to stop the tasks of this one without a manager.
  *
  * @param boot names the start of the machine, with which its monotonic clock begins anew
- * @param confirmedNanos the last confirmation by that clock
+ * @param confirmedNanos the last confirmation by that clock. The supervisor of a node reads it too
  * @param confirmedMillis the same by the wall clock, for an agent after another start
  */
 record FenceNote(String boot, long confirmedNanos, long confirmedMillis, List<Entry> tasks) {
   /** Empty on a system that does not tell. */
   private static final String BOOT =
       Identity.text(Path.of("/proc/sys/kernel/random/boot_id")).orElse("");
+
+  /** Returns the note of an agent, or throws {@link JacksonException} if it is damaged. */
+  static Optional<FenceNote> read(Identity identity) {
+    return identity.readNote().map(text -> JsonMapper.shared().readValue(text, FenceNote.class));
+  }
 
   static FenceNote of(Host host, long confirmedNanos, List<Entry> tasks) {
     long ageMillis = Duration.ofNanos(host.nanoTime() - confirmedNanos).toMillis();

@@ -55,10 +55,7 @@ final class Fencing {
   /** Watches the tasks of the last agent. Call it first. */
   void resume() {
     try {
-      identity
-          .readNote()
-          .map(text -> JsonMapper.shared().readValue(text, FenceNote.class))
-          .ifPresent(this::resume);
+      FenceNote.read(identity).ifPresent(this::resume);
     } catch (JacksonException damaged) {
       LOG.atWarn()
           .setCause(damaged)

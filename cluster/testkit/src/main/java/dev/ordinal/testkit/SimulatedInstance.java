@@ -1,6 +1,8 @@
 package dev.ordinal.testkit;
 
 import dev.ordinal.agent.Agent;
+import dev.ordinal.agent.Watchdog;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
@@ -19,6 +21,8 @@ public final class SimulatedInstance {
 
   /** What Docker reports of a container that ran when its machine went down. */
   private static final int POWER_LOST = 255;
+
+  private static final Duration WATCHDOG_DELAY = Duration.ofSeconds(30);
 
   private final EventLoop loop;
   private final Managers managers;
@@ -93,10 +97,33 @@ public final class SimulatedInstance {
     return isOn;
   }
 
-  /** Kills the agent. Its manager notices that at once, and its containers keep running. */
+  /**
+   * Kills the agent. Its manager notices that at once, and its containers keep running until their
+   * lost-after.
+   */
   public void crashAgent() {
     killAgent();
-    engine.running().forEach(SimulatedContainer::leaveUnattended);
+    startWatchdog();
+  }
+
+  /** Does what the supervisor of a node does for a silent agent. */
+  private void startWatchdog() {
+    Host host = loop.world();
+    Watchdog watchdog = new Watchdog(host, engine.identity(), engine::kill);
+    if (watchdog.hasTasks()) {
+      var _ =
+          host.start(
+              "the watchdog of " + name(),
+              Thread.ofVirtual().factory(),
+              () -> {
+                try {
+                  host.sleep(WATCHDOG_DELAY);
+                  watchdog.run();
+                } catch (InterruptedException closed) {
+                  Thread.currentThread().interrupt();
+                }
+              });
+    }
   }
 
   private void killAgent() {
@@ -116,11 +143,14 @@ public final class SimulatedInstance {
     agent = startAgent();
   }
 
-  /** Pauses the agent. Its manager notices that within 45 s, and its containers keep running. */
+  /**
+   * Pauses the agent. Its manager notices that within 45 s, and its containers keep running until
+   * their lost-after.
+   */
   public void freezeAgent(Duration duration) {
     fault("has a frozen agent", duration, agent::thaw);
     agent.freeze();
-    engine.running().forEach(SimulatedContainer::leaveUnattended);
+    startWatchdog();
   }
 
   /** Lets no message pass between it and the managers. Both sides notice that within 45 s. */

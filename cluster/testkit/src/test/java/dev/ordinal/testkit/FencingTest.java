@@ -13,6 +13,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that is cut off stops the tasks that managers may give up. */
@@ -132,5 +133,26 @@ class FencingTest {
     instance.restartAgent();
     cluster.recover();
     assertThat(instance.runningTasks()).containsExactly(task);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 80", "true, 200", "false, 80", "false, 200"})
+  void theWatchdogKillsForAnAgentThatIsDeadOrFrozen(boolean isDead, int seconds) {
+    String plain = run(false);
+    String fenced = run(true);
+    if (isDead) {
+      instance.crashAgent();
+    } else {
+      instance.freezeAgent(Duration.ofSeconds(seconds));
+    }
+    pass(60);
+    assertThat(instance.runningTasks()).hasSize(2);
+    pass(15);
+    assertThat(instance.runningTasks()).containsExactly(plain);
+    pass(seconds - 75);
+    if (isDead) {
+      instance.restartAgent();
+    }
+    assertCutOff(fenced);
   }
 }

@@ -47,7 +47,8 @@ import picocli.CommandLine.Command;
       ServiceVerbs.Stop.class,
       ServiceVerbs.Run.class,
       ServiceVerbs.Renew.class,
-      ProgramsVerb.class
+      ProgramsVerb.class,
+      WatchdogVerb.class
     })
 public final class NodeMain {
   private NodeMain() {}

@@ -7,10 +7,14 @@ import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Stores what {@link Quarantines} decides, in the row of the instance. */
 @Internal
 public final class QuarantineWrites {
+  /** The most tasks of its group, and of its cluster, with which a failed start is compared. */
+  private static final int PEERS_MAX = 500;
+
   private QuarantineWrites() {}
 
   /**
@@ -18,10 +22,11 @@ public final class QuarantineWrites {
    * sees the free room of a broken instance before its quarantine.
    *
    * @param seen saves nearly all updates a read of the instance's row
+   * @return whether the update depends on the quarantines of its instance
    */
-  static void afterUpdate(Catalog seen, Draft draft, Task before, Task.Progress after) {
+  static boolean afterUpdate(Catalog seen, Draft draft, Task before, Task.Progress after) {
     if (!Quarantines.isEvidence(before.progress(), after)) {
-      return;
+      return false;
     }
     String cluster = before.clusterName();
     boolean isSuspected =
@@ -33,8 +38,20 @@ public final class QuarantineWrites {
           draft,
           cluster,
           before.instanceId(),
-          known -> Quarantines.after(known, before.with(after), draft.documents().now()));
+          known ->
+              Quarantines.after(
+                  known, before.with(after), () -> peers(seen, before), draft.documents().now()));
+      return true;
     }
+    return false;
+  }
+
+  private static Stream<Task> peers(Catalog seen, Task task) {
+    String cluster = task.clusterName();
+    return Stream.concat(
+            seen.liveTasksFrom(cluster, task.group(), "").limit(PEERS_MAX),
+            seen.tasks(cluster).limit(PEERS_MAX).map(Versioned::value))
+        .filter(other -> !other.instanceId().equals(task.instanceId()));
   }
 
   /** Changes the quarantines of an instance, if it is registered. */

@@ -13,6 +13,7 @@ import dev.ordinal.manager.model.Task;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the progress of tasks by group commit. Updates that arrive during one commit share the
@@ -68,6 +70,9 @@ public final class TaskUpdates {
     boolean keepsRoom;
 
     boolean mayKeepRoom = true;
+
+    /** The ARN of the instance whose quarantines its last attempt has judged, if any. */
+    @Nullable String judged;
 
     Update(Name task, BiFunction<Task, Catalog, Task.Progress> next) {
       this.task = task;
@@ -159,10 +164,15 @@ public final class TaskUpdates {
     Catalog seen = isCurrent ? store.current() : store.latest();
     Transaction.Builder transaction = Transaction.reading(seen.view()).policy(Policy.incremental());
     List<Update> sent = new ArrayList<>();
+    Set<String> judged = new HashSet<>();
     int operations = 0;
     long bytes = 0;
     for (Update update : batch) {
       GroupView writes = draft(update, seen, isCurrent);
+      if (update.judged != null && !judged.add(update.judged)) {
+        continue; // Groups do not see each other, so it would overwrite the count of an earlier
+                  // one.
+      }
       operations += writes.operations();
       bytes += writes.valueBytes();
       if (!sent.isEmpty() && (operations > OPERATIONS_MAX || bytes > VALUE_BYTES_MAX)) {
@@ -190,7 +200,10 @@ public final class TaskUpdates {
           .ifPresent(task -> {
             Task.Progress next = update.next.apply(task, draft);
             draft.update(task, next);
-            QuarantineWrites.afterUpdate(seen, draft, task, next);
+            update.judged =
+                QuarantineWrites.afterUpdate(seen, draft, task, next)
+                    ? task.containerInstanceArn()
+                    : null;
             int plain = writes.operations();
             if (update.mayKeepRoom && !update.wasRefused) {
               EngineForwards.ENGINE.reserveForReplacement(seen, draft, task, next);

@@ -10,11 +10,15 @@ import dev.ordinal.manager.model.Quarantine.Phase;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,11 @@ public final class Quarantines {
 
   private Quarantines() {}
 
+  /** Supplies recent tasks of the other instances of a cluster. */
+  public interface Peers {
+    Stream<Task> tasks();
+  }
+
   /** Returns whether this step of a task can say anything about its instance. */
   public static boolean isEvidence(Task.Progress before, Task.Progress after) {
     return before.startedAt() == null
@@ -45,16 +54,20 @@ public final class Quarantines {
         && (after.startedAt() != null || after.hasEndedByItself());
   }
 
-  /** Returns the quarantines of an instance after a task has started there, or has failed to. */
-  public static List<Quarantine> after(List<Quarantine> known, Task task, Moment now) {
+  /**
+   * Returns the quarantines of an instance after a task has started there, or has failed to.
+   *
+   * @param peers is asked only about a failure that the agent could not confirm
+   */
+  public static List<Quarantine> after(List<Quarantine> known, Task task, Peers peers, Moment now) {
     if (task.progress().stopCode() != Task.StopCode.TASK_FAILED_TO_START) {
       return known.stream().filter(each -> !isClearedBy(each, task)).toList();
     }
     List<Quarantine> all = new ArrayList<>(known);
     for (Container container : task.progress().containers()) {
       MachineFault.in(container.reason())
-          .ifPresent(
-              fault -> failures(fault, task, container).forEach(each -> count(all, each, now)));
+          .ifPresent(fault ->
+              failures(fault, task, container, peers).forEach(each -> count(all, each, now)));
     }
     return List.copyOf(all);
   }
@@ -66,19 +79,24 @@ public final class Quarantines {
   }
 
   /**
+   * One failed start.
+   *
    * @param work tells it from the failures of other work
-   * @param isConfirmed whether a trivial container has failed there too
+   * @param isConfirmed whether a trivial container has failed there too, or other instances start
+   *     such work
    */
   private record Failure(@Nullable String gpu, String work, boolean isConfirmed, String reason) {}
 
   /**
-   * Each confirmed failure counts, because the trivial container is other work. The others may lie
-   * in the work itself, so a family or a registry counts only once.
+   * Returns the failures that a fault stands for. Each confirmed one counts. The others may lie in
+   * the work itself, so a family or a registry counts only once.
    */
-  private static List<Failure> failures(MachineFault fault, Task task, Container container) {
+  private static List<Failure> failures(
+      MachineFault fault, Task task, Container container, Peers peers) {
     String why = Ascii.truncate(String.valueOf(container.reason()), REASON_MAX, "...");
+    Failure confirmed = new Failure(null, task.id(), true, why);
     return switch (fault.kind()) {
-      case INSTANCE -> List.of(new Failure(null, task.id(), true, why));
+      case INSTANCE -> List.of(confirmed);
       case GPUS ->
           fault.gpus().stream()
               .filter(task.gpuIds()::contains)
@@ -86,12 +104,48 @@ public final class Quarantines {
               .toList();
       case MISMATCH ->
           List.of(
-              new Failure(null, task.taskDefinitionArn().replaceFirst(":\\d+$", ""), false, why));
-      case REGISTRY -> List.of(new Failure(null, registry(container), false, why));
+              startsElsewhere(
+                      peers
+                          .tasks()
+                          .filter(
+                              other -> other.taskDefinitionArn().equals(task.taskDefinitionArn())))
+                  ? confirmed
+                  : new Failure(
+                      null, task.taskDefinitionArn().replaceFirst(":\\d+$", ""), false, why));
+      case REGISTRY ->
+          List.of(
+              startsElsewhere(peers.tasks().filter(other -> uses(other, registry(container))))
+                  ? confirmed
+                  : new Failure(null, registry(container), false, why));
     };
   }
 
-  /** The first part of an image's name is a host if it has a dot or a port. */
+  /** Returns whether most instances have started the last of these tasks that they tried. */
+  private static boolean startsElsewhere(Stream<Task> alike) {
+    Collection<Task> lastOfEach =
+        alike
+            .filter(task -> task.progress().startedAt() != null || !MachineFault.of(task).isEmpty())
+            .collect(
+                Collectors.toMap(
+                    Task::instanceId,
+                    task -> task,
+                    BinaryOperator.maxBy(
+                        Comparator.comparingLong(task -> task.createdAt().millis()))))
+            .values();
+    return 2 * lastOfEach.stream().filter(task -> task.progress().startedAt() != null).count()
+        > lastOfEach.size();
+  }
+
+  private static boolean uses(Task task, String registry) {
+    return task.progress().containers().stream()
+        .map(Quarantines::registry)
+        .anyMatch(registry::equals);
+  }
+
+  /**
+   * Names the registry of an image. The first part of an image's name is a host if it has a dot or
+   * a port.
+   */
   private static String registry(Container container) {
     Matcher host = REGISTRY.matcher(String.valueOf(container.spec().image()));
     return "registry " + (host.lookingAt() ? host.group() : "");

@@ -68,10 +68,7 @@ final class Evidence {
 
   /** Whether it may run although the store has given it up, because its agent could not know. */
   boolean isOrphan(SimulatedContainer container) {
-    return isDeregistered(container) || (container.wasUnattended() && isLost(container));
-  }
 
-  private boolean isDeregistered(SimulatedContainer container) {
     // The manager gives the tasks up first, and the instance in a later transaction.
     return task(container)
         .map(Task::instanceId)

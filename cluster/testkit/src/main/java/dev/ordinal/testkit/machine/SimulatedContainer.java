@@ -32,7 +32,6 @@ public final class SimulatedContainer implements RunningContainer {
   private final List<Timer> timers = new ArrayList<>();
   private Optional<HealthStatus> health;
   private @Nullable ContainerExit exit;
-  private boolean wasUnattended;
 
   /** Completes when it exits or its health changes. */
   private CompletableFuture<Boolean> changed = new CompletableFuture<>();
@@ -138,15 +137,6 @@ public final class SimulatedContainer implements RunningContainer {
   @Override
   public boolean hasExited() {
     return exit != null;
-  }
-
-  /** Notes that its agent is dead or frozen, so that nobody can stop it. */
-  public void leaveUnattended() {
-    wasUnattended = true;
-  }
-
-  public boolean wasUnattended() {
-    return wasUnattended;
   }
 
   /** Empty while it runs. */

@@ -206,6 +206,12 @@ public final class SimulatedEngine implements ContainerRuntime {
     containers.remove(task);
   }
 
+  /** Kills the containers of a task and keeps them. It always succeeds. */
+  public boolean kill(PayloadMessage.OfTask task) {
+    containers.getOrDefault(task.arn(), Map.of()).values().forEach(SimulatedContainer::kill);
+    return true;
+  }
+
   @Override
   public Set<String> keptTasks() {
     return new TreeSet<>(containers.keySet());

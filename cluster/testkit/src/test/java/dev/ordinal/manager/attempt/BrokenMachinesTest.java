@@ -200,4 +200,21 @@ class BrokenMachinesTest {
     assertThat(failedStarts()).isGreaterThan(6);
     assertThat(quarantines(broken)).noneMatch(Quarantine::isInForce);
   }
+
+  @Test
+  void aMachineThatCannotPullWhatAnotherHasStartedIsTakenOut() {
+    broken.failPulls(LONG);
+    submit("work", 6);
+    cluster.advanceUntil(_ -> isOutOfUse(), Duration.ofSeconds(20));
+    assertThat(quarantines(healthy)).isEmpty();
+  }
+
+  @Test
+  void startsThatFailTogetherAllCount() {
+    healthy.drain();
+    broken.failStarts(LONG);
+    cluster.call("RunTask", Map.of("taskDefinition", cluster.define("small", 128, 10), "count", 3));
+    cluster.advanceUntil(() -> failedStarts() == 3);
+    assertThat(isOutOfUse()).isTrue();
+  }
 }

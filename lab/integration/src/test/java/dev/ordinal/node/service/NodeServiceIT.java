@@ -38,6 +38,7 @@ class NodeServiceIT {
         . '%s'
         run_node "${@:2}"
       fi
+      if [ "$2" = watchdog ]; then echo "it watches $4"; exit; fi
       trap 'echo "$1" >>stopped; exit 143' TERM
       echo "$1 has the key '$AWS_SECRET_ACCESS_KEY'"
       until [ -s "$1.code" ]; do
@@ -272,5 +273,16 @@ class NodeServiceIT {
     unit.enable(launcher);
     assertThat(root.resolve("systemctl.calls")).hasContent("enable --now ordinal-node.service");
     assertThat(root.resolve("etc")).doesNotExist();
+  }
+
+  @Test
+  void tasksThatAnAgentHasLeftGetTheWatchdog() throws Exception {
+    Files.writeString(
+        Files.createDirectory(dir.resolve("agent")).resolve("instance.fence"),
+        "{\"boot\":\"b\",\"confirmedNanos\":7000000000}");
+    start();
+    await()
+        .untilAsserted(() ->
+            assertThat(dir.resolve("logs/watchdog.log")).content().contains("it watches " + dir));
   }
 }
