@@ -1,7 +1,7 @@
 package dev.ordinal.kit;
 
 import com.google.common.collect.ImmutableSortedMap;
-import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
@@ -112,7 +112,7 @@ public record TaskSpec(
    * rounded up to whole seconds.
    */
   public TaskSpec withTimeLimit(Duration time) {
-    return withTag(TaskLimits.RUN_TAG, LimitTags.seconds(time) + "s");
+    return withTag(TaskLimits.RUN_TAG, Seconds.of(time) + "s");
   }
 
   /**
@@ -120,7 +120,7 @@ public record TaskSpec(
    * is that of the cluster.
    */
   public TaskSpec withLostAfter(Duration time) {
-    return withTag(TaskLimits.LOST_AFTER_TAG, LimitTags.seconds(time) + "s");
+    return withTag(TaskLimits.LOST_AFTER_TAG, Seconds.of(time) + "s");
   }
 
   /** Throws {@link IllegalArgumentException} if no container can have it. */

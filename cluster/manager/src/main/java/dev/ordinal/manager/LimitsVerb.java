@@ -1,6 +1,6 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LimitRows;
@@ -79,7 +79,7 @@ final class LimitsVerb extends StoreVerb {
         switch (lostAfter) {
           case null -> before.lostAfterSeconds();
           case NEVER -> null;
-          case String time -> Long.valueOf(LimitTags.seconds(time));
+          case String time -> Long.valueOf(Seconds.of(time));
         };
     boolean alwaysWaits =
         switch (waits) {
@@ -92,7 +92,7 @@ final class LimitsVerb extends StoreVerb {
     return new ClusterLimits(
         lostAfterSeconds,
         alwaysWaits,
-        wait == null ? before.waitSeconds() : LimitTags.seconds(wait),
+        wait == null ? before.waitSeconds() : Seconds.of(wait),
         Objects.requireNonNullElse(waitingMax, before.waitingMax()));
   }
 }

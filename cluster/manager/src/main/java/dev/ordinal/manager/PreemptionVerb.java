@@ -1,6 +1,6 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -40,7 +40,7 @@ final class PreemptionVerb extends StoreVerb {
     }
     SharingControl control = new SharingControl(store, cluster);
     if (minRunTime != null) {
-      control.setMinRunSeconds(LimitTags.seconds(minRunTime));
+      control.setMinRunSeconds(Seconds.of(minRunTime));
     }
     if (setting != null) {
       control.setPreemption("on".equals(setting));

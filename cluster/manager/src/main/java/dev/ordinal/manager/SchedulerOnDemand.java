@@ -1,11 +1,10 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.batch.BatchScheduler;
-import dev.ordinal.batch.ImageDefinitions;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.JobDefinition;
 import dev.ordinal.manager.model.Realm;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +12,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs a job scheduler in a manager from the first job definition, schedule or job with an image
- * on. Callers without the store cannot start one.
- */
+/** Runs a job scheduler in a manager, from the first job or schedule on. */
 final class SchedulerOnDemand implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SchedulerOnDemand.class);
 
@@ -37,11 +33,8 @@ final class SchedulerOnDemand implements AutoCloseable {
   }
 
   private static boolean hasDemand(Catalog seen) {
-    return Stream.of(JobDefinition.SHELF, Schedule.SHELF)
-            .anyMatch(shelf -> shelf.names(seen, "").findAny().isPresent())
-        || seen.familiesFrom(ImageDefinitions.FAMILY)
-            .limit(1)
-            .anyMatch(family -> family.startsWith(ImageDefinitions.FAMILY));
+    return Stream.of(Job.SHELF, Schedule.SHELF)
+        .anyMatch(shelf -> shelf.names(seen, "").findAny().isPresent());
   }
 
   private static Optional<BatchScheduler> start(ClusterStore store, Realm realm) {

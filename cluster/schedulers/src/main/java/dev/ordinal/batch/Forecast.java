@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import com.google.common.collect.Iterables;
+import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.plan.Backlog;
 import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.QueuePlanner;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * What the scheduler would give each waiting job of a cluster in one state of the store.
@@ -32,10 +34,16 @@ public record Forecast(long order, SequencedMap<String, Turn> turns) {
 
   /** The same with jobs that are not submitted. */
   static Forecast of(Catalog seen, String cluster, List<Candidate> more, Moment now) {
+    return of(seen, cluster, JobRows.all(seen, ""), more, now);
+  }
+
+  /** The same as if the store had only the {@code stored} jobs. */
+  static Forecast of(
+      Catalog seen, String cluster, Stream<JobState> stored, List<Candidate> more, Moment now) {
     Backlog backlog = new Backlog();
     Shapes shapes = new Shapes();
     more.forEach(backlog::put);
-    JobRows.all(seen, "")
+    stored
         .filter(each -> !each.job().isOver() && each.job().request().cluster().equals(cluster))
         .forEach(each -> shapes.candidate(seen, each).ifPresent(backlog::put));
     EmptyCluster empty = new EmptyCluster(seen, cluster);

@@ -4,19 +4,24 @@ import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.TaskSettings;
-import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
-import dev.ordinal.scheduler.chain.Topology;
+import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Describes a job: a picocli mixin. */
 final class JobArguments {
@@ -49,17 +54,6 @@ final class JobArguments {
       description =
           "Start all tasks together, or none. A gang has at most " + JobRequest.GANG_MAX + ".")
   private boolean gang;
-
-  @Option(
-      names = "--distinct-instance",
-      description = "Run at most one of its tasks on an instance at a time.")
-  private boolean distinctInstance;
-
-  @Option(
-      names = "--same-attribute",
-      paramLabel = "NAME",
-      description = "Keep a gang on instances with one value of this attribute, such as a rack.")
-  private @Nullable String sameAttribute;
 
   @Within(min = Long.MIN_VALUE)
   @Option(
@@ -98,22 +92,6 @@ final class JobArguments {
       paramLabel = "SECONDS",
       description = "Stop the job if it is not done after this time. Default: never.")
   private long deadlineSeconds = 0;
-
-  @Option(
-      names = "--time-limit",
-      paramLabel = "TIME",
-      description =
-          "Stop an attempt that has run for this time, such as 90s or 2h."
-              + " That uses up a retry. Default: never.")
-  private @Nullable String timeLimit;
-
-  @Option(
-      names = "--lost-after",
-      paramLabel = "TIME",
-      description =
-          "Start a task elsewhere when its agent has been cut off for this time, at least 1m."
-              + " Default: as 'ordinal cluster limits' says.")
-  private @Nullable String lostAfter;
 
   @Within(min = 0)
   @Option(
@@ -188,6 +166,22 @@ final class JobArguments {
       description = "Use no retry for these exit codes.")
   private List<Integer> failOn = new ArrayList<>();
 
+  private final Map<WorkOption, OptionSpec> workOptions = new EnumMap<>(WorkOption.class);
+
+  /** Adds a flag for each {@link WorkOption}. */
+  @Spec
+  void addWorkOptions(CommandSpec mixin) {
+    for (WorkOption option : WorkOption.values()) {
+      OptionSpec.Builder flag = OptionSpec.builder(option.flag()).description(option.help());
+      workOptions.put(
+          option,
+          option.type() == WorkOption.Type.SWITCH
+              ? flag.type(boolean.class).initialValue(false).build()
+              : flag.type(String.class).paramLabel(option.type().name()).build());
+    }
+    workOptions.values().forEach(mixin::addOption);
+  }
+
   String name() {
     return name;
   }
@@ -202,26 +196,22 @@ final class JobArguments {
         image == null
             ? command
             : Stream.concat(Stream.ofNullable(definition), command.stream()).toList();
-    return new JobRequest(
-        cluster,
-        named,
-        words,
-        count,
-        gang,
-        priority,
-        share,
-        retries,
-        deadlineSeconds,
-        new TaskSettings(
-            cpu,
-            memory,
-            gpus,
-            gpuModels,
-            strategy,
-            environment,
-            new Topology(distinctInstance, sameAttribute)),
-        Precedence.parse(precedence),
-        LimitTags.parse(timeLimit, lostAfter),
-        JobOptions.of(array, after, afterEach, RetryRule.ofCodes(retryOn, failOn)));
+    WorkOptions options = WorkOptions.NONE;
+    for (Map.Entry<WorkOption, OptionSpec> flag : workOptions.entrySet()) {
+      options = options.with(flag.getKey(), flag.getValue().getValue());
+    }
+    return JobRequest.builder(cluster, named)
+        .command(words)
+        .count(count)
+        .gang(gang)
+        .priority(priority)
+        .precedence(Precedence.parse(precedence))
+        .share(share)
+        .retries(retries)
+        .deadlineSeconds(deadlineSeconds)
+        .settings(new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment))
+        .options(JobOptions.of(array, after, afterEach, RetryRule.ofCodes(retryOn, failOn)))
+        .build()
+        .with(options);
   }
 }

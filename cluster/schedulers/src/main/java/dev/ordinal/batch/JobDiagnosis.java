@@ -2,8 +2,10 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.engine.planning.EmptyCluster;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceScans;
@@ -17,6 +19,7 @@ import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.inspect.ReservationFindings;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -134,5 +137,20 @@ public final class JobDiagnosis implements JobWaits {
     return found.stream()
         .reduce(Diagnosis::and)
         .orElse(Diagnosis.of(Diagnosis.Cause.STARTING, "Nothing is wrong so far."));
+  }
+
+  /** Returns why a job would not fit its cluster even if nothing else ran; empty if it would. */
+  public static Optional<String> whyItNeverFits(Catalog seen, JobState state) {
+    JobRequest request = state.job().request();
+    return new Shapes()
+        .candidate(seen, state)
+        .flatMap(it ->
+            EmptyCluster.probe(
+                seen,
+                request.cluster(),
+                it.need(),
+                it.shape().rules(),
+                request.gang() ? request.count() : 1))
+        .map(WaitWords::line);
   }
 }

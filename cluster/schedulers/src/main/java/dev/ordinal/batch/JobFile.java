@@ -3,31 +3,37 @@ package dev.ordinal.batch;
 import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
-import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
-import dev.ordinal.scheduler.chain.Topology;
+import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.terminal.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -35,16 +41,14 @@ import tools.jackson.databind.json.JsonMapper;
  * batch submit}.
  */
 final class JobFile {
-  static final String FIELDS =
-      "name, definition, image, command, count, gang, array, after, afterEach, priority,"
-          + " precedence, share, retries, retryOn, failOn, deadline, timeLimit, lostAfter, cpu,"
-          + " memory, gpus, gpuModels, strategy, distinctInstance, sameAttribute and env";
 
   private static final String FORM =
       "each line must be one JSON object, such as {\"name\": \"a\", \"definition\": \"hello\"},"
           + " or the file one array of them";
 
-  /** All jobs are in memory, so that none is submitted before the last is checked. */
+  /**
+   * The longest file. All jobs are in memory, so that none is submitted before the last is checked.
+   */
   private static final int CHARACTERS_MAX = 100_000_000;
 
   private static final int JOB_CHARACTERS_MAX = 64 << 10;
@@ -53,14 +57,16 @@ final class JobFile {
       Times.MILLIS
           .mapper()
           .rebuild()
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
 
   private JobFile() {}
 
-  /** A table with a gap has floating-point numbers, so pandas writes {@code 128.0} for 128. */
+  /**
+   * One job of the file. A table with a gap has floating-point numbers, so pandas writes {@code
+   * 128.0} for 128.
+   */
   private record Line(
       @Nullable String name,
       @Nullable String definition,
@@ -71,8 +77,6 @@ final class JobFile {
       boolean array,
       @Nullable List<String> after,
       @Nullable List<String> afterEach,
-      boolean distinctInstance,
-      @Nullable String sameAttribute,
       double priority,
       @Nullable String precedence,
       @Nullable String share,
@@ -80,15 +84,15 @@ final class JobFile {
       @Nullable List<Double> retryOn,
       @Nullable List<Double> failOn,
       double deadline,
-      @Nullable String timeLimit,
-      @Nullable String lostAfter,
       @Nullable Double cpu,
       @Nullable Double memory,
       @Nullable String gpus,
       @Nullable List<String> gpuModels,
       @Nullable String strategy,
-      @JsonAlias("environment") @Nullable SortedMap<String, String> env) {
+      @JsonAlias("environment") @Nullable SortedMap<String, String> env,
+      @JsonAnySetter @JsonSetter(contentNulls = Nulls.SET) Map<String, JsonNode> others) {
     JobRequest request(String cluster) {
+      WorkOptions options = workOptions(others);
       if (deadline > JobRequest.DEADLINE_SECONDS_MAX || deadline != Math.rint(deadline)) {
         throw new IllegalArgumentException(
             "a deadline is at most %d seconds, and whole, not %s"
@@ -96,34 +100,63 @@ final class JobFile {
       } else if (image != null && definition != null) {
         throw new IllegalArgumentException("give the field 'definition' or 'image', not both");
       }
-      return new JobRequest(
-          cluster,
-          image == null ? required("definition", definition) : ImageDefinitions.reference(image),
-          requireNonNullElse(command, List.of()),
-          count == null ? 1 : whole("count", count),
-          gang,
-          whole("priority", priority),
-          requireNonNullElse(share, Entitlement.DEFAULT_SHARE),
-          whole("retries", retries),
-          (long) deadline,
-          new TaskSettings(
-              cpu == null ? null : whole("cpu", cpu),
-              memory == null ? null : whole("memory", memory),
-              gpus,
-              gpuModels,
-              strategy,
-              env,
-              new Topology(distinctInstance, sameAttribute)),
-          precedence == null ? null : Precedence.parse(plain(precedence)),
-          LimitTags.parse(
-              timeLimit == null ? null : plain(timeLimit),
-              lostAfter == null ? null : plain(lostAfter)),
-          JobOptions.of(
-              array,
-              requireNonNullElse(after, List.of()),
-              requireNonNullElse(afterEach, List.of()),
-              RetryRule.ofCodes(codes("retryOn", retryOn), codes("failOn", failOn))));
+      return JobRequest.builder(
+              cluster,
+              image == null
+                  ? required("definition", definition)
+                  : ImageDefinitions.reference(image))
+          .command(requireNonNullElse(command, List.of()))
+          .count(count == null ? 1 : whole("count", count))
+          .gang(gang)
+          .priority(whole("priority", priority))
+          .precedence(precedence == null ? null : Precedence.parse(plain(precedence)))
+          .share(requireNonNullElse(share, Entitlement.DEFAULT_SHARE))
+          .retries(whole("retries", retries))
+          .deadlineSeconds((long) deadline)
+          .settings(
+              new TaskSettings(
+                  cpu == null ? null : whole("cpu", cpu),
+                  memory == null ? null : whole("memory", memory),
+                  gpus,
+                  gpuModels,
+                  strategy,
+                  env))
+          .options(
+              JobOptions.of(
+                  array,
+                  requireNonNullElse(after, List.of()),
+                  requireNonNullElse(afterEach, List.of()),
+                  RetryRule.ofCodes(codes("retryOn", retryOn), codes("failOn", failOn))))
+          .build()
+          .with(options);
     }
+  }
+
+  /** Reads the fields that a {@link Line} does not name. */
+  private static WorkOptions workOptions(Map<String, JsonNode> fields) {
+    WorkOptions options = WorkOptions.NONE;
+    for (Map.Entry<String, JsonNode> field : fields.entrySet()) {
+      WorkOption option =
+          WorkOption.ofField(field.getKey()).orElseThrow(() -> unknown(field.getKey()));
+      JsonNode value = field.getValue();
+      if (value.isContainer()) {
+        throw new IllegalArgumentException(
+            "the field '%s' must be a single value".formatted(field.getKey()));
+      }
+      options = options.with(option, value.isNull() ? null : plain(value.asString()));
+    }
+    return options;
+  }
+
+  private static IllegalArgumentException unknown(String field) {
+    String own =
+        Stream.of(Line.class.getRecordComponents())
+            .map(RecordComponent::getName)
+            .filter(name -> !name.equals("others"))
+            .collect(Collectors.joining(", "));
+    return new IllegalArgumentException(
+        "there is no field '%s'; the fields are %s, %s"
+            .formatted(field, own, WorkOption.names(WorkOption::field)));
   }
 
   private static int whole(String field, double number) {
@@ -222,10 +255,6 @@ final class JobFile {
             "a job has at most %d characters".formatted(JOB_CHARACTERS_MAX));
       }
       return line;
-    } catch (UnrecognizedPropertyException unknown) {
-      throw new IllegalArgumentException(
-          "there is no field '%s'; the fields are %s".formatted(unknown.getPropertyName(), FIELDS),
-          unknown);
     } catch (JacksonException malformed) {
       throw new IllegalArgumentException(
           malformed.getPath().isEmpty()
@@ -241,10 +270,10 @@ final class JobFile {
           case "command", "gpuModels", "after", "afterEach" -> "a list of strings";
           case "retryOn", "failOn" -> "a list of exit codes";
           case "env", "environment" -> "an object with one string for each name";
-          case "gang", "array", "distinctInstance" -> "true or false";
+          case "gang", "array" -> "true or false";
           case "gpus" -> "a number";
-          case "precedence", "timeLimit", "lostAfter" -> "a number or a string";
-          case "name", "image", "definition", "share", "strategy", "sameAttribute" -> "a string";
+          case "precedence" -> "a number or a string";
+          case "name", "image", "definition", "share", "strategy" -> "a string";
           default -> "a whole number of at most 9 digits";
         };
     return "the field '%s' must be %s".formatted(field, kind);

@@ -58,7 +58,7 @@ final class JobItems {
                 .filter(tag -> !tag.key().startsWith(JobOptions.OWN_TAGS))
                 .toList()
             : List.of();
-    return request.limits() == null ? own : Tags.merged(own, request.limits().tags());
+    return Tags.merged(own, request.taskOptions().taskTags());
   }
 
   /**

@@ -29,6 +29,9 @@ public final class JobRows {
 
   private static final Pattern SLICE = Pattern.compile("([^./]+)\\.(\\d{1,4})");
 
+  private static final KeyRange JOBS = Job.SHELF.range();
+  private static final KeyRange SLICES = Slice.SHELF.range();
+
   private JobRows() {}
 
   /** The jobs of all clusters whose names begin with {@code prefix}, by name. */
@@ -112,7 +115,7 @@ public final class JobRows {
         });
   }
 
-  static Optional<Slice> slice(Catalog seen, Slice.Id id) {
+  public static Optional<Slice> slice(Catalog seen, Slice.Id id) {
     return head(seen, id.job()).flatMap(job -> slice(seen, job, id.index()));
   }
 
@@ -137,6 +140,18 @@ public final class JobRows {
     return parts.matches()
         ? Optional.of(new Slice.Id(parts.group(1), Integer.parseInt(parts.group(2))))
         : Optional.empty();
+  }
+
+  /** Returns the slice that a key belongs to. The row of a job counts as its first. */
+  public static Optional<Slice.Id> sliceAt(Key key) {
+    return JOBS.contains(key)
+        ? Optional.of(new Slice.Id(Keys.last(key), 0))
+        : SLICES.contains(key) ? sliceIn(Keys.last(key)) : Optional.empty();
+  }
+
+  /** Returns the keys that hold a slice. */
+  public static Stream<Key> keys(Slice.Id id) {
+    return Stream.of(Job.SHELF.key(id.job()), Slice.SHELF.key(row(id)));
   }
 
   private static String row(Slice.Id id) {

@@ -279,7 +279,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   }
 
   /** Deletes the schedules of a cluster and cancels its jobs, if that cluster is deleted. */
-  void endWorkOfDeleted(String cluster) {
+  public void endWorkOfDeleted(String cluster) {
     Catalog seen = store.latest();
     if (seen.cluster(cluster).filter(each -> !each.isActive()).isPresent()) {
       inBatches(

@@ -37,6 +37,10 @@ final class Lines {
    * @param turn what the job gets now; empty: it has nothing to start
    */
   static String of(JobState state, Optional<Turn> turn) {
+    return of(state, turn.map(Lines::of).orElseGet(() -> withoutTurn(state)));
+  }
+
+  static String of(JobState state, String why) {
     Job job = state.job();
     String what =
         line(
@@ -45,7 +49,7 @@ final class Lines {
             "%d/%d".formatted(state.count(JobTask.State.SUCCEEDED), job.request().count()),
             Integer.toString(job.shownPriority()),
             job.request().share());
-    String why = turn.map(Lines::of).orElseGet(() -> withoutTurn(state));
+
     return (what + why).stripTrailing();
   }
 

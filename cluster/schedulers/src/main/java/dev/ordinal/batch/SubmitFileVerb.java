@@ -24,9 +24,8 @@ final class SubmitFileVerb extends JobVerb {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "JSON objects, one a line or as one array; - is standard input. The fields are "
-              + JobFile.FIELDS
-              + ".")
+          "JSON objects, one a line or as one array; - is standard input. The fields are name,"
+              + " definition, command, gpuModels, and the other options of submit in camel case.")
   private String file = "";
 
   @Option(names = "--dry-run", description = "Only check the jobs.")

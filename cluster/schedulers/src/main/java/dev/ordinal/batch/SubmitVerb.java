@@ -4,11 +4,8 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.common.Printable;
-import dev.ordinal.engine.planning.EmptyCluster;
-import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.remote.VerbContext;
-import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -57,17 +54,8 @@ final class SubmitVerb extends JobVerb {
     }
     Job submitted = jobs.submit(job.name(), request);
     out().printf("submitted %s, %s%n", job.name(), Phrases.count(request.count(), "task"));
-    Catalog seen = jobs.store().latest();
-    new Shapes()
-        .candidate(seen, JobState.of(submitted))
-        .flatMap(it ->
-            EmptyCluster.probe(
-                seen,
-                request.cluster(),
-                it.need(),
-                it.shape().rules(),
-                request.gang() ? request.count() : 1))
-        .ifPresent(why -> err().println(Printable.line(WaitWords.line(why))));
+    JobDiagnosis.whyItNeverFits(jobs.store().latest(), JobState.of(submitted))
+        .ifPresent(why -> err().println(Printable.line(why)));
     return 0;
   }
 }

@@ -87,7 +87,7 @@ final class BloxHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       HttpListener.send(context, BloxApi.refusal(call, refusal), false);
       return;
     }
-    stream.open(context, after, changed -> streams.lines(call, changed));
+    stream.open(context, after, transition -> streams.lines(call, transition.changed()));
   }
 
   /** The client has disconnected, does not speak HTTP, or connected during the shutdown. */

@@ -1,38 +1,28 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.batch.model.Dependency;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
-import dev.ordinal.batch.model.TaskSettings;
-import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.model.Precedence;
-import dev.ordinal.manager.model.TaskLimits;
-import dev.ordinal.scheduler.chain.Topology;
+import dev.ordinal.batch.model.JobRequestBuilder;
+import dev.ordinal.engine.work.WorkOptions;
+import dev.ordinal.manager.model.WorkOption;
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A job to submit. It has the defaults of {@code ordinal batch submit}, and is immutable. {@link
  * SimulatedJobs#submit} checks its values.
  */
 public final class JobSpec {
-  private final Tasks tasks;
-  private final int priority;
-  private final int precedence;
-  private final String share;
-  private final int retries;
-  private final Times times;
+  private final Supplier<JobRequestBuilder> fields;
+  private final WorkOptions options;
 
-  private record Tasks(String definition, int count, boolean isGang, Topology topology) {}
-
-  private record Times(long deadlineSeconds, TaskLimits limits) {}
-
-  private JobSpec(
-      Tasks tasks, int priority, int precedence, String share, int retries, Times times) {
-    this.tasks = tasks;
-    this.priority = priority;
-    this.precedence = precedence;
-    this.share = share;
-    this.retries = retries;
-    this.times = times;
+  private JobSpec(Supplier<JobRequestBuilder> fields, WorkOptions options) {
+    this.fields = fields;
+    this.options = options;
   }
 
   /**
@@ -42,37 +32,56 @@ public final class JobSpec {
    * @param count the number of tasks, 1 to 10,000
    */
   public static JobSpec of(String definition, int count) {
-    return withDefaults(new Tasks(definition, count, false, Topology.ANY));
+    return new JobSpec(() -> JobRequest.builder("", definition).count(count), WorkOptions.NONE);
   }
 
   /** Returns a job whose tasks start together or not at all. */
   public static JobSpec gang(String definition, int count) {
-    return withDefaults(new Tasks(definition, count, true, Topology.ANY));
+    return of(definition, count).with(job -> job.gang(true));
   }
 
-  private static JobSpec withDefaults(Tasks tasks) {
-    return new JobSpec(
-        tasks, 0, Precedence.JOB, Entitlement.DEFAULT_SHARE, 0, new Times(0, TaskLimits.NONE));
+  /** Returns a job whose tasks fail alone. */
+  public static JobSpec array(String definition, int count) {
+    return of(definition, count).with(job -> job.options(JobOptions.NONE.withArray(true)));
+  }
+
+  /** Lets it start only when another job has succeeded. */
+  public JobSpec after(String job) {
+    return after(new Dependency(job, false));
+  }
+
+  private JobSpec after(Dependency more) {
+    return with(job -> {
+      JobOptions known = Objects.requireNonNullElse(job.options(), JobOptions.NONE);
+      return job.options(
+          known.withDependencies(
+              Stream.concat(known.dependencies().stream(), Stream.of(more)).toList()));
+    });
+  }
+
+  /** Lets each task of an array wait for the task with its number in another array. */
+  public JobSpec afterEach(String array) {
+    return after(new Dependency(array, true));
   }
 
   /** Sets its rank among jobs of equal precedence. The higher one wins. The default is 0. */
   public JobSpec withPriority(int value) {
-    return new JobSpec(tasks, value, precedence, share, retries, times);
+    return with(job -> job.priority(value));
   }
 
   /** Sets its rank among the tasks of all schedulers, from 0 to 1,000. The default is 100. */
   public JobSpec withPrecedence(int value) {
-    return new JobSpec(tasks, priority, value, share, retries, times);
+    return with(job -> job.precedence(value));
   }
 
   /** Sets the share that it counts towards. The default is {@code default}. */
   public JobSpec withShare(String name) {
-    return new JobSpec(tasks, priority, precedence, name, retries, times);
+    return with(job -> job.share(name));
   }
 
   /** Sets how often a failed task is started again. The default is 0. */
   public JobSpec withRetries(int count) {
-    return new JobSpec(tasks, priority, precedence, share, count, times);
+    return with(job -> job.retries(count));
   }
 
   /**
@@ -82,7 +91,7 @@ public final class JobSpec {
    */
   public JobSpec withDeadline(Duration time) {
     long seconds = SimulatedJobs.wholeSeconds("a deadline", time, 1);
-    return with(new Times(seconds, times.limits));
+    return with(job -> job.deadlineSeconds(seconds));
   }
 
   /**
@@ -91,7 +100,7 @@ public final class JobSpec {
    * @throws IllegalArgumentException unless the time is a whole number of seconds, at least 1
    */
   public JobSpec withTimeLimit(Duration time) {
-    return with(new TaskLimits(SimulatedJobs.wholeSeconds("a time limit", time, 1), null));
+    return with(WorkOption.TIME_LIMIT, SimulatedJobs.wholeSeconds("a time limit", time, 1));
   }
 
   /**
@@ -101,46 +110,43 @@ public final class JobSpec {
    * @throws IllegalArgumentException unless the time is a whole number of seconds, at least 60
    */
   public JobSpec withLostAfter(Duration time) {
-    return with(new TaskLimits(null, SimulatedJobs.wholeSeconds("the time", time, 1)));
+    return with(WorkOption.LOST_AFTER, SimulatedJobs.wholeSeconds("the time", time, 1));
   }
 
   /** Runs at most one of its tasks on an instance at a time. */
   public JobSpec withDistinctInstance() {
-    return with(tasks.topology.withDistinctInstance());
+    return with(WorkOption.DISTINCT_INSTANCE, true);
   }
 
   /** Keeps a gang on instances with one value of this attribute, such as a rack. */
   public JobSpec withSameAttribute(String name) {
-    return with(tasks.topology.withSameAttribute(name));
+    return with(WorkOption.SAME_ATTRIBUTE, name);
   }
 
-  private JobSpec with(Topology topology) {
-    Tasks placed = new Tasks(tasks.definition, tasks.count, tasks.isGang, topology);
-    return new JobSpec(placed, priority, precedence, share, retries, times);
+  /**
+   * Sets an option of all kinds of work by its name in a job file, such as {@code timeLimit}.
+   *
+   * @throws IllegalArgumentException if the name or the value is not valid
+   */
+  public JobSpec withOption(String name, String value) {
+    return with(
+        WorkOption.ofField(name)
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "there is no option '%s', only %s"
+                        .formatted(name, WorkOption.names(WorkOption::field)))),
+        value);
   }
 
-  private JobSpec with(TaskLimits more) {
-    return with(new Times(times.deadlineSeconds, more.or(times.limits)));
+  private JobSpec with(WorkOption option, Object value) {
+    return new JobSpec(fields, options.with(option, value));
   }
 
-  private JobSpec with(Times other) {
-    return new JobSpec(tasks, priority, precedence, share, retries, other);
+  private JobSpec with(UnaryOperator<JobRequestBuilder> change) {
+    return new JobSpec(() -> change.apply(fields.get()), options);
   }
 
   JobRequest request(String cluster) {
-    return new JobRequest(
-        cluster,
-        tasks.definition(),
-        List.of(),
-        tasks.count(),
-        tasks.isGang(),
-        priority,
-        share,
-        retries,
-        times.deadlineSeconds,
-        new TaskSettings(null, null, null, null, null, null, tasks.topology),
-        precedence,
-        times.limits,
-        null);
+    return fields.get().cluster(cluster).build().with(options);
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordinal.testkit;
 
-import dev.ordinal.engine.work.LimitTags;
+import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
@@ -49,7 +49,7 @@ public final class SimulatedShares {
 
   /** Sets for how long after its launch a task is safe from preemption. The default is zero. */
   public void setMinRunTime(Duration time) {
-    control.setMinRunSeconds(LimitTags.seconds(time));
+    control.setMinRunSeconds(Seconds.of(time));
   }
 
   /**

@@ -9,13 +9,17 @@ import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -39,6 +43,7 @@ import software.amazon.awssdk.services.batch.model.KeyValuesPair;
 import software.amazon.awssdk.services.batch.model.NodeRangeProperty;
 import software.amazon.awssdk.services.batch.model.ResourceRequirement;
 import software.amazon.awssdk.services.batch.model.SubmitJobRequest;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Uses a manager with only its endpoint and a key: by Amazon's SDK, and by {@code ordinal batch}.
@@ -70,6 +75,7 @@ class BatchApiIT {
         BatchClient.builder()
             .endpointOverride(URI.create("http://127.0.0.1:" + manager.port()))
             .region(Region.US_EAST_1)
+            .overrideConfiguration(own -> own.addExecutionInterceptor(new ModelCheck()))
             .credentialsProvider(
                 StaticCredentialsProvider.create(AwsBasicCredentials.create("key", "secret")))
             .httpClient(UrlConnectionHttpClient.create())
@@ -180,8 +186,8 @@ class BatchApiIT {
   void eachNodeRunsTheCommandOfItsRange() {
     List<NodeRangeProperty> ranges =
         List.of(
-            NodeRangeProperty.builder().targetNodes("0:").container(container("work")).build(),
-            NodeRangeProperty.builder().targetNodes("0").container(container("lead")).build());
+            NodeRangeProperty.builder().targetNodes("0").container(container("lead")).build(),
+            NodeRangeProperty.builder().targetNodes("0:").container(container("work")).build());
     batch.registerJobDefinition(asked ->
         asked
             .jobDefinitionName("train")
@@ -209,6 +215,8 @@ class BatchApiIT {
     assertThat(Stream.of(running, held, waiting).map(id -> job(id).status()))
         .containsExactly(JobStatus.RUNNING, JobStatus.PENDING, JobStatus.FAILED);
     batch.terminateJob(asked -> asked.jobId(running).reason("enough"));
+    assertThat(job(waiting).isCancelled()).isTrue();
+    assertThat(job(running).isTerminated()).isTrue();
     assertThat(job(running).statusReason()).isEqualTo("enough");
     assertThat(awaitStatus(held, JobStatus.FAILED).statusReason()).contains(running);
   }
@@ -268,7 +276,18 @@ class BatchApiIT {
   @Test
   void theCommandsNeedNoStoreAndNoDefinition() throws IOException {
     assertThat(
-            command("submit", "typed", "--image=any", "--env=A=é ,b", "--", "sh", "-c", "@x", "--"))
+            command(
+                "submit",
+                "typed",
+                "--image=any",
+                "--enable-execute-command",
+                "--time-limit=2m",
+                "--env=A=é ,b",
+                "--",
+                "sh",
+                "-c",
+                "@x",
+                "--"))
         .startsWith("0 submitted typed");
     String file =
         Files.writeString(
@@ -277,9 +296,88 @@ class BatchApiIT {
             .toString();
     assertThat(command("submit-file", file)).startsWith("0 submitted 1 job");
     assertThat(command("wait", "filed", "--timeout=2m")).startsWith("0 ");
-    assertThat(task(job("typed"))).contains("['sh','-c','@x','--']", "'é ,b'");
+    assertThat(task(job("typed")))
+        .contains("['sh','-c','@x','--']", "'é ,b'", "'enableExecuteCommand':true", "'120s'");
     assertThat(command("submit-file", file)).contains("submitted 0 jobs", "--rerun");
     assertThat(command("submit-file", file, "--rerun")).startsWith("0 submitted 1 job");
+    for (String verb : List.of("cancel", "wait", "explain", "retry")) {
+      assertThat(command(verb, "typed", "--cluster=empty")).contains("not in cluster empty");
+    }
     assertThat(command("cancel", "none")).startsWith("1 ").contains("no job none");
+  }
+
+  @Test
+  void answersHaveWhatAmazonAlwaysSends() {
+    JobDetail done =
+        awaitStatus(submit(asked -> asked.schedulingPriorityOverride(7)), JobStatus.SUCCEEDED);
+    assertThat(
+            List.of(
+                done.hasPlatformCapabilities(),
+                done.hasDependsOn(),
+                done.container().hasVolumes(),
+                done.container().hasSecrets(),
+                done.container().hasNetworkInterfaces()))
+        .containsOnly(true);
+    assertThat(done.schedulingPriority()).isEqualTo(7);
+    assertThat(task(done)).contains("AWS_EXECUTION_ENV");
+    assertThat(batch.describeComputeEnvironments().computeEnvironments())
+        .map(each -> each.computeResources().typeAsString())
+        .containsOnly("EC2");
+  }
+
+  @Test
+  void jobsThatCannotFitSaySoAndAFilterGivesTheNewestFirst() {
+    List<String> ids =
+        Stream.generate(() ->
+                submit(asked ->
+                    asked
+                        .jobName("huge")
+                        .containerOverrides(
+                            own -> own.resourceRequirements(amount("VCPU", "500")))))
+            .limit(5)
+            .toList();
+    assertThat(job(ids.getFirst()).statusReason()).startsWith("MISCONFIGURATION:");
+    KeyValuesPair name = KeyValuesPair.builder().name("JOB_NAME").values("huge").build();
+    assertThat(
+            batch
+                .listJobsPaginator(asked -> asked.jobQueue("default").filters(name).maxResults(2))
+                .jobSummaryList()
+                .stream()
+                .map(JobSummary::createdAt))
+        .hasSize(5)
+        .isSortedAccordingTo(Comparator.reverseOrder());
+  }
+
+  @Test
+  void eachStatusOfAJobAndItsChildrenIsAnEvent() throws IOException {
+    String id =
+        submit(asked ->
+            asked
+                .arrayProperties(array -> array.size(2))
+                .dependsOn(JobDependency.builder().type("SEQUENTIAL").build()));
+    URI events = URI.create("http://127.0.0.1:" + open.port() + "/events?after=0");
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(events.toURL().openStream(), StandardCharsets.UTF_8))) {
+      assertThat(
+              lines
+                  .lines()
+                  .map(line -> JsonMapper.shared().readTree(line).path("detail"))
+                  .map(
+                      job -> job.path("jobId").asString("") + " " + job.path("status").asString(""))
+                  .filter(text -> text.startsWith(id))
+                  .map(text -> text.substring(id.length()))
+                  .takeWhile(text -> !text.equals(" SUCCEEDED")))
+          .containsExactly(
+              " PENDING",
+              ":0 RUNNABLE",
+              ":0 STARTING",
+              ":0 RUNNING",
+              ":0 SUCCEEDED",
+              ":1 RUNNABLE",
+              ":1 STARTING",
+              ":1 RUNNING",
+              ":1 SUCCEEDED");
+    }
   }
 }

@@ -19,6 +19,8 @@ import dev.ordinal.client.Value;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.history.ArchiveLimit;
+import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
@@ -26,6 +28,8 @@ import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -132,7 +136,7 @@ class BatchCommandsIT {
   }
 
   @Test
-  void cancellingStopsEverySliceWithoutAScheduler() {
+  void cancellingStopsEverySliceBeforeItReturns() {
     jobs.submit("large", tiny(JobRequest.COUNT_MAX));
     try (SimulatedFleet _ = agents(ContainerLifetime.ENDLESS)) {
       try (BatchScheduler _ = BatchScheduler.start(manager.storeAddresses(), manager.realm())) {
@@ -212,5 +216,32 @@ class BatchCommandsIT {
 
   private void awaitStarted(String job, int count) {
     await().until(() -> jobs.job(job).count(JobTask.State.STARTED) == count);
+  }
+
+  @Test
+  void aShortListOfALongQueueStillSaysWhyAJobWaits() {
+    SequencedMap<String, JobRequest> file = new LinkedHashMap<>();
+    for (int i = 0; i <= 2_000; i++) {
+      file.put("job-" + i, tiny(1).withSettings(TaskSettings.NONE.withCpu(9_999)));
+    }
+    jobs.submitAll(jobs.prepare(file), Jobs.Progress.NONE);
+    StringWriter said = new StringWriter();
+    try (SimulatedFleet _ = agents(ContainerLifetime.ENDLESS)) {
+      BatchMain.commandLine()
+          .setOut(new PrintWriter(said))
+          .execute(
+              "list", "--prefix=job-2000", "--addresses=" + manager.storeAddresses().getFirst());
+    }
+    assertThat(said.toString()).contains("job-2000", "It does not fit this cluster");
+  }
+
+  @Test
+  void waitFailsIfTheArchiveMayHaveLostAFailure() {
+    jobs.submit("lost", tiny(1));
+    jobs.archive(List.of(jobs.cancel("lost")));
+    var _ = store.change(new ArchiveLimit(1)::writeTo);
+    new Archiver(store).run();
+    assertThat(JobArchive.count(store.current(), "default", null)).isEmpty();
+    assertThat(command("wait")).isOne();
   }
 }

@@ -6,8 +6,11 @@ import com.google.common.collect.Iterables;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.Transition;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.inspect.JobRuns;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EventFormat;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
@@ -15,6 +18,7 @@ import dev.ordinal.manager.model.ServiceChange;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -24,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record EventLines(EventFormat format, Realm realm) {
   private static final JsonMapper MAPPER = Times.TEXT.mapper();
   private static final String TASK = "ECS Task State Change";
+  private static final String JOB = "Batch Job State Change";
   private static final String INSTANCE = "ECS Container Instance State Change";
 
   /**
@@ -111,12 +116,41 @@ public record EventLines(EventFormat format, Realm realm) {
     return lines;
   }
 
+  /** The same with the events of jobs, for the clusters that a caller {@code reads}. */
+  public List<String> of(Transition transition, Predicate<String> reads, Moment now) {
+    List<String> lines = new ArrayList<>(of(readable(transition.changed(), reads), now));
+    JobRuns.PROVIDER.stream()
+        .flatMap(jobs -> jobs.events(transition, realm).stream())
+        .filter(job -> reads.test(Cluster.nameIn(job.path("clusterArn").asString())))
+        .forEach(job ->
+            lines.add(
+                line(
+                    event(
+                        JOB,
+                        job.path("jobArn").asString(),
+                        transition.changed().order(),
+                        now,
+                        job))));
+    return lines;
+  }
+
+  private static Changed readable(Changed all, Predicate<String> reads) {
+    return new Changed(
+        all.order(),
+        all.tasks().stream().filter(task -> reads.test(task.clusterName())).toList(),
+        all.instances().stream().filter(state -> reads.test(state.cluster())).toList(),
+        all.services().stream()
+            .filter(change -> reads.test(change.after().service().clusterName()))
+            .toList(),
+        all.unplaced().stream().filter(task -> reads.test(task.clusterName())).toList());
+  }
+
   private Event event(String type, String arn, long order, Moment now, Object detail) {
     return new Event(
         "0",
         TaskTemplate.id(arn, Math.toIntExact(order & Integer.MAX_VALUE)),
         type,
-        "aws.ecs",
+        type.equals(JOB) ? "aws.batch" : "aws.ecs",
         realm.account(),
         now,
         realm.region(),

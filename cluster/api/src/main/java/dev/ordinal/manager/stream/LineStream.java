@@ -2,9 +2,9 @@ package dev.ordinal.manager.stream;
 
 import dev.ordinal.client.Subscription;
 import dev.ordinal.http.HttpListener;
-import dev.ordinal.manager.catalog.ChangeFollower;
-import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Transition;
+import dev.ordinal.manager.catalog.TransitionFollower;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -56,7 +56,7 @@ public final class LineStream {
    * @param lines returns the lines for one change, without line breaks; may be none
    */
   public void open(
-      ChannelHandlerContext context, long after, Function<Changed, List<String>> lines) {
+      ChannelHandlerContext context, long after, Function<Transition, List<String>> lines) {
     if (!free.tryAcquire()) {
       String why = "Too many clients follow events here. Close one, or use another manager.";
       HttpListener.send(
@@ -78,11 +78,11 @@ public final class LineStream {
   }
 
   /** Sends to one client, as fast as it reads. */
-  private record Listener(ChannelHandlerContext context, Function<Changed, List<String>> lines)
-      implements ChangeFollower {
+  private record Listener(ChannelHandlerContext context, Function<Transition, List<String>> lines)
+      implements TransitionFollower {
     @Override
-    public void changed(Changed changed) {
-      List<String> told = lines.apply(changed);
+    public void committed(Transition transition) {
+      List<String> told = lines.apply(transition);
       if (told.isEmpty()) {
         return;
       }

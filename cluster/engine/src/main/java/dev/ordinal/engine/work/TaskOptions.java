@@ -9,6 +9,7 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.TaskRequest;
 import dev.ordinal.manager.model.TaskSetup;
+import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.manager.placement.NoEffect;
 import java.util.List;
 import java.util.Objects;
@@ -74,6 +75,11 @@ public record TaskOptions(
       Optional<String> noEffect,
       @Nullable Entitlement entitlement,
       TaskLimits limits) {
+    WorkOptions asked =
+        WorkOptions.of(
+            tags.stream()
+                .filter(tag -> tag.key().equals(WorkOption.ENABLE_EXECUTE_COMMAND.tag()))
+                .toList());
     boolean onFargate =
         capacityProviderName != null && CapacityProvider.BUILT_IN.contains(capacityProviderName);
     return new TaskSetup(
@@ -81,7 +87,7 @@ public record TaskOptions(
         platformVersion,
         capacityProviderName,
         named(host, "ecs.availability-zone").findFirst().map(Attribute::value).orElse(null),
-        enableExecuteCommand,
+        enableExecuteCommand || asked.has(WorkOption.ENABLE_EXECUTE_COMMAND),
         attachmentId == null
             ? List.of()
             : List.of(Attachment.pending(attachmentId, subnets, securityGroups)),

@@ -260,7 +260,9 @@ public record TaskTemplate(
 
   /** Services and daemons have none. They must go on serving while their agent is cut off. */
   private static TaskLimits limits(TaskOptions options, Entitlement who, TaskLimits defaults) {
-    return who.runsToEnd() ? LimitTags.of(options.tags()).or(defaults) : TaskLimits.NONE;
+    return who.runsToEnd()
+        ? WorkOptions.ofTask(options.tags()).limits().or(defaults)
+        : TaskLimits.NONE;
   }
 
   private static Container pending(ContainerDefinition container, String arn, String taskArn) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.JournalRecord;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Turns the records of the journal into changes of clusters. It leaves out unreadable rows of tasks
@@ -26,7 +28,7 @@ import java.util.function.Function;
 final class ChangeReader implements Subscription.Handler {
   private final Function<OrderId, ReadView> snapshots;
   private final Documents documents;
-  private final ChangeFollower follower;
+  private final TransitionFollower follower;
   private boolean ended;
 
   /**
@@ -35,7 +37,7 @@ final class ChangeReader implements Subscription.Handler {
    * @param snapshots returns all rows as of an order ID
    */
   ChangeReader(
-      Function<OrderId, ReadView> snapshots, Documents documents, ChangeFollower follower) {
+      Function<OrderId, ReadView> snapshots, Documents documents, TransitionFollower follower) {
     this.snapshots = snapshots;
     this.documents = documents;
     this.follower = follower;
@@ -47,15 +49,24 @@ final class ChangeReader implements Subscription.Handler {
       return;
     }
     try {
-      Changed changed = read(record);
-      if (changed.isEmpty()) {
-        follower.passed(changed.order());
-      } else {
-        follower.changed(changed);
-      }
+      long order = record.order().value();
+      follower.committed(
+          new Transition(
+              read(record),
+              record.changes().stream()
+                  .filter(change -> !change.isDeletion())
+                  .map(Change::key)
+                  .toList(),
+              at(order - 1),
+              at(order)));
     } catch (RuntimeException failure) {
       end(failure);
     }
+  }
+
+  private Supplier<Catalog> at(long order) {
+    return Suppliers.memoize(
+        () -> new Catalog(new CachedView(snapshots.apply(OrderId.of(order))), documents));
   }
 
   private Changed read(JournalRecord record) {

@@ -297,6 +297,12 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    * changed a task or instance.
    */
   public Subscription follow(long order, ChangeFollower follower) {
+    return follow(order, (TransitionFollower) follower);
+  }
+
+  /** The same for every transaction. */
+  @Internal
+  public Subscription follow(long order, TransitionFollower follower) {
     return client.subscribe(
         OrderId.of(order),
         List.of(Keys.ROOT),

@@ -35,7 +35,19 @@ public final class AwsServices {
     forReaders("ec2:DescribeSubnets", AwsProtocol.EC2, (call, _) -> DefaultNetwork.subnets(call));
     forReaders("sqs:GetQueueUrl", AwsProtocol.JSON, sqs::url);
     forReaders("sqs:ReceiveMessage", AwsProtocol.JSON, sqs::receive);
-    forReaders("sqs:DeleteMessage", AwsProtocol.JSON, sqs::delete);
+    forReaders("sqs:CreateQueue", AwsProtocol.JSON, sqs::url);
+    forReaders("sqs:GetQueueAttributes", AwsProtocol.JSON, sqs::attributes);
+    forReaders("sqs:DeleteQueue", AwsProtocol.JSON, sqs::deleteQueue);
+    Map.of(
+            "sqs:DeleteMessage",
+            SqsCalls.Action.DELETE,
+            "sqs:ChangeMessageVisibility",
+            SqsCalls.Action.HIDE)
+        .forEach((name, action) -> {
+          forReaders(name, AwsProtocol.JSON, (call, rights) -> sqs.single(action, call, rights));
+          forReaders(
+              name + "Batch", AwsProtocol.JSON, (call, rights) -> sqs.batch(action, call, rights));
+        });
     forReaders("secretsmanager:ListSecrets", AwsProtocol.JSON, (call, _) -> taggedSecrets(call));
     operations.put(
         "sts:GetCallerIdentity", new Operation(AwsProtocol.QUERY, (_, rights) -> identity(rights)));

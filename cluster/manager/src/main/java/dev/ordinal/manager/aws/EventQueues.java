@@ -1,6 +1,7 @@
 package dev.ordinal.manager.aws;
 
 import com.google.common.hash.Hashing;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
@@ -9,9 +10,11 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Moment;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Offers the events as queues. Each access key has its own. All managers serve them, because a
@@ -25,6 +28,9 @@ record EventQueues(ApiContext site) {
 
   /** An empty queue also stores its position, or the store might delete the records after it. */
   private static final Duration WRITTEN_WITHIN = Duration.ofMinutes(1);
+
+  /** How long a receiver looks for a new message while an old one is due. */
+  private static final Duration GLANCE = Duration.ofMillis(500);
 
   /** What a receiver asks for. */
   record Poll(int messagesMax, Duration patience, Duration hidden) {}
@@ -46,7 +52,8 @@ record EventQueues(ApiContext site) {
                   draft.put(
                       ROWS,
                       row,
-                      new QueueState(EventPosition.after(seen.order()), List.of(), site.now()));
+                      new QueueState(
+                          EventPosition.after(seen.order()), List.of(), site.now(), false));
                 });
   }
 
@@ -54,9 +61,8 @@ record EventQueues(ApiContext site) {
     if (ROWS.names(seen, prefix(rights)).count() >= QUEUES_MAX) {
       throw new AwsException(
           "OverLimit",
-          "An access key has at most %d queues. Use one of them, or delete a key %s* in the store.",
-          QUEUES_MAX,
-          ROWS.key(prefix(rights)).text());
+          "An access key has at most %d queues. Use one of them, or call DeleteQueue.",
+          QUEUES_MAX);
     }
   }
 
@@ -83,7 +89,11 @@ record EventQueues(ApiContext site) {
       QueueState queue = find(site.store().current(), name, rights);
       Optional<EventPosition> due = queue.due(site.now());
       messages = new ArrayList<>();
-      if (due.isPresent()) {
+      if (due.isPresent() && poll.messagesMax() == 1 && queue.hasRepeated() && queue.room() > 0) {
+        // Old and new messages take turns.
+        messages.addAll(advance(name, rights, poll, queue, System.nanoTime() + GLANCE.toNanos()));
+      }
+      if (due.isPresent() && messages.isEmpty()) {
         messages.addAll(repeat(name, rights, poll, due.get(), deadline));
       }
       // New messages fill the page, or one that its receiver never deletes would block them.
@@ -119,7 +129,14 @@ record EventQueues(ApiContext site) {
       if (!queue.next().equals(before.next())) {
         return List.of();
       }
-      draft.put(ROWS, prefix(rights) + name, received(queue, page.next(), page.messages(), poll));
+      draft.put(
+          ROWS,
+          prefix(rights) + name,
+          queue.advanced(
+              page.next(),
+              page.messages().stream().map(EventReader.Message::position).toList(),
+              site.now(),
+              after(poll.hidden())));
       return page.messages();
     });
   }
@@ -137,26 +154,58 @@ record EventQueues(ApiContext site) {
         return List.of();
       }
       draft.put(
-          ROWS, prefix(rights) + name, received(queue.without(due), queue.next(), found, poll));
+          ROWS,
+          prefix(rights) + name,
+          found.isEmpty()
+              ? queue.without(due)
+              : queue.repeated(due, site.now(), after(poll.hidden())));
       return found;
     });
   }
 
-  private QueueState received(
-      QueueState queue, EventPosition next, List<EventReader.Message> messages, Poll poll) {
-    Moment now = site.now();
-    return queue
-        .at(next, now)
-        .hiding(
-            messages.stream().map(EventReader.Message::position).toList(),
-            new Moment(now.millis() + poll.hidden().toMillis()));
+  private Moment after(Duration time) {
+    return new Moment(site.now().millis() + time.toMillis());
+  }
+
+  QueueState state(String name, Rights rights) {
+    return find(site.store().current(), name, rights);
   }
 
   void delete(String name, Rights rights, EventPosition message) {
+    change(name, rights, queue -> queue.without(message));
+  }
+
+  /** Hides a message that is in flight for this time from now. */
+  void hide(String name, Rights rights, EventPosition message, Duration time) {
+    change(
+        name,
+        rights,
+        queue -> {
+          if (queue.find(message).isEmpty()) {
+            throw new AwsException(
+                "MessageNotInflight",
+                "The message %s was deleted, or never received.",
+                message.handle());
+          }
+          return queue.hiding(message, after(time));
+        });
+  }
+
+  private void change(String name, Rights rights, UnaryOperator<QueueState> change) {
     Catalog _ = site.store().current(); // Another manager may just have created the queue.
     site.store()
         .update(draft ->
-            draft.put(ROWS, prefix(rights) + name, find(draft, name, rights).without(message)));
+            draft.put(ROWS, prefix(rights) + name, change.apply(find(draft, name, rights))));
+  }
+
+  void deleteQueue(String name, Rights rights) {
+    QueueState _ = state(name, rights);
+    site.store().update(draft -> draft.delete(ROWS, prefix(rights) + name));
+  }
+
+  /** Returns when the change of a message was committed. */
+  Optional<Instant> sentAt(EventPosition message) {
+    return site.store().client().timeline().at(OrderId.of(message.order())).time();
   }
 
   private static QueueState find(Catalog seen, String name, Rights rights) {

@@ -17,7 +17,12 @@ final class JsonFields {
 
   /** Refuses all parameters but the {@code known}. */
   JsonFields(AwsCall call, List<String> known) {
-    this.fields = JSON.read(call.body(), JsonNode.class);
+    this(call, JSON.read(call.body(), JsonNode.class), known);
+  }
+
+  /** The same for an object inside the call. */
+  JsonFields(AwsCall call, JsonNode fields, List<String> known) {
+    this.fields = fields;
     for (String name : fields.propertyNames()) {
       if (!known.contains(name)) {
         throw AwsException.invalid(
@@ -31,6 +36,13 @@ final class JsonFields {
       throw AwsException.invalid("The parameter %s is required, as a string.", name);
     }
     return fields.path(name).asString();
+  }
+
+  int number(String name, int min, int max) {
+    if (!fields.has(name)) {
+      throw AwsException.invalid("The parameter %s is required.", name);
+    }
+    return number(name, min, min, max);
   }
 
   int number(String name, int usual, int min, int max) {

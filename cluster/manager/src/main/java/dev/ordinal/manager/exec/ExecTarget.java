@@ -30,7 +30,8 @@ record ExecTarget(Task task, String container) {
             .orElseThrow(() ->
                 EcsException.client(
                     "Task %s was started without enableExecuteCommand. Give"
-                        + " --enable-execute-command to run-task, or to update-service together"
+                        + " --enable-execute-command to run-task or batch submit,"
+                        + " or to update-service together"
                         + " with --force-new-deployment.",
                     live.getFirst().id()));
     return new ExecTarget(task, choose(task, container));

@@ -4,14 +4,12 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.EventLines;
-import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.EventFormat;
 import dev.ordinal.manager.stream.LineStream;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Streams the events of clusters as lines of JSON, without gaps, from any order ID that the store
@@ -39,13 +37,14 @@ record EventHandler(ApiContext site, LineStream stream, Authorizer authorizer) {
     stream.open(
         context,
         after,
-        changed -> {
+        transition -> {
           Rights rights = authorizer.current(caller);
           if (!rights.equals(caller.rights())) {
             var _ = context.close(); // The client reconnects, and so learns of a refusal.
             return List.of();
           }
-          return lines.of(readable(changed, rights), site.now());
+          return lines.of(
+              transition, cluster -> rights.has(ClusterRight.READ_CLUSTER, cluster), site.now());
         });
   }
 
@@ -57,17 +56,5 @@ record EventHandler(ApiContext site, LineStream stream, Authorizer authorizer) {
       throw EcsException.invalid("after is an order ID, not '%s'.", after.get());
     }
     return Long.parseLong(after.get());
-  }
-
-  private static Changed readable(Changed all, Rights rights) {
-    Predicate<String> reads = cluster -> rights.has(ClusterRight.READ_CLUSTER, cluster);
-    return new Changed(
-        all.order(),
-        all.tasks().stream().filter(task -> reads.test(task.clusterName())).toList(),
-        all.instances().stream().filter(state -> reads.test(state.cluster())).toList(),
-        all.services().stream()
-            .filter(change -> reads.test(change.after().service().clusterName()))
-            .toList(),
-        all.unplaced().stream().filter(task -> reads.test(task.clusterName())).toList());
   }
 }

@@ -2,9 +2,9 @@ package dev.ordinal.manager.webhooks;
 
 import dev.ordinal.client.Subscription;
 import dev.ordinal.manager.api.EventLines;
-import dev.ordinal.manager.catalog.ChangeFollower;
-import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Transition;
+import dev.ordinal.manager.catalog.TransitionFollower;
 import dev.ordinal.manager.model.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Returns the events after an order ID in batches. It buffers a few; the rest stays in the store.
  */
-public final class EventTail implements ChangeFollower, AutoCloseable {
+public final class EventTail implements TransitionFollower, AutoCloseable {
   /** Transactions; each may have many events. */
   private static final int WAITING_MAX = 100;
 
@@ -40,8 +40,11 @@ public final class EventTail implements ChangeFollower, AutoCloseable {
   record Ended(RuntimeException why) implements Step {}
 
   @Override
-  public void changed(Changed changed) {
-    add(new Batch(changed.order(), lines.of(changed, new Moment(System.currentTimeMillis()))));
+  public void committed(Transition transition) {
+    add(
+        new Batch(
+            transition.changed().order(),
+            lines.of(transition, _ -> true, new Moment(System.currentTimeMillis()))));
   }
 
   @Override

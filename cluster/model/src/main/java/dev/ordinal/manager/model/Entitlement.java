@@ -100,7 +100,7 @@ public record Entitlement(int precedence, int priority, String share, String sch
               + " Set them on a service, or in RunTask or StartTask.",
           PRECEDENCE_TAG, SHARE_TAG, kind.word().replace('-', ' '));
     }
-    TaskLimits.checkTagChange(kind, before, after);
+    WorkOption.checkTagChange(kind, before, after);
   }
 
   /**

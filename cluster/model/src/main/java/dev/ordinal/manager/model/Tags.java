@@ -29,11 +29,12 @@ public final class Tags {
           "(?i)ordinal:(pre[cs]e+d[ae]n[cs]e|shares?|time[-_]?(limit|out)|lost[-_]?after)");
 
   private static final List<String> OWN_KEYS =
-      List.of(
-          Entitlement.PRECEDENCE_TAG,
-          Entitlement.SHARE_TAG,
-          TaskLimits.RUN_TAG,
-          TaskLimits.LOST_AFTER_TAG);
+      Stream.concat(
+              Stream.of(Entitlement.PRECEDENCE_TAG, Entitlement.SHARE_TAG),
+              Stream.of(WorkOption.values())
+                  .filter(option -> option.scope() == WorkOption.Scope.TASK)
+                  .map(WorkOption::tag))
+          .toList();
 
   private Tags() {}
 

@@ -2,8 +2,6 @@ package dev.ordinal.manager.model;
 
 import dev.ordinal.common.Internal;
 import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +16,8 @@ import org.jspecify.annotations.Nullable;
 public record TaskLimits(@Nullable Long runSeconds, @Nullable Long lostAfterSeconds) {
   public static final TaskLimits NONE = new TaskLimits(null, null);
 
-  public static final String RUN_TAG = "ordinal:time-limit";
-  public static final String LOST_AFTER_TAG = "ordinal:lost-after";
-  static final List<String> TAGS = List.of(RUN_TAG, LOST_AFTER_TAG);
+  public static final String RUN_TAG = WorkOption.TIME_LIMIT.tag();
+  public static final String LOST_AFTER_TAG = WorkOption.LOST_AFTER.tag();
 
   /** An agent that is cut off gives its containers so much time to stop. */
   public static final Duration KILL_DELAY = Duration.ofSeconds(10);
@@ -43,25 +40,6 @@ public record TaskLimits(@Nullable Long runSeconds, @Nullable Long lostAfterSeco
     if (seconds != null && (seconds < least || seconds > SECONDS_MAX)) {
       throw new IllegalArgumentException(
           "%s must be between %d s and ten years, not %d s".formatted(what, least, seconds));
-    }
-  }
-
-  /** Returns the tags that set these limits. */
-  public List<Tag> tags() {
-    return Stream.concat(
-            Stream.ofNullable(lostAfterSeconds).map(each -> new Tag(LOST_AFTER_TAG, each + "s")),
-            Stream.ofNullable(runSeconds).map(each -> new Tag(RUN_TAG, each + "s")))
-        .toList();
-  }
-
-  /** Refuses a change of the tags that set limits. They have an effect only at a launch. */
-  static void checkTagChange(Realm.Kind kind, List<Tag> before, List<Tag> after) {
-    List<Tag> old = before.stream().filter(tag -> TAGS.contains(tag.key())).toList();
-    List<Tag> next = after.stream().filter(tag -> TAGS.contains(tag.key())).toList();
-    if (kind == Realm.Kind.TASK ? !old.equals(next) : !old.containsAll(next)) {
-      throw EcsException.invalid(
-          "The tags %s and %s cannot be changed on a %s. Set them in RunTask or StartTask.",
-          RUN_TAG, LOST_AFTER_TAG, kind.word().replace('-', ' '));
     }
   }
 

@@ -86,6 +86,7 @@ public record TaskSetup(
 
   TaskSetup after(Task.Progress progress) {
     return with(
+        availabilityZone,
         attachments.stream().map(each -> each.after(progress)).toList(),
         request,
         entitlement,
@@ -94,7 +95,13 @@ public record TaskSetup(
 
   /** Without what only the manager needs. */
   TaskSetup described(Task task) {
+    // Amazon always sends a zone, and clients rely on that.
+    String zone =
+        availabilityZone != null
+            ? availabilityZone
+            : Realm.of(task.taskArn()).map(realm -> realm.region() + "a").orElse(null);
     return with(
+        zone,
         attachments.stream().map(each -> each.described(task)).toList(),
         new TaskRequest(null, request.referenceId(), request.networkConfiguration()),
         null,
@@ -102,6 +109,7 @@ public record TaskSetup(
   }
 
   private TaskSetup with(
+      @Nullable String zone,
       List<Attachment> newAttachments,
       TaskRequest newRequest,
       @Nullable Entitlement newEntitlement,
@@ -110,7 +118,7 @@ public record TaskSetup(
         launchType,
         platformVersion,
         capacityProviderName,
-        availabilityZone,
+        zone,
         enableExecuteCommand,
         newAttachments,
         attributes,

@@ -72,7 +72,7 @@ public final class BatchApi {
     }
   }
 
-  private static JsonNode dropNulls(JsonNode tree) {
+  static JsonNode dropNulls(JsonNode tree) {
     if (tree instanceof ContainerNode<?> container) {
       container.removeNulls();
       container.forEach(BatchApi::dropNulls);

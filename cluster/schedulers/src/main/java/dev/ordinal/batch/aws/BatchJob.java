@@ -1,8 +1,12 @@
 package dev.ordinal.batch.aws;
 
+import com.google.common.collect.EnumMultiset;
+import com.google.common.collect.Multiset;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.BatchDetails;
+import dev.ordinal.batch.model.Cancellation;
 import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Exit;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
@@ -74,6 +78,8 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
       return Status.FAILED;
     } else if (isArrayParent()) {
       return Status.PENDING;
+    } else if (number == null && state.job().ending()) {
+      return Status.RUNNING;
     }
     return switch (part.state()) {
       case HELD -> Status.PENDING;
@@ -88,24 +94,35 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
 
   /** Returns its last tasks that the store still has, the oldest first. */
   List<Task> attempts(int most) {
-    int starts = isArrayParent() ? 0 : state.part(index()).starts();
-    return seen.tasks(
-            request().cluster(),
-            IntStream.range(Math.max(0, starts - most), starts)
-                .mapToObj(start -> JobRows.taskId(state.job(), index(), start)))
-        .toList();
+    return seen.tasks(request().cluster(), taskIds(most)).toList();
   }
 
-  /** Returns the fields of a list. */
+  Stream<String> taskIds(int most) {
+    int starts = isArrayParent() ? 0 : state.part(index()).starts();
+    return IntStream.range(Math.max(0, starts - most), starts)
+        .mapToObj(start -> JobRows.taskId(state.job(), index(), start));
+  }
+
+  /** Returns the request for its end, if there was one that concerns it. */
+  Optional<Cancellation> cancellation() {
+    JobTask part = state.part(index());
+    Exit exit = part.exit();
+    boolean hasOwnEnd =
+        number != null && part.starts() > 0 && exit != null && !exit.wasStoppedByScheduler();
+    return Optional.ofNullable(number == null ? null : part.cancellation())
+        .or(() ->
+            Optional.ofNullable(state.job().cancellation())
+                .filter(asked ->
+                    !hasOwnEnd && (number == null || asked.terminates() || !part.isPresent())));
+  }
+
+  /** Returns the fields that lists, descriptions and events share. */
   ObjectNode summary(Realm realm) {
     Job job = state.job();
     String id = number == null ? job.name() : JobVariables.childId(job, number);
     Status status = status();
     boolean waits = status == Status.PENDING || status == Status.RUNNABLE;
-    ObjectNode fields =
-        waits
-            ? BatchCall.object()
-            : attempts(1).stream().map(this::attempt).findAny().orElseGet(BatchCall::object);
+    ObjectNode fields = waits ? BatchCall.object() : lastAttempt().orElseGet(BatchCall::object);
     fields
         .put("jobId", id)
         .put("jobArn", BatchArn.JOB.of(realm, id))
@@ -115,14 +132,18 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
         .put("createdAt", job.submittedAt().millis())
         .put("status", status.name());
     End end = job.outcome().orElse(null);
-    if (end != null && (number == null || !fields.hasNonNull("stoppedAt"))) {
+    if (end != null && (number == null || !fields.hasNonNull("statusReason"))) {
       fields.put("stoppedAt", end.at().millis());
       if (status == Status.FAILED && end.result() != End.Result.SUCCEEDED) {
         fields.put("statusReason", end.reason().isEmpty() ? end.result().name() : end.reason());
       }
     } else if (status == Status.FAILED && !fields.hasNonNull("statusReason")) {
-      fields.put("statusReason", "It was cancelled, or the task that it depends on has failed.");
+      fields.put("statusReason", "The task that it depends on has failed.");
     }
+    cancellation()
+        .map(Cancellation::reason)
+        .filter(reason -> !reason.isEmpty() && status != Status.SUCCEEDED)
+        .ifPresent(reason -> fields.put("statusReason", reason));
     if (request().gang()) {
       fields
           .putObject("nodeProperties")
@@ -135,13 +156,53 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
     return fields;
   }
 
+  /** The same with the number of an array's children in each status. */
+  ObjectNode summaryWithChildren(Realm realm) {
+    ObjectNode fields = summary(realm);
+    if (isArrayParent()) {
+      Multiset<Status> counts =
+          EnumMultiset.create(children().map(BatchJob::status).toList(), Status.class);
+      ObjectNode summary = fields.withObjectProperty("arrayProperties").putObject("statusSummary");
+      Stream.of(Status.values())
+          .forEach(status -> summary.put(status.name(), counts.count(status)));
+    }
+    return fields;
+  }
+
+  private Optional<ObjectNode> lastAttempt() {
+    return attempts(1).stream().map(this::attempt).findAny().or(this::recordedAttempt);
+  }
+
+  /** Returns what the job itself has kept of the last attempt, whose task may be gone. */
+  Optional<ObjectNode> recordedAttempt() {
+    JobTask part = state.part(index());
+    Exit exit = part.exit();
+    if (exit == null || part.starts() == 0 || isArrayParent()) {
+      return Optional.empty();
+    }
+    ObjectNode fields =
+        BatchCall.object()
+            .put(
+                "stoppedAt",
+                millis(part.endedAt().or(() -> state.job().outcome().map(End::at)).orElse(null)))
+            .put(
+                "statusReason",
+                exit.reason() == null && exit.code() != null
+                    ? Task.CONTAINER_EXITED
+                    : exit.reason());
+    fields
+        .putObject("container")
+        .put("exitCode", exit.code())
+        .put("logStreamName", logStream(JobRows.taskId(state.job(), index(), part.starts() - 1)));
+    return Optional.of(fields);
+  }
+
   ObjectNode attempt(Task task) {
     Task.Progress progress = task.progress();
-    Optional<ContainerDefinition> main =
-        seen.definition(request().taskDefinition()).map(MainContainer::of);
+    Optional<String> main = mainContainer().map(ContainerDefinition::name);
     Container container =
         progress.containers().stream()
-            .filter(each -> main.isEmpty() || main.get().name().equals(each.name()))
+            .filter(each -> main.isEmpty() || main.get().equals(each.name()))
             .findFirst()
             .orElseThrow();
     ObjectNode fields =
@@ -155,14 +216,23 @@ record BatchJob(Catalog seen, JobState state, @Nullable Integer number) {
         .put("containerInstanceArn", task.containerInstanceArn())
         .put("exitCode", container.exitCode())
         .put("reason", container.reason())
-        .put(
-            "logStreamName",
-            main.map(ContainerDefinition::logConfiguration)
+        .put("logStreamName", logStream(task.id()))
+        .putArray("networkInterfaces");
+    return fields;
+  }
+
+  private Optional<ContainerDefinition> mainContainer() {
+    return seen.definition(request().taskDefinition()).map(MainContainer::of);
+  }
+
+  private @Nullable String logStream(String task) {
+    return mainContainer()
+        .flatMap(main ->
+            Optional.ofNullable(main.logConfiguration())
                 .map(logs -> logs.options())
                 .map(options -> options.get("awslogs-stream-prefix"))
-                .map(prefix -> String.join("/", prefix, container.name(), task.id()))
-                .orElse(null));
-    return fields;
+                .map(prefix -> String.join("/", prefix, main.name(), task)))
+        .orElse(null);
   }
 
   private static @Nullable Long millis(@Nullable Moment moment) {

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.model.WorkOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,8 +43,8 @@ final class BatchTags {
     Optional<String> own = keys.filter(key -> key.startsWith(JobOptions.OWN_TAGS)).findAny();
     if (own.isPresent()) {
       throw EcsException.client(
-          "The tag %s would have no effect here. Only SubmitJob reads one: %s.",
-          own.get(), Entitlement.PRECEDENCE_TAG);
+          "The tag %s would have no effect here. Only SubmitJob reads such tags: %s, %s.",
+          own.get(), Entitlement.PRECEDENCE_TAG, WorkOption.names(WorkOption::tag));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.GpuNeed;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -29,6 +30,17 @@ final class DefinitionTranslation {
           "secrets",
           "repositoryCredentials");
   private static final List<String> OF_TASK = List.of("volumes", "runtimePlatform");
+
+  /** The lists that Amazon sends for every container, even if they are empty. */
+  private static final List<String> LISTS =
+      List.of(
+          "command",
+          "environment",
+          "mountPoints",
+          "resourceRequirements",
+          "secrets",
+          "ulimits",
+          "volumes");
 
   private DefinitionTranslation() {}
 
@@ -66,7 +78,8 @@ final class DefinitionTranslation {
                 container -> task(name, container.without(List.of("command", "environment")), size))
             .distinct()
             .toList();
-    if (tasks.size() > 1) {
+    if (tasks.size() > 1
+        || containers(sent).map(DefinitionTranslation::allowsCommands).distinct().count() > 1) {
       throw EcsException.client("Node ranges may differ only in command and environment.");
     }
     return tasks.getFirst().put("networkMode", "host");
@@ -104,5 +117,24 @@ final class DefinitionTranslation {
   /** Returns the fields of a container that AWS Batch has too. */
   static ObjectNode described(ContainerDefinition container) {
     return BatchCall.MAPPER.<ObjectNode>valueToTree(container).retain(OF_CONTAINER);
+  }
+
+  /** Returns the container of a job definition, or that of each node range. */
+  static Stream<ObjectNode> containers(JsonNode sent) {
+    return Stream.concat(
+            Stream.of(sent.path("containerProperties")),
+            sent.at("/nodeProperties/nodeRangeProperties")
+                .valueStream()
+                .map(range -> range.path("container")))
+        .filter(JsonNode::isObject)
+        .map(ObjectNode.class::cast);
+  }
+
+  static boolean allowsCommands(JsonNode container) {
+    return container.path("enableExecuteCommand").asBoolean(false);
+  }
+
+  static void addMissingLists(ObjectNode container) {
+    LISTS.forEach(container::withArrayProperty);
   }
 }

@@ -113,11 +113,18 @@ final class JobDefinitionCalls {
         "jobDefinitions",
         page,
         each ->
-            sent(seen, each)
+            completed(sent(seen, each))
                 .setAll(named(call, each))
                 .put("status", status(each).name())
                 .put("containerOrchestrationType", "ECS")
                 .set("tags", BatchTags.json(seen.tags(ResourceName.of(each)))));
+  }
+
+  /** Adds what Amazon always sends. */
+  private static ObjectNode completed(ObjectNode sent) {
+    sent.withObjectProperty("parameters");
+    DefinitionTranslation.containers(sent).forEach(DefinitionTranslation::addMissingLists);
+    return sent;
   }
 
   private static String newestFirst(TaskDefinition definition) {

@@ -1,12 +1,13 @@
 package dev.ordinal.batch.aws;
 
-import com.google.common.collect.EnumMultiset;
-import com.google.common.collect.Multiset;
+import dev.ordinal.batch.JobDiagnosis;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiRequest;
+import dev.ordinal.manager.catalog.JobDefinition;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.Task;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,34 +33,38 @@ final class JobDescription {
     JobRequest request = job.request();
     JobOptions options = request.optionsOrNone();
     ObjectNode fields =
-        job.summary(call.realm())
+        job.summaryWithChildren(call.realm())
             .put("jobQueue", BatchArn.JOB_QUEUE.of(call.realm(), request.cluster()))
-            .put("schedulingPriority", request.priority())
+            .put("schedulingPriority", job.state().job().shownPriority())
             .set("tags", BatchTags.json(options.tags()));
+    fields.putObject("parameters");
+    fields.putArray("platformCapabilities").addAll(sent(job).path("platformCapabilities").values());
+    fields.putArray("attempts").addAll(attempts(job));
+    ArrayNode dependsOn = fields.putArray("dependsOn");
+    options
+        .dependencies()
+        .forEach(each ->
+            dependsOn
+                .addObject()
+                .put("jobId", each.job())
+                .put("type", each.sameIndex() ? "N_TO_N" : null));
     if (options.batch() != null) {
       fields.setAll((ObjectNode) options.batch().described().json());
     }
-    fields
-        .putArray("dependsOn")
-        .addAll(
-            options.dependencies().stream()
-                .map(each ->
-                    BatchCall.object()
-                        .put("jobId", each.job())
-                        .put("type", each.sameIndex() ? "N_TO_N" : null))
-                .toList());
-    fields
-        .putArray("attempts")
-        .addAll(
-            job.attempts(ATTEMPTS_MAX).stream()
-                .filter(task -> task.progress().isStopped())
-                .map(job::attempt)
-                .toList());
-    fields.withObjectProperty("container").setAll(container(job, job.index(), call.rights()));
-    if (job.isArrayParent()) {
-      fields.withObjectProperty("arrayProperties").set("statusSummary", statusSummary(job));
-    } else if (request.gang() && job.number() != null) {
-      fields.set("nodeDetails", fields.remove("nodeProperties"));
+    job.cancellation()
+        .ifPresent(asked -> fields.put(asked.terminates() ? "isTerminated" : "isCancelled", true));
+    if (job.state().job().isOpen() && job.state().part(job.index()).is(JobTask.State.WAITING)) {
+      JobDiagnosis.whyItNeverFits(job.seen(), job.state())
+          .ifPresent(why ->
+              fields.put("statusReason", "MISCONFIGURATION:JOB_RESOURCE_REQUIREMENT - " + why));
+    }
+    ObjectNode container = fields.withObjectProperty("container");
+    container
+        .setAll(container(job, job.index(), call.rights()))
+        .withArrayProperty("networkInterfaces");
+    DefinitionTranslation.addMissingLists(container);
+    if (request.gang() && job.number() != null) {
+      fields.set("nodeDetails", ((ObjectNode) fields.remove("nodeProperties")).without("numNodes"));
     } else if (request.gang()) {
       fields
           .withObjectProperty("nodeProperties")
@@ -69,13 +75,22 @@ final class JobDescription {
     return fields;
   }
 
-  private static ObjectNode statusSummary(BatchJob array) {
-    Multiset<BatchJob.Status> counts = EnumMultiset.create(BatchJob.Status.class);
-    array.children().map(BatchJob::status).forEach(counts::add);
-    ObjectNode summary = BatchCall.object();
-    Stream.of(BatchJob.Status.values())
-        .forEach(status -> summary.put(status.name(), counts.count(status)));
-    return summary;
+  private static List<ObjectNode> attempts(BatchJob job) {
+    List<ObjectNode> stored =
+        job.attempts(ATTEMPTS_MAX).stream()
+            .filter(task -> task.progress().isStopped())
+            .map(job::attempt)
+            .toList();
+    return stored.isEmpty() ? job.recordedAttempt().stream().toList() : stored;
+  }
+
+  /** Returns the job definition as it was registered; empty for a plain task definition. */
+  private static JsonNode sent(BatchJob job) {
+    return job.seen()
+        .definition(job.request().taskDefinition())
+        .flatMap(definition -> job.seen().on(JobDefinition.SHELF, JobDefinition.row(definition)))
+        .map(row -> row.sent().json())
+        .orElseGet(BatchCall::object);
   }
 
   private static List<ObjectNode> ranges(BatchJob job, Rights rights) {
@@ -94,13 +109,20 @@ final class JobDescription {
    */
   private static ObjectNode container(BatchJob job, int number, Rights rights) {
     TaskDefinition definition = job.seen().definition(job.request().taskDefinition()).orElse(null);
-    if (definition == null || !rights.has(ClusterRight.READ_FAMILY, definition.family())) {
+    if (definition == null
+        || job.state().job().trimmed()
+        || !rights.has(ClusterRight.READ_FAMILY, definition.family())) {
       return BatchCall.object();
     }
     ContainerDefinition main = MainContainer.of(definition);
     Task.Overrides.OfContainer own =
         job.state().job().overrides(number, definition).containerOverrides().getFirst();
-    ObjectNode fields = DefinitionTranslation.described(main);
+    ObjectNode fields =
+        DefinitionTranslation.containers(sent(job))
+            .findFirst()
+            .orElseGet(BatchCall::object)
+            .without(List.of("command", "vcpus", "memory"))
+            .setAll(DefinitionTranslation.described(main));
     if (own.command() != null) {
       own.command().forEach(fields.putArray("command")::add);
     }

@@ -2,6 +2,7 @@ package dev.ordinal.batch.aws;
 
 import com.google.common.primitives.Longs;
 import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.manager.access.ClusterRight;
@@ -15,6 +16,9 @@ import dev.ordinal.manager.model.Realm;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +28,12 @@ import tools.jackson.databind.node.ObjectNode;
 final class JobListing {
   /** One page reads at most so many jobs, if it searches the archive. */
   private static final int READ_MAX = 10_000;
+
+  /** The most jobs that a filter sorts by age. Each page reads them all. */
+  private static final int SORTED_MAX = 20_000;
+
+  /** The first character of a position in the order by age. No ID has it. */
+  private static final String BY_AGE = "~";
 
   private JobListing() {}
 
@@ -85,7 +95,7 @@ final class JobListing {
               wanted.equals(job.definition())
                   || RetryRule.fits(wanted, DefinitionRights.family(job.definition()));
         }
-        case SHARE_IDENTIFIER -> job -> job.request().share().equals(value);
+        case SHARE_IDENTIFIER -> job -> job.request().share().equals(JobTranslation.share(value));
         case BEFORE_CREATED_AT -> job -> job.state().job().submittedAt().millis() < millis();
         case AFTER_CREATED_AT -> job -> job.state().job().submittedAt().millis() > millis();
       };
@@ -103,7 +113,15 @@ final class JobListing {
     return BatchCall.listed(
         "jobSummaryList",
         asked.jobQueue == null ? children(call, asked) : ofQueue(call, asked),
-        job -> job.summary(call.realm()));
+        job -> listed(job, call.realm()));
+  }
+
+  private static ObjectNode listed(BatchJob job, Realm realm) {
+    ObjectNode fields = job.summaryWithChildren(realm);
+    if (fields.get("container") instanceof ObjectNode container) {
+      container.retain("exitCode", "reason");
+    }
+    return fields;
   }
 
   private static Page<BatchJob> children(BatchCall call, Asked asked) {
@@ -132,16 +150,35 @@ final class JobListing {
             .map(filter -> JobId.stem(filter.value().replace("*", "")))
             .findAny()
             .orElse("");
-    Stream<BatchJob> jobs =
-        JobRows.heads(mayHaveEnded ? all : live, prefix, call.paging().after())
-            .filter(job -> job.request().cluster().equals(cluster))
-            .flatMap(job -> JobRows.withSlices(live, job).stream())
-            .map(state -> new BatchJob(all, state, null));
+    Catalog searched = mayHaveEnded ? all : live;
+    Function<String, Stream<BatchJob>> from =
+        first ->
+            JobRows.heads(searched, prefix, first)
+                .filter(job -> job.request().cluster().equals(cluster))
+                .flatMap(job -> JobRows.withSlices(live, job).stream())
+                .map(state -> new BatchJob(all, state, null));
+    String after = call.paging().after();
+    if (after.startsWith(BY_AGE)
+        || (after.isEmpty()
+            && !asked.filters.isEmpty()
+            && Job.SHELF.names(searched, prefix).skip(SORTED_MAX).findAny().isEmpty())) {
+      SortedMap<String, BatchJob> sorted = new TreeMap<>();
+      from.apply("")
+          .limit(2L * SORTED_MAX)
+          .filter(asked.test(call.realm()))
+          .forEach(job -> sorted.put(newestFirst(job), job));
+      return Page.of(sorted.values().stream(), JobListing::newestFirst, false, call.paging());
+    }
     return Page.searching(
-        jobs,
+        from.apply(after),
         asked.test(call.realm()),
         mayHaveEnded ? READ_MAX : Integer.MAX_VALUE,
         job -> job.state().job().name(),
         call.paging());
+  }
+
+  private static String newestFirst(BatchJob found) {
+    Job job = found.state().job();
+    return BY_AGE + (Long.MAX_VALUE - job.submittedAt().millis()) + job.name();
   }
 }

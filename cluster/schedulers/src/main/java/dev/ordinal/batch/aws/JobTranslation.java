@@ -2,10 +2,13 @@ package dev.ordinal.batch.aws;
 
 import com.google.common.collect.Streams;
 import dev.ordinal.batch.model.BatchDetails;
+import dev.ordinal.batch.model.BatchDetailsBuilder;
 import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.JobOptions;
+import dev.ordinal.batch.model.JobOptionsBuilder;
 import dev.ordinal.batch.model.JobRequest;
-import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.batch.model.TaskSettingsBuilder;
+import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.DefinitionRights;
@@ -17,6 +20,7 @@ import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.manager.placement.TaskSize;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +36,7 @@ final class JobTranslation {
   private final DefinitionTranslation.Defined defined;
   private final JobTerms terms;
   private final List<Tag> tags;
+  private final boolean allowsCommands;
 
   record Submit(
       @Nullable String jobName,
@@ -52,7 +57,10 @@ final class JobTranslation {
 
   record ArraySize(@Nullable Integer size) {}
 
-  record DependsOn(@Nullable String jobId, @Nullable String type) {}
+  record DependsOn(@Nullable String jobId, @Nullable String type) {
+    /** The dependency of each task of an array on the one before. */
+    static final DependsOn OWN_TASKS = new DependsOn(null, "SEQUENTIAL");
+  }
 
   JobTranslation(BatchCall call, Catalog seen) {
     this.call = call;
@@ -64,6 +72,8 @@ final class JobTranslation {
             .orElseThrow(() -> EcsException.client("There is no active job definition %s.", name));
     ObjectNode sent = JobDefinitionCalls.sent(seen, definition);
     this.defined = BatchCall.bind(sent, DefinitionTranslation.Defined.class);
+    this.allowsCommands =
+        DefinitionTranslation.containers(sent).anyMatch(DefinitionTranslation::allowsCommands);
     this.terms = call.asked(JobTerms.class).or(BatchCall.bind(sent, JobTerms.class));
     this.tags =
         Tags.with(
@@ -72,7 +82,10 @@ final class JobTranslation {
                 : List.of(),
             BatchTags.asked(call));
     BatchTags.refuseOwn(
-        tags.stream().map(Tag::key).filter(key -> !key.equals(Entitlement.PRECEDENCE_TAG)));
+        tags.stream()
+            .map(Tag::key)
+            .filter(
+                key -> !key.equals(Entitlement.PRECEDENCE_TAG) && WorkOption.ofTag(key).isEmpty()));
   }
 
   JobRequest request(String cluster) {
@@ -86,40 +99,66 @@ final class JobTranslation {
     if (arraySize != null && arraySize < 2) {
       throw EcsException.client("An array has a size of 2 or more, not %d.", arraySize);
     }
-    BatchDetails details =
-        new BatchDetails(
-            asked.name(),
-            ranges(ranks),
-            Boolean.TRUE.equals(terms.propagateTags()),
-            new Kept(BatchCall.MAPPER.valueToTree(terms)),
-            false,
-            0);
-    return new JobRequest(
-        cluster,
-        definition.taskDefinitionArn(),
-        command.equals(container.command()) ? List.of() : command,
-        isGang ? ranks.size() : Objects.requireNonNullElse(arraySize, 1),
-        isGang,
-        Objects.requireNonNullElse(terms.schedulingPriority(), 0),
-        Objects.requireNonNullElse(asked.shareIdentifier, Entitlement.DEFAULT_SHARE),
-        terms.retries(),
-        0,
-        new TaskSettings(
-            size.cpu(),
-            size.memory(),
-            size.gpus(),
-            null,
-            null,
-            asked.containerOverrides.variables()),
-        Entitlement.OF_JOB.with(tags).precedence(),
-        terms.limits(),
-        new JobOptions(
-            arraySize != null,
-            false,
-            ApiRequest.orEmpty(asked.dependsOn).stream().map(this::dependency).toList(),
-            terms.rules(),
-            tags,
-            details));
+    return JobRequest.builder(cluster, definition.taskDefinitionArn())
+        .command(command.equals(container.command()) ? List.of() : command)
+        .count(isGang ? ranks.size() : Objects.requireNonNullElse(arraySize, 1))
+        .gang(isGang)
+        .share(share(Objects.requireNonNullElse(asked.shareIdentifier, Entitlement.DEFAULT_SHARE)))
+        .precedence(Entitlement.OF_JOB.with(tags).precedence())
+        .retries(terms.retries())
+        .settings(
+            TaskSettingsBuilder.builder()
+                .cpu(size.cpu())
+                .memory(size.memory())
+                .gpus(size.gpus())
+                .environment(asked.containerOverrides.variables())
+                .build())
+        .options(options(arraySize != null, ranks))
+        .build()
+        .with(workOptions());
+  }
+
+  /** Returns the share of an identifier, which may end with an asterisk. */
+  static String share(String identifier) {
+    return identifier.replaceFirst("\\*$", "");
+  }
+
+  private JobOptions options(boolean isArray, List<ContainerSettings> ranks) {
+    List<DependsOn> dependsOn = ApiRequest.orEmpty(asked.dependsOn);
+    if (!isArray && dependsOn.contains(DependsOn.OWN_TASKS)) {
+      throw EcsException.client("A SEQUENTIAL dependency needs arrayProperties, or a jobId.");
+    }
+    ObjectNode described = BatchCall.MAPPER.valueToTree(terms);
+    described.set("dependsOn", BatchCall.MAPPER.valueToTree(dependsOn));
+    return JobOptionsBuilder.builder()
+        .array(isArray)
+        .sequential(dependsOn.contains(DependsOn.OWN_TASKS))
+        .dependencies(
+            dependsOn.stream()
+                .filter(each -> !each.equals(DependsOn.OWN_TASKS))
+                .map(this::dependency)
+                .toList())
+        .retryRules(terms.rules())
+        .tags(tags)
+        .batch(
+            BatchDetailsBuilder.builder()
+                .name(asked.name())
+                .nodes(ranges(ranks))
+                .propagatesTags(Boolean.TRUE.equals(terms.propagateTags()))
+                .described(new Kept(described))
+                .amazonRules(true)
+                .priorityInShare(Objects.requireNonNullElse(terms.schedulingPriority(), 0))
+                .build())
+        .build();
+  }
+
+  /** Returns the options that the fields of AWS Batch set. A tag overrides them. */
+  private WorkOptions workOptions() {
+    WorkOptions ofFields =
+        WorkOptions.NONE
+            .with(terms.limits())
+            .with(WorkOption.ENABLE_EXECUTE_COMMAND, allowsCommands);
+    return WorkOptions.of(Tags.merged(ofFields.taskTags(), tags));
   }
 
   /** Returns the settings of each node; none unless the job is a gang. */
@@ -150,15 +189,15 @@ final class JobTranslation {
   }
 
   private Dependency dependency(DependsOn other) {
-    if (other.type != null && !other.type.equals("N_TO_N")) {
+    if (other.type != null && !List.of("N_TO_N", "SEQUENTIAL").contains(other.type)) {
       throw EcsException.client(
-          "A dependency has no type or N_TO_N, not %s. Use a chain of single jobs.", other.type);
+          "A dependency has no type, N_TO_N or SEQUENTIAL, not %s.", other.type);
     }
     JobId id = JobId.parse(call.realm(), ApiRequest.given(other.jobId, "dependsOn.jobId"));
     if (id.number() != null) {
       throw EcsException.client(
           "A job cannot depend on %s alone. Name the whole job.", other.jobId);
     }
-    return new Dependency(id.job(), other.type != null);
+    return new Dependency(id.job(), "N_TO_N".equals(other.type));
   }
 }

@@ -1,7 +1,6 @@
 package dev.ordinal.batch.aws;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
-import com.google.common.collect.Streams;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.model.EcsException;
@@ -29,6 +28,10 @@ record NodeSettings(
       @Nullable String targetNodes, @JsonAlias("containerOverrides") ContainerSettings container) {
     NodeRange {
       container = Objects.requireNonNullElse(container, ContainerSettings.NONE);
+    }
+
+    private boolean encloses(NodeRange other) {
+      return IntStream.range(0, JobRequest.GANG_MAX).filter(other::has).allMatch(this::has);
     }
 
     private boolean has(int rank) {
@@ -69,8 +72,13 @@ record NodeSettings(
     return ranks;
   }
 
+  /** Returns the settings of the innermost range with this rank, or else of the last. */
   private ContainerSettings defined(int rank) {
-    return Streams.findLast(covering(rank))
+    return nodeRangeProperties.stream()
+        .filter(range -> range.has(rank))
+        .reduce((earlier, later) ->
+            later.encloses(earlier) && !earlier.encloses(later) ? earlier : later)
+        .map(NodeRange::container)
         .orElseThrow(() ->
             EcsException.client("No targetNodes of the job definition include node %d.", rank));
   }

@@ -5,7 +5,10 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.Page;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.ResourceName;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -44,7 +47,20 @@ final class QueueCalls {
             environment
                 .put("type", "UNMANAGED")
                 .put("containerOrchestrationType", "ECS")
-                .put("ecsClusterArn", cluster.clusterArn()));
+                .put("ecsClusterArn", cluster.clusterArn())
+                .putObject("computeResources")
+                .put("type", "EC2")
+                .put("maxvCpus", cores(call.read(), cluster))
+                .putArray("subnets"));
+  }
+
+  private static long cores(Catalog seen, Cluster cluster) {
+    return seen.instanceStatesFrom(cluster.clusterName(), "")
+            .map(InstanceState::instance)
+            .filter(ContainerInstance::isRegistered)
+            .mapToLong(instance -> instance.registered(Resource.CPU))
+            .sum()
+        / ContainerSettings.UNITS_A_CORE;
   }
 
   private static ObjectNode describe(

@@ -1,6 +1,7 @@
 package dev.ordinal.batch.model;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param array whether its tasks fail alone
  * @param sequential whether each task of an array waits for the success of the one before
+ * @param taskTags set those of its {@link WorkOptions} that have no field in the request
  * @param batch null unless it came by the API of AWS Batch
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
@@ -23,6 +25,7 @@ public record JobOptions(
     List<Dependency> dependencies,
     List<RetryRule> retryRules,
     List<Tag> tags,
+    List<Tag> taskTags,
     @Nullable BatchDetails batch)
     implements JobOptionsBuilder.With {
   public static final JobOptions NONE = JobOptionsBuilder.builder().build();
@@ -37,6 +40,7 @@ public record JobOptions(
     dependencies = dependencies == null ? List.of() : List.copyOf(dependencies);
     retryRules = retryRules == null ? List.of() : List.copyOf(retryRules);
     tags = tags == null ? List.of() : List.copyOf(tags);
+    taskTags = taskTags == null ? List.of() : List.copyOf(taskTags);
     dependencies.forEach(each -> Entitlement.checkedName(each.job()));
     if (dependencies.size() > DEPENDENCIES_MAX) {
       throw new IllegalArgumentException(

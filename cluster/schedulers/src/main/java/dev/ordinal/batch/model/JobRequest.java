@@ -1,6 +1,7 @@
 package dev.ordinal.batch.model;
 
 import dev.ordinal.common.Internal;
+import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
@@ -151,6 +152,23 @@ public record JobRequest(
 
   public JobRequest with(JobOptions other) {
     return withOptions(other);
+  }
+
+  /**
+   * Returns the request with these options. Limits and topology keep the fields that 0.5.0 reads.
+   */
+  public JobRequest with(WorkOptions all) {
+    return with()
+        .limits(all.limits())
+        .settings(settingsOrNone().withTopology(all.topology()))
+        .options(optionsOrNone().withTaskTags(all.with(TaskLimits.NONE).taskTags()))
+        .build();
+  }
+
+  /** Returns the options of each of its tasks. */
+  public WorkOptions taskOptions() {
+    WorkOptions tagged = WorkOptions.of(optionsOrNone().taskTags());
+    return limits == null ? tagged : tagged.with(limits);
   }
 
   public JobOptions optionsOrNone() {

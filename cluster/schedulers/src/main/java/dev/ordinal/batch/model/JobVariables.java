@@ -30,6 +30,9 @@ public final class JobVariables {
     all.put("AWS_BATCH_JOB_ATTEMPT", Integer.toString(slice.part(number).starts() + 1));
     all.put("AWS_BATCH_JQ_NAME", request.cluster());
     all.put("AWS_BATCH_CE_NAME", request.cluster());
+    if (request.optionsOrNone().batch() != null) {
+      all.put("AWS_EXECUTION_ENV", "AWS_ECS_EC2");
+    }
     if (request.optionsOrNone().array()) {
       all.put("AWS_BATCH_JOB_ARRAY_INDEX", Integer.toString(number));
     } else if (request.gang()) {

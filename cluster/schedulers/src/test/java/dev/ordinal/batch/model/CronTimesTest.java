@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.manager.model.Moment;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,5 +45,23 @@ class CronTimesTest {
   void aMistakeIsNamed(String cron, String zone, String message) {
     assertThatThrownBy(() -> new CronTimes(cron, zone).after(new Moment(0)))
         .hasMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          @weekly            | true  | 2030-01-06T00:00:00Z
+          */90 9 * * SUN-THU | true  | 2030-01-01T09:00:00Z
+          0 9 * feb sat-sun  | true  | 2030-02-02T09:00:00Z
+          0 9 31 2 5         | true  | 2030-02-01T09:00:00Z
+          0 9 */2 * 1        | true  | 2030-01-07T09:00:00Z
+          0 9 */2 * 1        | false | 2030-01-01T09:00:00Z
+          """)
+  void onlyNewSchedulesAreReadAsVixieCronDoes(String cron, boolean isNew, Instant first) {
+    Moment start = new Moment(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
+    assertThat(new CronTimes(cron, "UTC", isNew).after(start).millis())
+        .isEqualTo(first.toEpochMilli());
   }
 }

@@ -208,4 +208,29 @@ class AwsServicesIT {
         "{%s 'totalResources': [{'name': 'CPU', 'integerValue': 1024}]}".formatted(fields);
     return ecs.call("RegisterContainerInstance", request).path("containerInstance");
   }
+
+  @Test
+  void anOrdinaryConsumerHasItsCalls() throws Exception {
+    open("usual");
+    newInstance();
+    String entries = "{'QueueUrl': 'usual', 'Entries': [{'Id': 'a', 'ReceiptHandle': %s%s}]}";
+    JsonNode handle = receive(aws, "usual", 600).path("ReceiptHandle");
+    String show = entries.formatted(handle, ", 'VisibilityTimeout': 0");
+    aws.call("sqs:ChangeMessageVisibilityBatch", show);
+    String request = "{'QueueUrl': 'usual', 'AttributeNames': ['All'], 'VisibilityTimeout': 0}";
+    await()
+        .untilAsserted(() ->
+            assertThat(aws.call("sqs:ReceiveMessage", request))
+                .contains("ReceiveCount\":\"2", "SentTimestamp"));
+    String later = newInstance();
+    await()
+        .untilAsserted(() -> assertThat(aws.call("sqs:ReceiveMessage", request)).contains(later));
+    aws.call("sqs:DeleteMessageBatch", entries.formatted(handle, ""));
+    assertThat(aws.call("sqs:ChangeMessageVisibilityBatch", show)).contains("MessageNotInflight");
+    assertThat(
+            aws.call("sqs:GetQueueAttributes", "{'QueueUrl': 'usual', 'AttributeNames': ['All']}"))
+        .contains(":usual");
+    aws.call("sqs:DeleteQueue", "{'QueueUrl': 'usual'}");
+    assertThat(aws.call("sqs:ReceiveMessage", request)).contains("DoesNotExist");
+  }
 }

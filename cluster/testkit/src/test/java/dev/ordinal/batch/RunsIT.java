@@ -1,0 +1,340 @@
+package dev.ordinal.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.batch.model.BatchDetails;
+import dev.ordinal.batch.model.Exit;
+import dev.ordinal.batch.model.JobOptions;
+import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.batch.model.JobRequestBuilder;
+import dev.ordinal.batch.model.JobState.Status;
+import dev.ordinal.batch.model.Schedule;
+import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.EndedTask;
+import dev.ordinal.manager.catalog.OutcomeRetention;
+import dev.ordinal.manager.catalog.TaskIndex;
+import dev.ordinal.manager.catalog.TaskRemoval;
+import dev.ordinal.manager.history.ArchiveLimit;
+import dev.ordinal.manager.history.EarlyDeletion;
+import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.model.Kept;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.manager.model.WorkOption;
+import dev.ordinal.testkit.JobSpec;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedScheduler;
+import dev.ordinal.testkit.TaskBehavior;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Runs keep their identity and their outcome. A task runs until the test ends it, and stops in 20
+ * s.
+ */
+class RunsIT {
+  @AutoClose
+  private final SimulatedCluster cluster =
+      SimulatedCluster.builder().shippedSchedulers(false).start();
+
+  private final SimulatedScheduler scheduler = cluster.batchScheduler();
+  private final Jobs jobs = new Jobs(cluster.store(), cluster::now);
+  private final JobChanges changes = new JobChanges(jobs);
+
+  @BeforeEach
+  void prepare() {
+    cluster.define("work", 8, 4);
+    cluster.addInstances(1, 1_024, 1_000);
+    cluster.taskBehavior(_ -> TaskBehavior.endless().stopsIn(Duration.ofSeconds(20)));
+  }
+
+  private static JobRequestBuilder request() {
+    return JobRequest.builder("default", "work");
+  }
+
+  private static JobRequestBuilder after(String... others) {
+    return request().options(JobOptions.of(false, List.of(others), List.of(), List.of()));
+  }
+
+  private void submit(String name, JobRequestBuilder request) {
+    jobs.submit(name, request.build());
+    pass(2);
+  }
+
+  private void pass(int seconds) {
+    cluster.advance(Duration.ofSeconds(seconds));
+  }
+
+  private void skip(Duration time) {
+    cluster.skipTo(cluster.now().plus(time));
+    pass(70);
+  }
+
+  private List<Task> running(String job) {
+    return cluster.running().stream()
+        .filter(task -> job.equals(task.startedBy()))
+        .sorted(Comparator.comparing(task -> TaskSettings.numberOf(task).orElse(0)))
+        .toList();
+  }
+
+  private void exit(String job, int code) {
+    running(job).forEach(task -> cluster.exit(task.id(), code));
+    pass(2);
+  }
+
+  private Status status(String job) {
+    return jobs.job(job).status();
+  }
+
+  private void clean(String job) {
+    jobs.forget(List.of(jobs.job(job)), Jobs.Progress.NONE);
+  }
+
+  private void rerun(String job) {
+    jobs.submitAll(
+        new BulkSubmission(jobs, new TreeMap<>(Map.of(job, request().build())), true).prepare(),
+        Jobs.Progress.NONE);
+  }
+
+  private void schedule(String name, Schedule.Overlap overlap, JobRequestBuilder request) {
+    new Schedules(jobs)
+        .put(
+            name,
+            new Schedule.Timing("* * * * *", "UTC", Schedule.Missed.LATEST, overlap),
+            request.build());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 102})
+  void aRunEndsWhenItsTasksHaveStopped(int count) {
+    submit("a", request().count(count));
+    submit("b", after("a"));
+    jobs.cancel("a");
+    pass(10);
+    assertThat(List.of(status("a"), status("b"))).containsExactly(Status.RUNNING, Status.WAITING);
+    assertThatThrownBy(() -> changes.retry("a")).hasMessageContaining("not stopped yet");
+    pass(15);
+    assertThat(List.of(status("a"), status("b"))).containsExactly(Status.CANCELLED, Status.FAILED);
+    assertThat(jobs.job("a").failures()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1, 5, 0, SUCCEEDED",
+    "102, 5, 0, SUCCEEDED",
+    "102, 5, 1, FAILED",
+    "1, 40, 0, LATE",
+    "1, 40, 1, LATE"
+  })
+  void recordedTimesDecideWhileNoSchedulerLooks(int count, int seconds, int code, Status result) {
+    submit("a", request().count(count).deadlineSeconds(30));
+    scheduler.crash();
+    pass(seconds);
+    exit("a", code);
+    pass(30);
+    jobs.cancel("a");
+    scheduler.restart();
+    cluster.advanceUntil(() -> jobs.job("a").job().isOver());
+    assertThat(status("a")).isEqualTo(result);
+  }
+
+  @Test
+  void aRerunHoldsItsDependantAgainAndHasOnlyItsOwnTasks() {
+    submit("fetch", request());
+    submit("report", after("fetch").settings(TaskSettings.NONE.withCpu(2_048)));
+    exit("fetch", 0);
+    rerun("fetch");
+    cluster.addInstances(1, 4_096, 1_000);
+    pass(5);
+    assertThat(status("report")).isEqualTo(Status.WAITING);
+    assertThat(TaskSelection.of(cluster.catalog(), null, "fetch").tasks())
+        .isEqualTo(running("fetch"));
+    exit("fetch", 0);
+    assertThatThrownBy(() -> rerun("fetch")).hasMessageContaining("its dependant report runs");
+  }
+
+  @Test
+  void aDependantKeepsTheOutcomeOfADeletedJobAndIgnoresItsNamesake() {
+    cluster.jobs().submit("parts", JobSpec.array("work", 3));
+    submit("model", request());
+    cluster.jobs().submit("score", JobSpec.array("work", 3).afterEach("parts").after("model"));
+    cluster.exit(running("parts").getFirst().id(), 1);
+    exit("parts", 0);
+    clean("parts");
+    submit("parts", request());
+    exit("parts", 0);
+    exit("model", 1);
+    jobs.archive(List.of(jobs.job("score")));
+    pass(70);
+    changes.retry("model");
+    changes.retry("score");
+    pass(2);
+    exit("model", 0);
+    assertThat(running("score")).hasSize(2);
+    exit("score", 0);
+    List.of("score", "model").forEach(this::clean);
+    pass(70);
+    assertThat(cluster.catalog().all(Dependencies.PINS)).isEmpty();
+  }
+
+  @Test
+  void anUnreadEndOutlivesItsExpiryAndTheOutcomeLastsAsSet() {
+    var _ = cluster.store().change(new OutcomeRetention(Duration.ofDays(3).toSeconds())::writeTo);
+    submit("a", request().retries(1));
+    scheduler.crash();
+    exit("a", 0);
+    skip(Duration.ofDays(2));
+    scheduler.restart();
+    pass(70);
+    assertThat(cluster.tasks()).isEmpty();
+    assertThat(jobs.job("a").part(0).exit()).extracting(Exit::code).isEqualTo(0);
+    skip(Duration.ofDays(1));
+    assertThatThrownBy(() -> status("a")).hasMessageContaining("no job a");
+  }
+
+  @Test
+  void aFullArchiveKeepsTheOutcomesOfJobsAndWishesLongest() {
+    SimulatedScheduler policy =
+        cluster.schedule(
+            "mine",
+            _ -> List.of(Wish.run("once", "work", fitting -> fitting.stream().findFirst())));
+    submit("a", request().command(List.of("x".repeat(3_000))));
+    exit("a", 7);
+    exit("mine", 0);
+    jobs.archive(List.of(jobs.job("a")));
+    new TaskRemoval(DirectStore.beside(cluster.store()))
+        .archive(EndedTask.in(cluster.catalog(), "default").toList());
+    assertThat(jobs.job("a").job().request().command()).hasSize(1);
+    var _ = cluster.store().change(new ArchiveLimit(2_000)::writeTo);
+    pass(10);
+    policy.restart();
+    pass(30);
+    assertThat(cluster.tasks()).isEmpty();
+    assertThat(status("a")).isEqualTo(Status.FAILED);
+    assertThatThrownBy(() -> changes.retry("a")).hasMessageContaining("Submit it again");
+    assertThat(EarlyDeletion.hasLostOutcomes(cluster.catalog())).isFalse();
+    var _ = cluster.store().change(new ArchiveLimit(1)::writeTo);
+    pass(10);
+    assertThat(EarlyDeletion.hasLostOutcomes(cluster.catalog())).isTrue();
+  }
+
+  @Test
+  void aDeletedClusterEndsItsJobsAndSchedules() {
+    scheduler.stop();
+    cluster.call("CreateCluster", Map.of("clusterName", "old"));
+    submit("a", request().cluster("old").count(200));
+    schedule("s", Schedule.Overlap.SKIP, request().cluster("old"));
+    cluster.call("DeleteCluster", Map.of("cluster", "old"));
+    assertThat(status("a")).isEqualTo(Status.CANCELLED);
+    assertThat(Schedules.of(cluster.catalog(), "old")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SKIP, 55", "WAIT, 55", "REPLACE, 0"})
+  void aScheduleStartsNoRunWhileAnotherStops(Schedule.Overlap overlap, int deadline) {
+    cluster.always(
+        "one run at a time",
+        seen -> assertThat(TaskIndex.live(seen, "default")).hasSizeLessThan(2));
+    schedule("s", overlap, request().deadlineSeconds(deadline));
+    pass(210);
+    assertThat(cluster.tasks()).hasSizeGreaterThan(1);
+    String first = JobRows.heads(cluster.catalog(), "").findFirst().orElseThrow().name();
+    assertThatThrownBy(() -> rerun(first)).hasMessageContaining("allows no overlap");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-30, 30})
+  void aSchedulerWithAWrongClockFollowsTheStore(int days) {
+    scheduler.stop();
+    schedule("s", Schedule.Overlap.ALLOW, request().deadlineSeconds(3_600));
+    cluster.reconcile(
+        "jobs",
+        own ->
+            new JobReconciler(
+                new Engine(
+                    own,
+                    cluster.realm(),
+                    () -> cluster.now().plus(Duration.ofDays(days)),
+                    new Random(1))));
+    pass(150);
+    assertThat(cluster.running()).hasSize(2);
+    assertThat(Schedules.known(cluster.catalog(), "s").log().skips()).isZero();
+  }
+
+  @Test
+  void aNextTimeThatIsFarAheadIsCorrected() {
+    schedule("s", Schedule.Overlap.ALLOW, request());
+    Moment far = new Moment(cluster.now().plus(Duration.ofDays(30)).toEpochMilli());
+    cluster
+        .store()
+        .update(draft -> draft.put(Schedule.SHELF, "s", Schedules.known(draft, "s").withNext(far)));
+    pass(90);
+    assertThat(cluster.running()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, SUCCEEDED, 1", "false, FAILED, 2"})
+  void amazonsRulesHoldOnlyForNewJobs(boolean isNew, Status ofGang, int timeouts) {
+    JobOptions options =
+        JobOptions.NONE.withBatch(
+            new BatchDetails(
+                "a", List.of(), false, new Kept(JsonNodeFactory.instance.objectNode()), isNew, 0));
+    submit("slow", request().options(options).retries(1).limits(new TaskLimits(1L, null)));
+    submit("gang", request().options(options).count(3).gang(true));
+    cluster.exit(running("gang").getLast().id(), 1);
+    pass(2);
+    cluster.jobs().tasks("gang").stream()
+        .filter(task -> TaskSettings.numberOf(task).orElseThrow() == 0)
+        .forEach(main -> cluster.exit(main.id(), 0));
+    pass(60);
+    assertThat(status("gang")).isEqualTo(ofGang);
+    assertThat(cluster.jobs().tasks("slow")).hasSize(timeouts);
+  }
+
+  @Test
+  void aSequentialArrayRunsOneTaskAtATimeUntilOneFails() {
+    cluster.always(
+        "one task at a time",
+        seen -> assertThat(TaskIndex.live(seen, "default")).hasSizeLessThan(2));
+    cluster.taskBehavior(task ->
+        TaskBehavior.exitsAfter(
+            Duration.ofMillis(100), TaskSettings.numberOf(task).orElseThrow() == 101 ? 1 : 0));
+    submit("a", request().count(205).options(JobOptions.NONE.withArray(true).withSequential(true)));
+    cluster.advanceUntil(() -> status("a") == Status.FAILED);
+    assertThat(cluster.tasks()).hasSize(102);
+  }
+
+  @Test
+  void anOptionOfTheTableReachesTheTasksOfAllKindsOfWork() {
+    WorkOption option = WorkOption.ENABLE_EXECUTE_COMMAND;
+    cluster.jobs().submit("a", JobSpec.of("work", 1).withOption(option.field(), "true"));
+    cluster.call(
+        "RunTask",
+        Map.of("taskDefinition", "work", "tags", List.of(new Tag(option.tag(), "true"))));
+    cluster.schedule(
+        "mine",
+        _ ->
+            List.of(
+                Wish.run("w", "work", fitting -> fitting.stream().findFirst())
+                    .withTag(option.tag(), "true")));
+    pass(3);
+    assertThat(cluster.running()).hasSize(3).allMatch(task -> task.setup().enableExecuteCommand());
+  }
+}

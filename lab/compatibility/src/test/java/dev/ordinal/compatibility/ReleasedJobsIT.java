@@ -1,0 +1,110 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.ordinal.agent.SimulatedFleet;
+import dev.ordinal.agent.runtime.ContainerLifetime;
+import dev.ordinal.batch.BatchMain;
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Schedule;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.local.LocalCluster;
+import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The jobs, dependencies and schedules that release 0.5.0 has stored go on under this build. */
+@Tag("upgrade")
+class ReleasedJobsIT {
+  private static final String JOBS =
+      """
+      {"name": "map", "image": "any", "cpu": 1, "memory": 8, "array": true, "count": 101}
+      {"name": "check", "image": "any", "cpu": 1, "memory": 8, "array": true, "count": 101,
+       "afterEach": ["map"]}
+      {"name": "sum", "image": "any", "after": ["check"], "timeLimit": "1h"}
+      {"name": "dropped", "image": "any"}
+      {"name": "orphan", "image": "any", "after": ["dropped"]}
+      """;
+
+  @TempDir private Path folder;
+
+  @Test
+  void aPlainManagerFinishesThem() throws Exception {
+    try (LocalCluster store =
+            LocalCluster.start(
+                Store.launcher(), LocalCluster.Layout.onFreePorts(folder, 1), false);
+        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+      Manager.Settings settings =
+          new Manager.Settings(
+              store.addresses(),
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+              new Realm("us-east-1", "012345678910"),
+              Map.of(),
+              10,
+              Duration.ofDays(1));
+      try (Manager manager = Manager.start(settings);
+          HttpClient http = HttpClient.newHttpClient()) {
+        new ManagerClient(http, urls(manager), Optional.empty()).call("CreateCluster", Map.of());
+      }
+      released(store, "submit-file", Files.writeString(folder.resolve("jobs"), JOBS).toString());
+      released(store, "cancel", "dropped");
+      released(store, "schedule", "odd", "--image=any", "--cron=0 9 */2 * 1", "--missed=all");
+      Jobs jobs = new Jobs(new DirectStore(client), InstantSource.system());
+      Moment past = new Moment(Instant.parse("2025-01-01T09:00:00Z").toEpochMilli());
+      var _ =
+          jobs.store()
+              .change(draft -> {
+                draft.put(
+                    Schedule.SHELF,
+                    "odd",
+                    draft.on(Schedule.SHELF, "odd").orElseThrow().withNext(past));
+                return true;
+              });
+      try (Manager manager = Manager.start(settings);
+          SimulatedFleet fleet =
+              new SimulatedFleet(
+                  "default", urls(manager), ContainerLifetime.lasting(Duration.ofMillis(10)))) {
+        fleet.add("t2.micro", "us-east-1a");
+        // That day is no Monday, so only the stored dialect has it.
+        await()
+            .ignoreExceptions()
+            .until(() ->
+                jobs.job("odd-20250103-0900").job().hasSucceeded()
+                    && jobs.job("sum").job().hasSucceeded());
+        assertThat(jobs.job("orphan").job().outcome().map(End::reason))
+            .contains("its dependency dropped has ended as CANCELLED");
+      }
+    }
+  }
+
+  private static List<URI> urls(Manager manager) {
+    return List.of(URI.create("http://127.0.0.1:" + manager.port()));
+  }
+
+  private static void released(LocalCluster store, String... words) throws Exception {
+    List<String> command = new ArrayList<>(Store.launcher(BatchMain.class).command(List.of(words)));
+    command.set(command.indexOf("-cp") + 1, Release.named("2788363f").classPath());
+    command.add("--addresses=" + store.addresses().getFirst());
+    Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));
+  }
+}
