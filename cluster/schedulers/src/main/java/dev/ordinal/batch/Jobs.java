@@ -19,6 +19,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
@@ -296,12 +297,22 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     }
   }
 
-  /** Deletes these finished jobs, so that their names can be used again. */
+  /** Deletes these ended jobs, so that their names can be used again. */
   public void forget(List<JobState> ended, Progress progress) {
-    remove(
-        ended.stream().filter(each -> each.job().isOver()).toList(),
-        JobArchive::deleteSome,
-        progress);
+    List<JobState> over = ended.stream().filter(each -> each.job().isOver()).toList();
+    try {
+      remove(over, JobArchive::deleteSome, progress);
+    } catch (EcsException failure) {
+      if (StoreErrors.isFull(failure)) {
+        // A full store takes no outcome for a pin. The other jobs must go, to make room.
+        Catalog seen = store.latest();
+        remove(
+            over.stream().filter(each -> !Dependencies.isPinned(seen, each.job())).toList(),
+            JobArchive::deleteSome,
+            progress);
+      }
+      throw failure;
+    }
   }
 
   /** Moves these finished jobs to the archive. */

@@ -176,6 +176,7 @@ class RunsIT {
     submit("model", request());
     cluster.jobs().submit("score", JobSpec.array("work", 3).afterEach("parts").after("model"));
     cluster.exit(running("parts").getFirst().id(), 1);
+    pass(2);
     exit("parts", 0);
     clean("parts");
     submit("parts", request());

@@ -171,7 +171,7 @@ public final class TaskUpdates {
       GroupView writes = draft(update, seen, isCurrent);
       if (update.judged != null && !judged.add(update.judged)) {
         continue; // Groups do not see each other, so it would overwrite the count of an earlier
-                  // one.
+        // one.
       }
       operations += writes.operations();
       bytes += writes.valueBytes();

@@ -1,6 +1,7 @@
 package dev.ordinal.batch.model;
 
 import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.primitives.Ints;
 import java.time.DayOfWeek;
 import java.util.EnumSet;
@@ -9,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record VixieCron(List<Dates> dates) {
   private static final Map<String, String> MACROS =
-      Map.of(
+      ImmutableSortedMap.of(
           "@yearly",
           "0 0 1 1 *",
           "@annually",
@@ -70,8 +70,7 @@ record VixieCron(List<Dates> dates) {
   static VixieCron parse(String expression) {
     List<String> fields = Splitter.onPattern("\\s+").splitToList(expanded(expression));
     if (fields.size() != 5) {
-      throw new IllegalArgumentException(
-          "write five fields, or one of " + new TreeSet<>(MACROS.keySet()));
+      throw new IllegalArgumentException("write five fields, or one of " + MACROS.keySet());
     }
     String time = MINUTE.list(fields.get(0)) + " " + HOUR.list(fields.get(1));
     String months = MONTH.list(fields.get(3));
