@@ -11,8 +11,6 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.waiting.Objection;
-import dev.ordinal.scheduler.chain.GpuNeed;
-import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.List;
 
@@ -43,13 +41,7 @@ public record Objections(Catalog seen, String cluster) {
     return new PendingTasks(
         waiting.owner(),
         waiting.entitlement(),
-        new Need(
-            slot.cpu(),
-            slot.memory(),
-            slot.ports(),
-            List.of(),
-            new GpuNeed(slot.gpus().size(), slot.gpuMilli(), List.of()),
-            List.of()),
+        slot.need(),
         new Rules(waiting.owner(), List.of(), false, List.of()),
         waiting.slots().size(),
         true,

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.reservation;
 
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.scheduler.chain.GpuNeed;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
@@ -22,6 +23,17 @@ public record Slot(
 
   public static Slot of(String instance, Need need, List<String> gpus) {
     return new Slot(instance, need.cpu(), need.memory(), need.ports(), gpus, need.gpu().milli());
+  }
+
+  /** Returns the need of a task that fills it. */
+  public Need need() {
+    return new Need(
+        cpu,
+        memory,
+        ports,
+        List.of(),
+        new GpuNeed(gpus.size(), gpus.isEmpty() ? 0 : gpuMilli, List.of()),
+        List.of());
   }
 
   public Resources amount() {

@@ -134,6 +134,39 @@ class GuaranteesTest {
     assertThat(teams.victims()).containsExactly("filler", "filler");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false", "4, false", "4, true"})
+  void aShareStopsTheBorrowerThatItsOwnVictimWouldStop(int tasks, boolean isGang) {
+    teams.nodes(2, 16, 4);
+    teams.guarantee("red", 0, 8);
+    String size = teams.size(1, 4.0 / tasks);
+    teams.submit(
+        "long",
+        (isGang ? JobSpec.gang(size, tasks) : JobSpec.of(size, tasks))
+            .withShare("red")
+            .withPriority(-1));
+    teams.submit("guest", teams.tasks(1, 1, 4).withShare("guest"));
+
+    teams.submit("next", teams.tasks(1, 1, 4).withShare("red"));
+
+    assertThat(teams.victims()).containsExactly("guest");
+    assertThat(teams.running("next")).hasSize(1);
+  }
+
+  @Test
+  void aBorrowerRunsOnIfTheOwnVictimHasRoomElsewhere() {
+    teams.nodes(2, 16, 4);
+    teams.guarantee("red", 0, 8);
+    teams.submit("long", teams.tasks(1, 1, 1).withShare("red").withPriority(-1));
+    teams.submit("guest", teams.tasks(1, 1, 4).withShare("guest"));
+    teams.nodes(1, 16, 1);
+
+    teams.submit("next", teams.tasks(1, 1, 4).withShare("red"));
+
+    assertThat(teams.victims()).containsExactly("long");
+    assertThat(teams.running("long")).hasSize(1);
+  }
+
   @Test
   void twoSharesDoNotPreemptInTurn() {
     teams.nodes(1, 8, 4);

@@ -66,7 +66,7 @@ public final class InstanceAllocations {
   }
 
   /** Returns the instance as it would be with only its services and daemons. */
-  Instance vacated() {
+  public Instance vacated() {
     return vacated;
   }
 

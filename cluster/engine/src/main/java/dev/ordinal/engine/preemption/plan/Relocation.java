@@ -58,6 +58,12 @@ final class Relocation {
     return lost;
   }
 
+  /** Counts how many of these tasks have room after a preemption. */
+  long placeable(List<ClusterSnapshot.Restart> tasks, Selection chosen) {
+    Map<String, Instance> rooms = new HashMap<>();
+    return tasks.stream().filter(next -> place(next, chosen, rooms)).count();
+  }
+
   private boolean place(
       ClusterSnapshot.Restart next, Selection chosen, Map<String, Instance> rooms) {
     String group = next.rules().group();

@@ -23,6 +23,7 @@ final class SearchSpace {
   private final Map<String, Victim> victims = new HashMap<>();
   private final Map<String, Free> freeAtFirst = new HashMap<>();
   private @Nullable Resources capacity;
+  private boolean sparesOwnShare;
   private boolean isSpecific;
   private int looks;
 
@@ -84,6 +85,20 @@ final class SearchSpace {
     return new SearchSpace(pending.on(places), snapshot, reservations, mode, choice);
   }
 
+  /** Returns the same search without victims in the share of the pending tasks. */
+  SearchSpace sparingOwnShare() {
+    SearchSpace other = new SearchSpace(pending, snapshot, reservations, mode, choice);
+    other.sparesOwnShare = true;
+    return other;
+  }
+
+  private boolean isSpared(Allocation one) {
+    return one.kind() == Allocation.Kind.REPLACEMENT
+        || (sparesOwnShare
+            && one.isTask()
+            && one.entitlement().share().equals(pending.entitlement().share()));
+  }
+
   /** Counts how often the search has added up what is free on an instance. */
   int looks() {
     return looks;
@@ -112,7 +127,7 @@ final class SearchSpace {
     allocations.forEach(each -> {
       if (each.group().equals(pending.owner())) {
         isSpecific = true;
-      } else if (each.kind() != Allocation.Kind.REPLACEMENT) {
+      } else if (!isSpared(each)) {
         found.put(unit(each), victims.computeIfAbsent(unit(each), _ -> victim(each)));
       }
     });

@@ -103,7 +103,8 @@ final class SlotFinder {
   private Optional<Result> among(
       List<InstanceAllocations> hosts, SearchSpace space, Headroom headroom) {
     VictimSearch search = new VictimSearch(space, headroom);
-    Optional<Selection> found = search.among(hosts);
+    Optional<Selection> found =
+        search.among(hosts).map(cheapest -> withoutChain(cheapest, hosts, space, headroom));
     if (found.isPresent() && isDeclined(space, found.get())) {
       List<String> places =
           choice
@@ -120,6 +121,22 @@ final class SlotFinder {
       objections = isServed ? List.of() : search.objections();
     }
     return found.map(chosen -> new Result(space.slots(chosen), chosen.leaving()));
+  }
+
+  /**
+   * Returns the end of the chain of preemptions that the selection would begin, if that is enough.
+   */
+  private static Selection withoutChain(
+      Selection chosen, List<InstanceAllocations> hosts, SearchSpace space, Headroom headroom) {
+    PreemptionChain chain = new PreemptionChain(space);
+    if (!chain.mayFollow(chosen)) {
+      return chosen;
+    }
+
+    return new VictimSearch(space.sparingOwnShare(), headroom)
+        .among(hosts)
+        .filter(other -> chain.leadsTo(chosen, other))
+        .orElse(chosen);
   }
 
   private boolean isDeclined(SearchSpace space, Selection chosen) {
