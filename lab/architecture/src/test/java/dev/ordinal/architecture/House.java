@@ -29,6 +29,7 @@ final class House {
     "dev.ordinal.demo.model..",
     "dev.ordinal.ecscli.compose..",
     "dev.ordinal.engine.preemption.plan..",
+    "dev.ordinal.engine.queue.plan..",
     "dev.ordinal.experiment.cell..",
     "dev.ordinal.experiment.plan..",
     "dev.ordinal.journal.backup..",

@@ -82,20 +82,19 @@ public final class Reservations {
         .toList();
   }
 
+  /** Returns the waiting reservations, the last first. */
+  public Stream<Reservation> waiting() {
+    return all.descendingSet().stream().takeWhile(Reservation::waits);
+  }
+
   /** Returns the waiting reservations with a lower rank than {@code who}. */
   public Stream<Reservation> waitingBelow(Entitlement who) {
-    return all.descendingSet().stream()
-        .takeWhile(each -> each.waits() && who.outranks(each.entitlement()));
+    return waiting().takeWhile(each -> who.outranks(each.entitlement()));
   }
 
   /** Returns the waiting reservations whose start is known. */
   public List<Reservation> estimated() {
-    return all.isEmpty()
-        ? List.of()
-        : all.descendingSet().stream()
-            .takeWhile(Reservation::waits)
-            .filter(each -> each.estimate() != null)
-            .toList();
+    return all.isEmpty() ? List.of() : waiting().filter(each -> each.estimate() != null).toList();
   }
 
   /** Returns the instance with its reserved resources counted as taken. */

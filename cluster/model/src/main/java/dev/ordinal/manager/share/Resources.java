@@ -111,6 +111,14 @@ public record Resources(long cpu, long memory, long gpuMilli) {
     return plus(other.times(-1));
   }
 
+  /** Returns the lesser amount of each resource. */
+  public Resources min(Resources other) {
+    return new Resources(
+        Math.min(cpu, other.cpu),
+        Math.min(memory, other.memory),
+        Math.min(gpuMilli, other.gpuMilli));
+  }
+
   public Resources times(int factor) {
     return new Resources(cpu * factor, memory * factor, gpuMilli * factor);
   }

@@ -104,8 +104,16 @@ public sealed interface WaitReason {
   /** The tasks would have no place even if nothing else ran, so waiting does not help. */
   record NeverFits(NoPlace whenEmpty) implements WaitReason {}
 
-  /** This job is first in the queue and does not fit, and no other may pass it. */
-  record Behind(String job) implements WaitReason {}
+  /**
+   * Other work comes first.
+   *
+   * @param job the name of a job, or the owner of other work, which has a colon
+   */
+  record Behind(String job) implements WaitReason {
+    public static Behind owner(String owner) {
+      return new Behind(owner.replaceFirst("^job:", ""));
+    }
+  }
 
   /** So many tasks must stop first. */
   record Stopping(int tasks) implements WaitReason {

@@ -41,7 +41,8 @@ public final class WaitWords {
     return switch (reason) {
       case WaitReason.NoPlace none -> noPlace(none);
       case WaitReason.NeverFits(WaitReason.NoPlace whenEmpty) -> neverFits(whenEmpty);
-      case WaitReason.Behind(String job) -> List.of("It waits behind job %s.".formatted(job));
+      case WaitReason.Behind(String job) ->
+          List.of("It waits behind %s.".formatted(job.contains(":") ? job : "job " + job));
       case WaitReason.Stopping(int tasks) ->
           List.of("It waits for %s to stop.".formatted(count(tasks, "task")));
       case WaitReason.AtCeiling(String share, Resources.Kind resource, long ceiling) ->
