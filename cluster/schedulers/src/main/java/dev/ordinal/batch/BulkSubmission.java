@@ -29,6 +29,9 @@ final class BulkSubmission {
   /** The ended jobs of other shares whose names the file takes. */
   private final List<String> displaced = new ArrayList<>();
 
+  /** The names in the file that no stored job has. */
+  private final Set<String> newNames = new HashSet<>();
+
   private final List<Job> fresh = new ArrayList<>();
   private final List<JobState> ended = new ArrayList<>();
 
@@ -67,6 +70,7 @@ final class BulkSubmission {
 
   private void add(Job asked, @Nullable Job known) {
     if (known == null) {
+      newNames.add(asked.name());
       fresh.add(admission.check(asked).job());
       return;
     }
@@ -77,11 +81,24 @@ final class BulkSubmission {
     }
     if (!reruns || !hasEnded) {
       requireEqual(asked, known);
+      requireOwnDependencies(known);
     } else if (known.request().share().equals(asked.request().share())) {
       fresh.add(admission.check(Reruns.of(known, asked)).job());
     } else {
       displaced.add(known.name());
       fresh.add(admission.check(asked).job());
+    }
+  }
+
+  /** An open job keeps the outcome of a deleted dependency, so it would run beside a new one. */
+  private void requireOwnDependencies(Job known) {
+    for (Job.Id dependency : known.dependsOn()) {
+      if (!known.isOver() && newNames.contains(dependency.name())) {
+        throw EcsException.client(
+            "Its dependency %s was deleted, and would run again beside it. Wait for it, or cancel"
+                + " it.",
+            dependency.name());
+      }
     }
   }
 

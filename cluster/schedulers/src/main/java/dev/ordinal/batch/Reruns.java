@@ -2,14 +2,19 @@ package dev.ordinal.batch;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -22,6 +27,7 @@ final class Reruns {
   private static final int RECHECKED_MAX = 200;
 
   private final Catalog seen;
+  private final List<Job> jobs;
   private final List<Job> reruns;
 
   /** The names of the jobs that have not ended, by each job that they depend on. */
@@ -31,6 +37,7 @@ final class Reruns {
   /** Serves the reruns among these new jobs. */
   Reruns(Catalog seen, List<Job> jobs) {
     this.seen = seen;
+    this.jobs = jobs;
     this.reruns = jobs.stream().filter(Reruns::isRerun).toList();
   }
 
@@ -65,6 +72,33 @@ final class Reruns {
   void check() {
     reruns.forEach(job -> check(seen, job, Integer.MAX_VALUE));
     Schedules.requireNoOverlap(seen, reruns);
+    requireNoCycle();
+  }
+
+  /** A rerun may name other dependencies than its job had, and so one of its own dependants. */
+  private void requireNoCycle() {
+    Multiset<Job.Id> awaited = HashMultiset.create();
+    ListMultimap<Job.Id, Job.Id> released = ArrayListMultimap.create();
+    for (Job job :
+        Iterables.concat(jobs, JobRows.heads(seen, "").filter(each -> !each.isOver()).toList())) {
+      awaited.add(job.id(), job.dependsOn().size());
+      job.dependsOn().forEach(id -> released.put(id, job.id()));
+    }
+
+    Deque<Job.Id> free = new ArrayDeque<>(Sets.difference(released.keySet(), awaited.elementSet()));
+    while (!free.isEmpty()) {
+      for (Job.Id next : released.get(free.remove())) {
+        if (awaited.remove(next, 1) == 1) {
+          free.add(next);
+        }
+      }
+    }
+    for (Job rerun : reruns) {
+      if (awaited.contains(rerun.id())) {
+        throw EcsException.client(
+            "Job %s would wait for its own dependant. Change its dependencies.", rerun.name());
+      }
+    }
   }
 
   private void check(Catalog now, Job rerun, int dependantsMax) {

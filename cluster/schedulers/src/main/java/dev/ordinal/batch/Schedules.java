@@ -82,7 +82,9 @@ public record Schedules(Jobs jobs) {
 
   /** Returns the runs of a schedule that are not archived. */
   static List<Job> runs(Catalog live, Schedule schedule) {
-    return JobRows.heads(live, schedule.name() + "-").filter(schedule::hasRun).toList();
+    // The century of their dates keeps most other jobs out of the range that is read.
+    String prefix = schedule.nextJob().substring(0, schedule.name().length() + "-20".length());
+    return JobRows.heads(live, prefix).filter(schedule::hasRun).toList();
   }
 
   /**

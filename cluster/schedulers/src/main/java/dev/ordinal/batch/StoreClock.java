@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The clock of a job scheduler, corrected to the time of the store's leader. So one wrong clock
+ * The clock of a job scheduler, corrected to the time of the store's leader. So its wrong clock
  * cannot run schedules, miss deadlines or expire jobs. For one thread.
  */
 final class StoreClock implements InstantSource {
@@ -34,16 +34,20 @@ final class StoreClock implements InstantSource {
   private Duration lead = Duration.ZERO;
   private Instant checkedAt = Instant.EPOCH;
   private long checkedNanos;
+  private Instant lastReading = Instant.EPOCH;
 
   StoreClock(ClusterStore store, InstantSource own) {
     this.store = store;
     this.own = own;
   }
 
-  /** Returns the time. A clock that was right at its last check is trusted. */
+  /** Returns the time. A clock that was right at its last check is trusted, unless it goes back. */
   @Override
   public Instant instant() {
-    return lead.isZero() && !checkedAt.equals(Instant.EPOCH) ? own.instant() : checked();
+    Instant now = own.instant();
+    boolean hasGoneBack = now.isBefore(lastReading.minus(TOLERANCE));
+    lastReading = now;
+    return lead.isZero() && !checkedAt.equals(Instant.EPOCH) && !hasGoneBack ? now : checked();
   }
 
   /**

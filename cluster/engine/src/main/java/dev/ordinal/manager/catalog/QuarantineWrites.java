@@ -15,6 +15,9 @@ public final class QuarantineWrites {
   /** The most tasks of its group, and of its cluster, with which a failed start is compared. */
   private static final int PEERS_MAX = 500;
 
+  /** Failures have a common cause if more than a tenth of the instances have some. */
+  private static final int OUTAGE_DIVISOR = 10;
+
   private QuarantineWrites() {}
 
   /**
@@ -46,8 +49,18 @@ public final class QuarantineWrites {
     return false;
   }
 
+  /** Returns none while many instances fail, because their earlier starts prove nothing then. */
   private static Stream<Task> peers(Catalog seen, Task task) {
     String cluster = task.clusterName();
+    List<InstanceState> all = seen.instanceStates(cluster);
+    long failing =
+        all.stream()
+            .filter(each ->
+                !each.id().equals(task.instanceId()) && !each.instance().quarantines().isEmpty())
+            .count();
+    if (failing > Math.ceilDiv(all.size(), OUTAGE_DIVISOR)) {
+      return Stream.empty();
+    }
     return Stream.concat(
             seen.liveTasksFrom(cluster, task.group(), "").limit(PEERS_MAX),
             seen.tasks(cluster).limit(PEERS_MAX).map(Versioned::value))

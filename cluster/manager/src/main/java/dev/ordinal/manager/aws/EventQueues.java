@@ -99,7 +99,8 @@ record EventQueues(ApiContext site) {
       // New messages fill the page, or one that its receiver never deletes would block them.
       Poll rest = new Poll(poll.messagesMax() - messages.size(), poll.patience(), poll.hidden());
       if (due.isEmpty() || (!messages.isEmpty() && rest.messagesMax() > 0 && queue.room() > 0)) {
-        messages.addAll(advance(name, rights, rest, queue, deadline));
+        long until = messages.isEmpty() ? deadline : System.nanoTime() + GLANCE.toNanos();
+        messages.addAll(advance(name, rights, rest, queue, until));
       }
     } while (messages.isEmpty() && deadline - System.nanoTime() > 0);
     return messages;

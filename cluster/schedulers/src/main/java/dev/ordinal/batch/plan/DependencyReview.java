@@ -32,9 +32,9 @@ public record DependencyReview(
         job.request().optionsOrNone().dependencies().stream()
             .filter(each -> !hasSucceeded(job, each))
             .toList();
-    Slice slice = before.with(job.withWaitsFor(open));
+    Slice slice = releaseByIndex(before.with(job.withWaitsFor(open)), now);
     if (open.stream().allMatch(Dependency::sameIndex)) {
-      return releaseByIndex(slice, now);
+      return slice;
     }
     Slice held = slice.map(part -> part.isQueued() ? part.in(State.HELD) : part);
     return open.stream()
@@ -76,6 +76,7 @@ public record DependencyReview(
     Job job = before.job();
     List<Optional<Slice>> arrays =
         job.waitsFor().stream()
+            .filter(Dependency::sameIndex)
             .map(each ->
                 find(job, each, before.index())
                     .filter(other -> other.job().request().count() == job.request().count()))
