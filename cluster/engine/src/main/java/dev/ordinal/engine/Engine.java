@@ -2,6 +2,7 @@ package dev.ordinal.engine;
 
 import dev.ordinal.engine.planning.ItemPlanner;
 import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.queue.Dispatcher;
 import dev.ordinal.engine.work.EngineSettings;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.WorkItem;
@@ -53,6 +54,11 @@ public record Engine(ClusterStore store, Realm realm, InstantSource clock, Rando
     var occasion =
         new TaskTemplate.Occasion(seen, seen.arnFormat(realm), new Moment(clock.millis()));
     return tasks.launch(id, instances, Needs.of(tasks.definition()), occasion);
+  }
+
+  /** Creates the dispatcher of a scheduler's queue. */
+  public Dispatcher dispatcher(String cluster, String scheduler) {
+    return new Dispatcher(store, clock, chance, cluster, scheduler);
   }
 
   /** Creates the preemption of one cluster. A scheduler keeps it between its passes. */

@@ -3,6 +3,7 @@ package dev.ordinal.engine;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.QueueHeadRows;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Entitlement;
@@ -67,6 +68,7 @@ public final class RequestLoop implements AutoCloseable {
       UnplacedRows.queuesChangedIn(change).forEach(this::wake);
     }
     if (!active.isEmpty()) {
+      QueueHeadRows.changedIn(change).filter(active::containsKey).forEach(this::wake);
       Stream.concat(change.freed().stream(), change.instances().stream())
           .map(Touched.Name::cluster)
           .filter(active::containsKey)

@@ -1,25 +1,31 @@
 package dev.ordinal.engine;
 
-import dev.ordinal.engine.preemption.BlockedWork;
-import dev.ordinal.engine.provisioning.QueuePass;
+import dev.ordinal.engine.provisioning.RequestQueue;
 import dev.ordinal.engine.provisioning.WaitingUnit;
+import dev.ordinal.engine.queue.Dispatcher;
+import dev.ordinal.engine.queue.EmptyCluster;
+import dev.ordinal.engine.queue.plan.Turn;
 import dev.ordinal.engine.work.ItemResult;
+import dev.ordinal.engine.work.ItemTooLargeException;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.LimitRows;
-import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.UnplacedTask;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Starts the waiting tasks of {@code RunTask} in one cluster, and stops those that have waited too
@@ -27,16 +33,13 @@ import java.util.concurrent.TimeUnit;
  * For one thread.
  */
 final class RequestScheduler {
-  /** A pass starts at most so many tasks. Their commits cause the next pass. */
-  private static final int TASKS_MAX = 1_000;
-
   /** Amazon ECS allows no longer {@code stoppedReason}. */
   private static final int REASON_LENGTH_MAX = 1_024;
 
   private final Engine engine;
   private final ClusterStore store;
   private final String cluster;
-  private final BlockedWork<WaitingUnit> blocked;
+  private final Dispatcher dispatcher;
 
   /** A unit that must stop, with its reason. */
   private record Failure(WaitingUnit unit, String reason) {}
@@ -45,56 +48,81 @@ final class RequestScheduler {
     this.engine = engine;
     this.store = engine.store();
     this.cluster = cluster;
-    this.blocked =
-        new BlockedWork<>(engine.preemption(cluster), WaitingUnit.OWNER_PREFIX, WaitingUnit::name);
+    this.dispatcher = engine.dispatcher(cluster, Entitlement.RUN_TASK);
   }
 
   /** Makes one pass, and returns whether any task has waited. */
   boolean pass() {
+    dequeueStarted();
     Catalog seen = store.latest();
-    List<WaitingUnit> units = WaitingUnit.all(seen, cluster);
-    blocked.begin(ReservationRows.in(seen, cluster), units, _ -> true);
-    if (units.isEmpty()) {
-      return false;
-    }
-    Round round = engine.round(cluster);
-    QueuePass pass = new QueuePass(seen, cluster, item -> offer(round, item));
-    pass.run(units, TASKS_MAX);
-    var _ = round.finish();
+    RequestQueue queue = new RequestQueue(seen, cluster);
+    boolean _ =
+        dispatcher.serve(
+            RequestQueue.SPEC,
+            queue.backlog(),
+            () -> new EmptyCluster(seen, cluster),
+            (turns, isFixed) -> start(queue, turns, isFixed),
+            queue::request);
 
-    List<Failure> failures = new ArrayList<>();
-    pass.invalid()
-        .forEach(each -> failures.add(new Failure(each.unit(), WaitWords.line(each.why()))));
-    long waitSeconds = LimitRows.of(seen, cluster).waitSeconds();
-    long dueMillis = engine.clock().millis() - TimeUnit.SECONDS.toMillis(waitSeconds);
-    for (QueuePass.Blocked each : pass.blocked()) {
-      WaitingUnit unit = each.unit();
-      if (unit.since().millis() <= dueMillis) {
-        failures.add(new Failure(unit, overLimit(waitSeconds, pass.reason(each))));
-      } else if (blocked.holds(unit) || pass.neverFits(each).isEmpty()) {
-        blocked.lacksRoom(unit, unit.entitlement());
+    List<Failure> failures = new ArrayList<>(overdue(queue));
+    queue.invalid().forEach((unit, why) -> failures.add(new Failure(unit, WaitWords.line(why))));
+    stop(failures);
+    return !queue.units().isEmpty();
+  }
+
+  private void start(RequestQueue queue, List<Turn> turns, boolean isFixed) {
+    Round round = engine.round(cluster);
+    turns.forEach(turn -> offer(round, queue, turn, isFixed));
+    for (ItemResult result : round.finish()) {
+
+      if (result instanceof ItemResult.Obsolete || result instanceof ItemResult.Committed) {
+        queue.backlog().remove(Objects.requireNonNull(result.item().reservation()));
       }
     }
-    stop(failures);
-    boolean _ =
-        blocked.reserve(unit -> unit.since().millis(), unit -> Optional.of(unit.request(seen)));
-    return true;
+  }
+
+  private void offer(Round round, RequestQueue queue, Turn turn, boolean isFixed) {
+    WaitingUnit unit = queue.unit(turn.work().owner());
+    WorkItem item;
+    try {
+      item = unit.item(store.latest(), turn.places(), isFixed);
+    } catch (EcsException notValid) {
+      queue.reject(unit, notValid);
+      return;
+    }
+
+    try {
+      var _ = round.offer(item);
+    } catch (ItemTooLargeException tooLarge) {
+      queue.reject(unit, tooLarge);
+    }
+  }
+
+  /** Returns the units that have reached the limit of their wait, and still have no place. */
+  private List<Failure> overdue(RequestQueue before) {
+    Catalog seen = store.latest();
+    Moment now = new Moment(engine.clock().millis());
+    long waitSeconds = LimitRows.of(seen, cluster).waitSeconds();
+    Predicate<WaitingUnit> isOverdue =
+        unit -> now.millis() - unit.since().millis() >= TimeUnit.SECONDS.toMillis(waitSeconds);
+    if (before.units().stream().noneMatch(isOverdue)) {
+      return List.of();
+    }
+
+    return new RequestQueue(seen, cluster)
+        .forecast(now).values().stream()
+            .distinct()
+            .filter(wait -> isOverdue.test(wait.unit()))
+            .map(wait -> new Failure(wait.unit(), overLimit(waitSeconds, wait.reason().get())))
+            .toList();
   }
 
   /** A manager of 0.4.0 may have started a waiting task, for a repeated request. */
-  private Optional<ItemResult> offer(Round round, WorkItem item) {
-    Optional<ItemResult> result = round.offer(item);
-    if (result.orElse(null) instanceof ItemResult.Obsolete) {
-      item.tasks().forEach(task -> dequeueIfStarted(task.id()));
-    }
-    return result;
-  }
-
-  private void dequeueIfStarted(String id) {
+  private void dequeueStarted() {
     Catalog now = store.latest();
-    UnplacedRows.waiting(now, cluster, id)
-        .filter(_ -> now.hasTask(cluster, id))
-        .ifPresent(row -> store.update(draft -> UnplacedRows.dequeue(draft, row.task())));
+    UnplacedRows.waiting(now, cluster).stream()
+        .filter(row -> now.hasTask(cluster, row.task().id()))
+        .forEach(row -> store.update(draft -> UnplacedRows.dequeue(draft, row.task())));
   }
 
   private static String overLimit(long waitSeconds, WaitReason why) {

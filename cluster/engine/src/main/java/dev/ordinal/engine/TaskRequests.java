@@ -6,8 +6,6 @@ import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.provisioning.QueueAdmission;
-import dev.ordinal.engine.provisioning.QueuePass;
-import dev.ordinal.engine.provisioning.WaitingUnit;
 import dev.ordinal.engine.work.EngineSettings;
 import dev.ordinal.engine.work.ItemResult;
 import dev.ordinal.engine.work.NewTask;
@@ -52,6 +50,9 @@ public final class TaskRequests {
   /** A victim must stop within this time. A request with less time left preempts nothing. */
   private static final Duration STOP_MAX = Duration.ofSeconds(30);
 
+  /** A request waits this long for rivals. One that has stalled is passed before. */
+  private static final Duration RIVALS_WAIT_MAX = Duration.ofSeconds(12);
+
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final Engine engine;
@@ -91,7 +92,6 @@ public final class TaskRequests {
         round.offer(
             WorkItem.of(ids.getFirst(), anywhere(tasks, ids))
                 .onlyIf(premises::holdIn)
-                .onlyIf(now -> !UnplacedRows.hasWaiting(now, cluster))
                 .onlyIf(now ->
                     ids.stream().noneMatch(id -> UnplacedRows.hasStopped(now, cluster, id))));
     return round.awaitResults().getFirst() instanceof ItemResult.Committed done
@@ -140,15 +140,15 @@ public final class TaskRequests {
   }
 
   private Started run(TaskTemplate template, List<NewTask> wanted, boolean together) {
-    Started started = place(template, wanted, together);
+    Host host = engine.store().host();
+    long end = host.nanoTime() + WAIT_MAX.toNanos();
+    Started started = placeAfterRivals(template, wanted, together);
     if (started.unplaced().stream().allMatch(each -> each.refusal() instanceof WaitReason.Paused)
         || Preemption.scope(engine.store().latest(), template.cluster())
             == PreemptionOptions.Scope.NONE) {
       return started;
     }
     Preemption preemption = engine.preemption(template.cluster());
-    Host host = engine.store().host();
-    long end = host.nanoTime() + WAIT_MAX.toNanos();
     try {
       while (!started.unplaced().isEmpty() && end - host.nanoTime() > 0) {
         if (end - host.nanoTime() > STOP_MAX.plus(POLL).toNanos()) {
@@ -200,6 +200,23 @@ public final class TaskRequests {
         now -> open.stream().noneMatch(task -> now.hasTask(template.cluster(), task.id())));
   }
 
+  /** Waiting work that comes first may leave room, so its starts are awaited. */
+  private Started placeAfterRivals(TaskTemplate template, List<NewTask> wanted, boolean together) {
+    Host host = engine.store().host();
+    long end = host.nanoTime() + RIVALS_WAIT_MAX.toNanos();
+    Started started = place(template, wanted, together);
+    try {
+      while (started.unplaced().stream().anyMatch(NoPlace::isBehindRival)
+          && end - host.nanoTime() > 0) {
+        host.sleep(POLL);
+        started = place(template, wanted, together);
+      }
+    } catch (InterruptedException closing) {
+      throw Round.shuttingDown();
+    }
+    return started;
+  }
+
   /** Each turn of the loop starts a task, finds one started, or gives one up. */
   private Started place(TaskTemplate template, List<NewTask> wanted, boolean together) {
     TaskRequest request = template.options().request();
@@ -216,9 +233,7 @@ public final class TaskRequests {
         unplaced.keySet().removeAll(present);
         return new Started(List.copyOf(present), List.copyOf(unplaced.values()));
       }
-      if (competesWithQueue(open.getFirst())) {
-        leaveRoomForQueue(round, template);
-      }
+
       // If another request with this token takes the first ID, none of these tasks may start.
       boolean isAtomic = together || (token != null && present.isEmpty());
       for (List<NewTask> some : Lists.partition(open, isAtomic ? open.size() : 1)) {
@@ -233,26 +248,6 @@ public final class TaskRequests {
     throw EcsException.client(
         "The store has the task %s, but the archive does not show it. Use another clientToken.",
         wanted.getFirst().id());
-  }
-
-  /** A task that fits nowhere takes nothing from a long queue, and need not read it. */
-  private boolean competesWithQueue(NewTask task) {
-    String cluster = task.template().cluster();
-    return task.where() instanceof Where.Best
-        && UnplacedRows.hasWaiting(engine.store().latest(), cluster)
-        && engine.round(cluster).leaveToOthers(WorkItem.of(task)).isEmpty();
-  }
-
-  /** Counts the room as taken that waiting tasks of the same or a higher rank are about to get. */
-  private void leaveRoomForQueue(Round round, TaskTemplate template) {
-    Catalog seen = engine.store().latest();
-    List<WaitingUnit> ahead =
-        WaitingUnit.all(seen, template.cluster()).stream()
-            .filter(unit -> !template.entitlement().outranks(unit.entitlement()))
-            .toList();
-    if (!ahead.isEmpty()) {
-      new QueuePass(seen, template.cluster(), round::leaveToOthers).run(ahead, Integer.MAX_VALUE);
-    }
   }
 
   private static boolean isUnplaced(Catalog now, NewTask task) {

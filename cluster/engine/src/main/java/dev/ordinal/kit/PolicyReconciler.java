@@ -42,7 +42,7 @@ final class PolicyReconciler implements Reconciler {
   private final Scheduler.Identity self;
   private final Policy policy;
   private final Engine engine;
-  private final WishPreemption preemption;
+  private final WishQueue wishQueue;
   private final Name group;
   private final QueueReader queue;
   private final QueueAttempts attempts;
@@ -60,7 +60,7 @@ final class PolicyReconciler implements Reconciler {
     this.queue = new QueueReader(own);
     this.attempts = new QueueAttempts(store, self, own);
     this.engine = new Engine(store, self.realm());
-    this.preemption = new WishPreemption(engine, self);
+    this.wishQueue = new WishQueue(engine, self);
     this.group = new Name(self.cluster(), self.group());
   }
 
@@ -107,7 +107,7 @@ final class PolicyReconciler implements Reconciler {
     List<WaitingTask> queued =
         queue.read(seen, (name, problem) -> reasons.put(name, new WaitReason.Invalid(problem)));
     Catalog own =
-        Archive.including(ReservationRows.seenBy(seen, self.cluster(), preemption.owner("")));
+        Archive.including(ReservationRows.seenBy(seen, self.cluster(), wishQueue.owner("")));
     Policy.Input input = new Policy.Input(own, self.cluster(), queued, engine.clock().instant());
     List<Wish> wishes = policy.wishes(input);
     StartedTasks started = new StartedTasks(seen, self);
@@ -130,9 +130,10 @@ final class PolicyReconciler implements Reconciler {
       }
     }
     fulfilled.replace(done);
+    wishQueue.begin(open, queued, shares);
     WishRound round =
         new WishRound(
-            engine, seen, self, shares, preemption, !(policy instanceof UnexplainedPolicy));
+            engine, seen, self, shares, wishQueue, !(policy instanceof UnexplainedPolicy));
     boolean hasActed = round.start(open);
     hasActed |= stop(seen, unwanted, reasons);
     reasons.putAll(round.waiting());

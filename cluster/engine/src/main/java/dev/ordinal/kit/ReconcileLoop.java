@@ -118,10 +118,15 @@ public final class ReconcileLoop implements AutoCloseable {
       }
     } finally {
       if (!isClosed) {
-        announcement.close();
+        withdraw();
         LOG.atError().addKeyValue("scheduler", name).log("ended unexpectedly; start it again");
       }
     }
+  }
+
+  private void withdraw() {
+    store.queueHeads().withdraw(name);
+    announcement.close();
   }
 
   /** Waits for {@code least}, and then until work is due. */
@@ -198,6 +203,6 @@ public final class ReconcileLoop implements AutoCloseable {
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
-    announcement.close();
+    withdraw();
   }
 }

@@ -1,10 +1,14 @@
 package dev.ordinal.kit;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.Round;
 import dev.ordinal.engine.RoundListener;
 import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.queue.Dispatcher;
+import dev.ordinal.engine.queue.plan.Shape;
+import dev.ordinal.engine.queue.plan.Turn;
 import dev.ordinal.engine.work.EngineSettings;
 import dev.ordinal.engine.work.ItemResult;
 import dev.ordinal.engine.work.ItemTooLargeException;
@@ -15,87 +19,85 @@ import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
-import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.reservation.Backfill;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.GpuNeed;
+import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Strategy;
+import dev.ordinal.scheduler.chain.Topology;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Offers the missing tasks of wishes to the engine, in one pass. */
 final class WishRound {
-  /** After so many tasks the policy is asked again. */
-  private static final int TASKS_MAX = 1_000;
-
   static final WaitReason NAME_IS_USED =
       new WaitReason.Invalid("a wish of this name has run already; choose another name");
 
+  private static final String OPTION_PREFIX = "ordinal:";
   private static final Choice FIRST_FIT = Choice.by(new Strategy.FirstFit());
 
   private final Catalog seen;
   private final Scheduler.Identity self;
   private final Shares shares;
-  private final WishPreemption preemption;
+  private final WishQueue queue;
   private final Round round;
   private final StartedTasks started;
   private final Templates templates;
   private final Map<String, WaitReason> waiting = new LinkedHashMap<>();
 
-  /** Wishes of the same shape share the reason, until another task is placed. */
-  private final Map<Shape, WaitReason> reasons = new HashMap<>();
-
-  /**
-   * The shapes that fit on no instance. A long queue has few shapes, so most of it is not planned.
-   */
-  private final Map<Shape, WaitReason> withoutRoom = new HashMap<>();
-
   /** Whether the reasons for a lack of room are wanted. Each takes a look at every instance. */
   private final boolean explains;
 
-  /** If they are not, this is all that is known of a shape. */
-  private final Map<Shape, Boolean> mayFit = new HashMap<>();
+  /**
+   * Holds the last failure of each kind. A long queue has few kinds, so most of it is not planned.
+   */
+  private final Map<Kind, Failure> failures = new HashMap<>();
 
-  /** These wishes have found no room even by backfill. */
-  private final Set<Limited> blockedLimits = new HashSet<>();
+  /** Whether a reservation lends room, so that time limits decide what fits. */
+  private final boolean isRoomLent;
 
   private int offered;
+  private int leftToOthers;
 
-  private boolean hasLeftToOthers;
+  /** Wishes of one kind have the same {@link Shape}. A kind is much cheaper to find. */
+  private record Kind(Size size, Map<String, String> options, Topology topology, int together) {}
 
-  private record Limited(Shape shape, int count, Map<String, String> tags) {
-    static Limited of(Wish.Run wish) {
-      return new Limited(
-          Shape.of(wish),
-          wish.count(),
-          Maps.filterKeys(
-              wish.spec().tags(), Set.of(TaskLimits.RUN_TAG, Entitlement.SHARE_TAG)::contains));
-    }
-  }
-
-  /** What decides where the tasks of a wish fit. */
-  private record Shape(
+  /** A size decides what a task needs. */
+  private record Size(
       String definition, @Nullable Integer cpu, @Nullable Integer memory, @Nullable GpuNeed gpus) {
-    static Shape of(Wish.Run wish) {
+    static Size of(Wish.Run wish) {
       TaskSpec spec = wish.spec();
-      return new Shape(wish.definition(), spec.cpu(), spec.memory(), spec.gpus());
+      return new Size(wish.definition(), spec.cpu(), spec.memory(), spec.gpus());
     }
 
     TaskSpec spec() {
       return new TaskSpec(cpu, memory, gpus, List.of(), Map.of(), Map.of());
+    }
+  }
+
+  /**
+   * A failure says why a wish had no place.
+   *
+   * @param placedBefore how many tasks of this pass had a place by then
+   */
+  private record Failure(
+      Shape shape, Turn.Shortage shortage, Supplier<WaitReason> reason, int placedBefore) {
+    /** Another wish may choose an instance that this one has declined. */
+    boolean holdsForItsKind() {
+      return shape.declined().isEmpty();
     }
   }
 
@@ -104,14 +106,15 @@ final class WishRound {
       Catalog seen,
       Scheduler.Identity self,
       Shares shares,
-      WishPreemption preemption,
+      WishQueue queue,
       boolean explains) {
     this.explains = explains;
+    this.isRoomLent = !ReservationRows.in(seen, self.cluster()).estimated().isEmpty();
     this.seen = seen;
     this.self = self;
     this.started = new StartedTasks(seen, self);
     this.shares = shares;
-    this.preemption = preemption;
+    this.queue = queue;
     this.templates = new Templates(seen, self.cluster(), self.name());
     // A choice may depend on the policy's catalog, so the policy is asked again after a refusal.
     this.round = engine.round(self.cluster(), EngineSettings.ONE_ATTEMPT, RoundListener.NONE);
@@ -124,10 +127,10 @@ final class WishRound {
 
   /** Starts the wishes in this order, and returns whether there was anything to commit. */
   boolean start(List<Wish.Run> wishes) {
-    preemption.begin(wishes, shares);
-    started.prefetch(wishes.stream().limit(TASKS_MAX));
-    round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), TASKS_MAX))));
-    for (int index = 0; index < wishes.size() && offered < TASKS_MAX; index++) {
+
+    started.prefetch(wishes.stream().limit(Dispatcher.STARTS_MAX));
+    round.expect(sizes(wishes.subList(0, Math.min(wishes.size(), Dispatcher.STARTS_MAX))));
+    for (int index = 0; index < wishes.size() && offered < Dispatcher.STARTS_MAX; index++) {
       Wish.Run wish = wishes.get(index);
       try {
         start(wish);
@@ -135,9 +138,13 @@ final class WishRound {
         waiting.put(wish.name(), new WaitReason.Invalid(String.valueOf(failure.getMessage())));
       }
     }
-    var _ = round.finish();
-    // A claim would find the room still free that another copy is about to use.
-    return (!hasLeftToOthers && preemption.reserve(this::request)) || offered > 0;
+    long refused = round.finish().stream().filter(ItemResult.Contended.class::isInstance).count();
+    // A request would find the room still free that another copy is about to use.
+    boolean hasReserved = leftToOthers == 0 && queue.reserve(this::request);
+    if (offered < Dispatcher.STARTS_MAX && refused == 0) {
+      queue.publish(); // Otherwise more wishes wait than this pass knows of.
+    }
+    return hasReserved || offered > 0;
   }
 
   /** It is void if a task has started since the policy's catalog. The next pass asks again. */
@@ -151,7 +158,7 @@ final class WishRound {
     }
     return Optional.of(
         new PreemptionRequest(
-            preemption.owner(wish.name()),
+            queue.owner(wish.name()),
             template,
             tasks.size(),
             wish.together(),
@@ -162,29 +169,24 @@ final class WishRound {
                     tasks.stream().noneMatch(task -> now.hasTask(self.cluster(), task.id())))));
   }
 
-  private boolean fitsSomewhere(Shape shape) {
-    return !(templates.resolve(shape.definition(), shape.spec()) instanceof Templates.Valid valid)
-        || new Planner(round.fleet(), new SplittableRandom(0))
-            .choose(valid.need(), valid.template().rules(), FIRST_FIT, List.of())
-            .isPresent();
+  private Kind kind(Wish.Run wish) {
+    boolean mayBackfill = isRoomLent && failures.size() < Backfill.TRIES_MAX;
+    Map<String, String> options =
+        Maps.filterKeys(
+            wish.spec().tags(),
+            key ->
+                key.startsWith(OPTION_PREFIX) && (mayBackfill || !key.equals(TaskLimits.RUN_TAG)));
+    return new Kind(
+        Size.of(wish), options, wish.spec().topology(), wish.together() ? wish.count() : 1);
   }
 
   private void start(Wish.Run wish) {
-    // Such a wish may fit where others of its shape do not.
-    boolean hasMoreRoom = preemption.holds(wish) || mayBackfill(wish);
-    if (!explains && !hasMoreRoom && !mayFit.computeIfAbsent(Shape.of(wish), this::fitsSomewhere)) {
-      preemption.lacksRoom(wish);
+    Failure known = failures.isEmpty() || queue.holds(wish) ? null : failures.get(kind(wish));
+    if (known != null && known.holdsForItsKind()) {
+      block(wish, wish.count(), known);
       return;
     }
-    WaitReason known =
-        hasMoreRoom || (wish.together() && wish.count() > 1)
-            ? null
-            : withoutRoom.get(Shape.of(wish));
-    if (known != null) {
-      waiting.put(wish.name(), known);
-      preemption.lacksRoom(wish);
-      return;
-    }
+
     switch (resolve(wish)) {
       case Templates.Valid(TaskTemplate tasks, _) ->
           offer(wish, missing(wish, wish.looksAtTasks() ? tasks.lookingAtTasks() : tasks));
@@ -193,19 +195,12 @@ final class WishRound {
     }
   }
 
-  private boolean mayBackfill(Wish.Run wish) {
-    return wish.spec().tags().containsKey(TaskLimits.RUN_TAG)
-        && !ReservationRows.in(seen, self.cluster()).estimated().isEmpty()
-        && blockedLimits.size() < Backfill.TRIES_MAX
-        && !blockedLimits.contains(Limited.of(wish));
-  }
-
   private Map<Need, Integer> sizes(List<Wish.Run> wishes) {
-    Map<Shape, Integer> shapes = new LinkedHashMap<>();
-    wishes.forEach(wish -> shapes.merge(Shape.of(wish), wish.count(), Integer::sum));
+    Map<Size, Integer> counts = new LinkedHashMap<>();
+    wishes.forEach(wish -> counts.merge(Size.of(wish), wish.count(), Integer::sum));
     Map<Need, Integer> sizes = new LinkedHashMap<>();
-    shapes.forEach((shape, count) -> {
-      if (templates.resolve(shape.definition(), shape.spec()) instanceof Templates.Valid valid) {
+    counts.forEach((size, count) -> {
+      if (templates.resolve(size.definition(), size.spec()) instanceof Templates.Valid valid) {
         sizes.merge(valid.need(), count, Integer::sum);
       }
     });
@@ -249,41 +244,76 @@ final class WishRound {
     }
     List<WorkItem> items =
         wish.together() ? List.of(whole(wish, tasks)) : tasks.stream().map(WorkItem::of).toList();
-    for (WorkItem plain : items) {
-      WorkItem item = plain.usingReservation(preemption.owner(wish.name()));
+    for (int index = 0; index < items.size(); index++) {
+      WorkItem item =
+          items
+              .get(index)
+              .usingReservation(queue.owner(wish.name()))
+              .arrivedAt(queue.arrival(wish));
       boolean isOwn = shares.has(item.name());
       ItemResult result = (isOwn ? round.offer(item) : round.leaveToOthers(item)).orElse(null);
-      if (result instanceof ItemResult.Blocked) {
-        blockedLimits.add(Limited.of(wish));
-        preemption.lacksRoom(wish);
-      }
-      if (!explains && result instanceof ItemResult.Blocked) {
+      if (result instanceof ItemResult.Blocked(_, _, NoPlace why)) {
+        block(wish, tasks.size() - index, failure(wish, item, why));
         return;
-      } else if (result instanceof ItemResult.Blocked(_, _, NoPlace why) && why.refusal() != null) {
-        waiting.put(wish.name(), why.refusal());
-        return;
-      } else if (result instanceof ItemResult.Blocked(_, _, NoPlace why)) {
-        waiting.put(
-            wish.name(),
-            item.tasks().size() > 1
-                ? why.reason().forGang(tasks.indexOf(why.task()), tasks.size())
-                : reason(Shape.of(wish), why));
-        return;
+      } else if (result == null && isOwn) {
+        offered += item.tasks().size();
       } else if (result == null) {
-        reasons.clear();
-        hasLeftToOthers |= !isOwn;
-        mayFit.values().removeIf(fits -> fits);
-        offered += isOwn ? item.tasks().size() : 0;
+        leftToOthers += item.tasks().size();
       }
     }
   }
 
-  private WaitReason reason(Shape shape, NoPlace why) {
-    WaitReason reason = reasons.computeIfAbsent(shape, _ -> why.reason());
-    if (reason instanceof WaitReason.NoPlace none && none.declined() == 0) {
-      withoutRoom.put(shape, reason);
+  private void block(Wish.Run wish, int tasks, Failure failure) {
+    queue.add(wish, failure.shape, tasks, failure.shortage);
+    if (explains) {
+      waiting.put(wish.name(), failure.reason.get());
     }
-    return reason;
+  }
+
+  /** Wishes of one kind share their failure, until another task is placed. */
+  private Failure failure(Wish.Run wish, WorkItem item, NoPlace why) {
+    Failure known = failures.get(kind(wish));
+    if (known != null
+        && known.placedBefore == offered + leftToOthers
+        && why.refusal() == null
+        && known.shortage == Turn.Shortage.ROOM) {
+      return known;
+    }
+
+    int together = item.tasks().size();
+    Shape shape = why.task().template().shape(why.task().where(), together);
+    Turn.Shortage shortage =
+        switch (why.refusal()) {
+          case WaitReason.Behind _ -> Turn.Shortage.RIVAL;
+          case WaitReason.AtCeiling _, WaitReason.Paused _ -> Turn.Shortage.QUOTA;
+          case null, default -> Turn.Shortage.ROOM;
+        };
+    Supplier<WaitReason> reason =
+        Suppliers.memoize(() ->
+            Objects.requireNonNullElseGet(
+                why.refusal(),
+                () -> why.reason().forGang(item.tasks().indexOf(why.task()), together)));
+    Failure failure =
+        new Failure(
+            shape.declining(declined(shape, why)), shortage, reason, offered + leftToOthers);
+    if (!queue.holds(wish)) {
+      failures.put(kind(wish), failure);
+    }
+    return failure;
+  }
+
+  /** Returns the IDs of the instances that had room, but that the wish did not choose. */
+  private List<String> declined(Shape shape, NoPlace why) {
+    boolean hasRoom =
+        why.refusal() != null
+            ? shape.gang().fitsAmong(why.instances())
+            : !ReservationRows.in(seen, self.cluster()).all().isEmpty()
+                || new Planner(round.fleet(), new SplittableRandom(0))
+                    .choose(shape.need(), shape.rules(), FIRST_FIT, List.of())
+                    .isPresent();
+    return hasRoom
+        ? why.instances().stream().filter(shape::fits).map(Instance::id).toList()
+        : List.of();
   }
 
   private WorkItem whole(Wish.Run wish, List<NewTask> tasks) {

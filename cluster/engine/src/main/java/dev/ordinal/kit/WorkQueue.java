@@ -2,6 +2,7 @@ package dev.ordinal.kit;
 
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.QueueHeadRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
@@ -110,6 +111,7 @@ final class WorkQueue {
       changed.addAll(reconciler.affected(seen, change));
       change.instances().forEach(instance -> withInstances.add(instance.cluster()));
       withInstances.addAll(Sharing.changedIn(change));
+      QueueHeadRows.changedIn(change).forEach(withRoom::add);
       change.freed().forEach(instance -> withRoom.add(instance.cluster()));
     }
     unsettled.forEach((item, state) -> {

@@ -5,8 +5,8 @@ import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
-import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.Shape;
+import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.DefinitionRights;
@@ -46,7 +46,7 @@ final class JobAdmission {
   }
 
   /** Returns the job with the ARN of its definition, or throws why it cannot run. */
-  Candidate check(Job asked) {
+  ResolvedJob check(Job asked) {
     JobRequest request = asked.request();
     rights.require(ClusterRight.WRITE_CLUSTER, request.cluster());
     Jobs.requireActive(seen, request.cluster());
@@ -68,12 +68,12 @@ final class JobAdmission {
                     .filter(each -> !resolve(each, request).hasSucceeded())
                     .toList())
             .build();
-    Candidate candidate = new Candidate(JobState.of(job), Shape.of(job, definition));
+    ResolvedJob resolved = new ResolvedJob(JobState.of(job), ResolvedTask.of(job, definition));
     // The last task has the longest overrides, unless the ranks have their own.
     int first = request.gang() && request.optionsOrNone().batch() != null ? 0 : request.count() - 1;
-    IntStream.range(first, request.count()).forEach(number -> JobItems.template(candidate, number));
+    IntStream.range(first, request.count()).forEach(number -> JobItems.template(resolved, number));
     earlier.put(job.name(), job);
-    return candidate;
+    return resolved;
   }
 
   static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {

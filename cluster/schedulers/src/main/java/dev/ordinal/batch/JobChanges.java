@@ -106,7 +106,7 @@ public record JobChanges(Jobs jobs) {
         name,
         (draft, state) -> {
           if (state.present() == 0) {
-            JobRows.put(draft, state.slice(0), jobs.cancelled(state.slice(0), cancellation));
+            JobRows.put(draft, state.slice(0), jobs.cancelled(draft, state.slice(0), cancellation));
           } else if (state.job().request().optionsOrNone().array()) {
             Job job = state.job().withCancellation(cancellation);
             Moment now = jobs.now();

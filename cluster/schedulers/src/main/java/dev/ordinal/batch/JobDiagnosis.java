@@ -5,7 +5,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
-import dev.ordinal.engine.planning.EmptyCluster;
+import dev.ordinal.engine.queue.EmptyCluster;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceScans;
@@ -121,10 +121,7 @@ public final class JobDiagnosis implements JobWaits {
             turn.reason()
                 .map(reason ->
                     new ReservationFindings(catalog, cluster)
-                        .diagnose(
-                            job.group(),
-                            reason,
-                            rules -> rules.to(JobPreemption.request(turn.candidate())))))
+                        .diagnose(job.group(), reason, rules -> rules.to(turn.request()))))
         .ifPresent(found::add);
     ClusterEvidence evidence = new Inspector(catalog, now).evidence(cluster);
     TaskDiagnosis.mostTelling(catalog.groupFrom(cluster, job.group(), ""), evidence)
@@ -142,14 +139,14 @@ public final class JobDiagnosis implements JobWaits {
   /** Returns why a job would not fit its cluster even if nothing else ran; empty if it would. */
   public static Optional<String> whyItNeverFits(Catalog seen, JobState state) {
     JobRequest request = state.job().request();
-    return new Shapes()
-        .candidate(seen, state)
+    return new JobResolver()
+        .resolve(seen, state)
         .flatMap(it ->
             EmptyCluster.probe(
                 seen,
                 request.cluster(),
                 it.need(),
-                it.shape().rules(),
+                it.task().rules(),
                 request.gang() ? request.count() : 1))
         .map(WaitWords::line);
   }

@@ -4,21 +4,35 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.Agenda;
-import dev.ordinal.batch.plan.Backlog;
-import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.engine.queue.plan.Backlog;
 import dev.ordinal.manager.catalog.Catalog;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps the {@link Backlog} and the {@link Agenda} of a cluster in step with the rows of jobs. */
 final class JobIndex {
   private final String cluster;
+  private final Map<String, ResolvedJob> jobs = new HashMap<>();
   private final Backlog backlog = new Backlog();
   private final Agenda agenda = new Agenda();
-  private final Shapes shapes = new Shapes();
+  private final JobResolver resolver = new JobResolver();
 
   JobIndex(String cluster) {
     this.cluster = cluster;
+  }
+
+  Optional<ResolvedJob> job(String name) {
+    return Optional.ofNullable(jobs.get(name));
+  }
+
+  /** Returns all jobs, including those that have ended, in no order. */
+  Collection<ResolvedJob> jobs() {
+    return Collections.unmodifiableCollection(jobs.values());
   }
 
   Backlog backlog() {
@@ -31,12 +45,12 @@ final class JobIndex {
 
   /** How many tasks of a job have started and not ended. */
   int present(String job) {
-    return backlog.job(job).map(each -> each.state().present()).orElse(0);
+    return job(job).map(each -> each.state().present()).orElse(0);
   }
 
   /** Reads a slice again; all of its job if the job's own row has changed. */
   void refresh(Catalog seen, Slice.Id id) {
-    Candidate known = backlog.job(id.job()).orElse(null);
+    ResolvedJob known = job(id.job()).orElse(null);
     Slice now = known == null ? null : JobRows.slice(seen, id).orElse(null);
     if (known == null || now == null || !now.job().equals(known.job())) {
       replace(seen, id.job(), JobRows.find(seen, id.job()));
@@ -47,7 +61,7 @@ final class JobIndex {
       agenda.remove(before);
       agenda.add(now);
       agenda.sliceChanged(now);
-      backlog.put(new Candidate(known.state().with(now), known.shape()));
+      put(new ResolvedJob(known.state().with(now), known.task()));
     }
   }
 
@@ -55,8 +69,7 @@ final class JobIndex {
   void verify(Catalog seen, JobState stored) {
     Job job = stored.job();
     boolean isKnown =
-        backlog
-            .job(job.name())
+        job(job.name())
             .filter(each -> each.job().equals(job) && each.state().begun().equals(stored.begun()))
             .isPresent();
     if (!isKnown) {
@@ -71,23 +84,28 @@ final class JobIndex {
     agenda.jobChanged(name, true);
   }
 
+  private void put(ResolvedJob job) {
+    jobs.put(job.name(), job);
+    job.entry().ifPresentOrElse(backlog::put, () -> backlog.remove(job.job().group()));
+  }
+
   private void drop(String name) {
-    backlog.job(name).ifPresent(known -> agenda.remove(known.state()));
-    backlog.remove(name);
+    job(name).ifPresent(known -> agenda.remove(known.state()));
+    jobs.remove(name);
+    backlog.remove(Job.GROUP + name);
   }
 
   private void replace(Catalog seen, String name, Optional<JobState> stored) {
-    Optional<Candidate> now =
+    Optional<ResolvedJob> now =
         stored
             .filter(each -> each.job().request().cluster().equals(cluster))
-            .flatMap(each -> shapes.candidate(seen, each));
+            .flatMap(each -> resolver.resolve(seen, each));
     boolean goesOn =
-        Stream.of(backlog.job(name), now)
-            .allMatch(each -> each.isPresent() && !each.get().job().isOver());
+        Stream.of(job(name), now).allMatch(each -> each.isPresent() && !each.get().job().isOver());
     drop(name);
     agenda.jobChanged(name, !goesOn);
     now.ifPresent(job -> {
-      backlog.put(job);
+      put(job);
       agenda.add(job.state());
     });
   }

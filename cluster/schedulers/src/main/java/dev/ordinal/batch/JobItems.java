@@ -6,7 +6,8 @@ import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobVariables;
 import dev.ordinal.batch.model.Slice;
-import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.work.NewTask;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
@@ -29,24 +30,37 @@ final class JobItems {
   private JobItems() {}
 
   /** Throws {@link EcsException} if the job's settings do not fit its definition. */
-  static TaskTemplate template(Candidate candidate, int number) {
-    return template(candidate, number, candidate.job().submittedAt(), Map.of());
+  static TaskTemplate template(ResolvedJob resolved, int number) {
+    return template(resolved, number, resolved.job().submittedAt(), Map.of());
   }
 
   private static TaskTemplate template(
-      Candidate candidate, int number, Moment queuedAt, Map<String, String> variables) {
-    Job job = candidate.job();
-    TaskDefinition definition = candidate.shape().definition();
+      ResolvedJob resolved, int number, Moment queuedAt, Map<String, String> variables) {
+    Job job = resolved.job();
+    TaskDefinition definition = resolved.task().definition();
 
     return new TaskTemplate(
         job.request().cluster(),
         definition,
-        candidate.rules(),
+        resolved.rules(),
         job.overrides(number, definition, variables),
         job.name(),
         false,
         TaskOptions.tagged(tags(job.request())).queuedAt(queuedAt),
         job.request().entitlement());
+  }
+
+  /** Returns the request for all waiting tasks of a job. */
+  static PreemptionRequest request(ResolvedJob job) {
+    int next = job.state().waiting(1).getFirst();
+    Slice slice = job.state().slice(Slice.Id.ofTask(job.name(), next).index());
+    return new PreemptionRequest(
+        job.job().group(),
+        template(job, next),
+        job.waiting(),
+        job.job().request().gang(),
+        Where.BEST,
+        now -> JobRows.isUnchanged(now, slice));
   }
 
   private static List<Tag> tags(JobRequest request) {
@@ -65,8 +79,10 @@ final class JobItems {
    * The item that starts tasks of a slice, and records that in its row.
    *
    * @param places the planned instance of each task, by number
+   * @param isFixed as in {@link Where.Planned}
    */
-  static WorkItem item(Catalog seen, Candidate job, Slice slice, Map<Integer, String> places) {
+  static WorkItem item(
+      Catalog seen, ResolvedJob job, Slice slice, Map<Integer, String> places, boolean isFixed) {
     Slice held = Dependencies.reviewed(seen, job.state(), slice, seen.documents().now());
     if (!held.waiting().containsAll(places.keySet())) {
       return changing(slice, held, List.of()); // A dependency has begun to run again.
@@ -90,7 +106,7 @@ final class JobItems {
                   queuedAt(slice, number),
                   JobVariables.of(slice, number, mainAddress)),
               id,
-              new Where.Planned(instance, mainAddress != null && number == 0)));
+              new Where.Planned(instance, isFixed || (mainAddress != null && number == 0))));
     });
     return changing(slice, slice.started(ids), tasks)
         .onlyIf(now -> Dependencies.areUnchanged(seen, now, slice.job()))

@@ -5,7 +5,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.batch.model.Slice;
-import dev.ordinal.batch.plan.Candidate;
+import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.kit.Reconciler;
@@ -58,8 +58,8 @@ public final class JobReconciler implements Reconciler {
         });
     queues.forEach((cluster, queue) -> {
       queue.instancesChanged();
-      queue.index().backlog().jobs().stream()
-          .map(Candidate::name)
+      queue.index().jobs().stream()
+          .map(ResolvedJob::name)
           .filter(job -> !cluster.equals(clusterOfJob.get(job)))
           .toList()
           .forEach(queue.index()::remove);
@@ -103,7 +103,7 @@ public final class JobReconciler implements Reconciler {
     Set<String> clusters = new HashSet<>();
     JobRows.head(seen, job).ifPresent(found -> clusters.add(found.request().cluster()));
     queues.forEach(
-        (cluster, queue) -> queue.index().backlog().job(job).ifPresent(_ -> clusters.add(cluster)));
+        (cluster, queue) -> queue.index().job(job).ifPresent(_ -> clusters.add(cluster)));
     return clusters;
   }
 

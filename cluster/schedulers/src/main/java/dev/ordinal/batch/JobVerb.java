@@ -6,7 +6,6 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.remote.OneClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import java.io.IOException;
-import java.time.InstantSource;
 
 /** A verb of {@code ordinal batch}. */
 abstract class JobVerb extends OneClusterVerb {
@@ -15,7 +14,9 @@ abstract class JobVerb extends OneClusterVerb {
 
   @Override
   protected final int run(VerbContext context) throws IOException {
-    return run(new Jobs(context.store(), InstantSource.system(), context.rights()), context);
+    return run(
+        new Jobs(context.store(), context.store().client().host().clock(), context.rights()),
+        context);
   }
 
   final String readableCluster(Jobs jobs) {

@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import com.google.common.collect.Iterables;
 import dev.ordinal.batch.model.Cancellation;
+import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
@@ -9,8 +10,8 @@ import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
-import dev.ordinal.batch.plan.Candidate;
 import dev.ordinal.batch.plan.EndReview;
+import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
@@ -154,7 +155,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   /** What would happen if this job were submitted now. Writes nothing. */
   public Forecast tryOut(String name, JobRequest request) {
     Catalog seen = store.current();
-    Candidate job = new JobAdmission(seen, rights).check(Job.submitted(name, request, now(), 0));
+    ResolvedJob job = new JobAdmission(seen, rights).check(Job.submitted(name, request, now(), 0));
     requireNew(seen, name);
     requireRoom(1);
     return Forecast.of(seen, request.cluster(), List.of(job), now());
@@ -196,11 +197,16 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   public void cancelAll(List<JobState> jobs, String reason, Progress progress) {
     jobs.forEach(this::requireWrite);
     Cancellation cancellation = new Cancellation(reason, true);
+    Catalog before = store.latest();
     inBatches(
         jobs,
         _ -> 1,
         batch ->
-            end(batch, cancellation, first -> first.parts().stream().noneMatch(JobTask::isPresent)),
+            end(
+                before,
+                batch,
+                cancellation,
+                first -> first.parts().stream().noneMatch(JobTask::isPresent)),
         progress);
     Catalog seen = store.latest();
     List<JobState> running = new ArrayList<>();
@@ -211,13 +217,16 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     inBatches(
         running,
         each -> each.slice(0).parts().size(),
-        batch -> end(batch, cancellation, _ -> true),
+        batch -> end(before, batch, cancellation, _ -> true),
         progress);
     stopRemains(jobs);
   }
 
   /** Ends the first of these jobs, if their first slice qualifies, and returns their number. */
-  private int end(List<JobState> jobs, Cancellation cancellation, Predicate<Slice> qualifies) {
+  private int end(
+      Catalog before, List<JobState> jobs, Cancellation cancellation, Predicate<Slice> qualifies) {
+    JobRows.prefetch(
+        before, jobs.stream().flatMap(each -> each.job().waitsFor().stream()).map(Dependency::job));
     return store.change(draft -> {
       JobRows.prefetch(draft, jobs.stream().map(each -> each.job().name()));
       return draft.changeSome(
@@ -225,13 +234,19 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
           (own, each) ->
               openSlice(own, each.job())
                   .filter(qualifies)
-                  .ifPresent(first -> JobRows.put(own, first, cancelled(first, cancellation))));
+                  .ifPresent(
+                      first -> JobRows.put(own, first, cancelled(before, first, cancellation))));
     });
   }
 
   /** Returns the first slice of a job after its cancellation. A large job is only ending then. */
-  Slice cancelled(Slice first, Cancellation cancellation) {
+  Slice cancelled(Catalog before, Slice stored, Cancellation cancellation) {
     Moment now = now();
+    // A dependency may have failed first, although no scheduler has noticed that.
+    Slice first =
+        stored.job().waitsFor().isEmpty()
+            ? stored
+            : Dependencies.reviewed(before, JobState.of(stored.job()), stored, now);
     return new EndReview(JobState.of(first.job()))
         .of(
             first
@@ -369,7 +384,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   public Queue change(String cluster, UnaryOperator<Queue> change) {
     return store.change(draft -> {
       requireActive(draft, cluster);
-      Queue before = draft.on(Queue.SHELF, cluster).orElse(Queue.USUAL);
+      Queue before = Queue.of(draft, cluster);
       Queue after = change.apply(before);
       if (!after.equals(before)) {
         rights.requireAll(true);

@@ -7,9 +7,9 @@ import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
-import dev.ordinal.batch.plan.Turn;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
+import dev.ordinal.engine.queue.QueueForecast.Prediction;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.waiting.Objection;
@@ -36,7 +36,7 @@ final class Lines {
    *
    * @param turn what the job gets now; empty: it has nothing to start
    */
-  static String of(JobState state, Optional<Turn> turn) {
+  static String of(JobState state, Optional<Prediction> turn) {
     return of(state, turn.map(Lines::of).orElseGet(() -> withoutTurn(state)));
   }
 
@@ -82,18 +82,18 @@ final class Lines {
   }
 
   /** Describes what a job gets now, and why not more. */
-  static String of(Turn turn) {
+  static String of(Prediction turn) {
     return String.join(" ", of(turn, reason -> List.of(WaitWords.line(reason))));
   }
 
   /** The same as sentences. */
-  static List<String> of(Turn turn, Function<WaitReason, List<String>> wording) {
+  static List<String> of(Prediction turn, Function<WaitReason, List<String>> wording) {
     List<String> words = new ArrayList<>();
     if (!turn.places().isEmpty()) {
       words.add("It starts %s.".formatted(Phrases.count(turn.places().size(), "task")));
     }
     turn.reason().map(wording).ifPresent(words::addAll);
-    PreemptionPlan room = turn.room().get();
+    PreemptionPlan room = turn.room();
     if (room.slots().size() > turn.places().size()) {
       words.add(
           "Instances reserved for it: %d."

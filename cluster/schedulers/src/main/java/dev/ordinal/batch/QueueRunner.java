@@ -1,16 +1,19 @@
 package dev.ordinal.batch;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
-import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.QueuePlanner;
-import dev.ordinal.batch.plan.Turn;
+import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.Round;
-import dev.ordinal.engine.planning.EmptyCluster;
-import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.queue.Dispatcher;
+import dev.ordinal.engine.queue.EmptyCluster;
+import dev.ordinal.engine.queue.plan.QueueHead;
+import dev.ordinal.engine.queue.plan.Turn;
+import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.engine.work.ItemTooLargeException;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Reconciler.Revisit;
@@ -18,6 +21,7 @@ import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.OutcomeRetention;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
@@ -26,17 +30,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
 final class QueueRunner {
 
-  /** A pass starts about so many tasks. Then it is the turn of new jobs and of other clusters. */
-  private static final int STARTS_MAX = 1_000;
+  /** A pass deletes or archives at most so many jobs. */
+  private static final int REMOVALS_MAX = 1_000;
 
-  /** Each start causes several reviews, which must not fall behind. */
-  private static final int REVIEWS_MAX = 5 * STARTS_MAX;
+  /** A pass reviews at most so many slices. Each start causes several reviews. */
+  private static final int REVIEWS_MAX = 5 * Dispatcher.STARTS_MAX;
 
   private final Engine engine;
   private final StoreClock clock;
@@ -44,8 +50,8 @@ final class QueueRunner {
   private final String cluster;
   private final JobIndex index;
   private final Duty duty;
-  private final JobPreemption preemption;
-  private final PastUsage usage = new PastUsage();
+  private final Dispatcher dispatcher;
+
   private long archivedAtMillis;
 
   /** Null after a change of the instances. */
@@ -58,7 +64,7 @@ final class QueueRunner {
     this.cluster = cluster;
     this.index = new JobIndex(cluster);
     this.duty = new Duty(cluster);
-    this.preemption = new JobPreemption(engine.preemption(cluster));
+    this.dispatcher = new Dispatcher(store, clock, engine.chance(), cluster, Job.SCHEDULER);
   }
 
   JobIndex index() {
@@ -79,15 +85,18 @@ final class QueueRunner {
   }
 
   Revisit run(Shares shares) {
-    if (index.backlog().jobs().isEmpty() && !preemption.hasReservations()) {
+    if (index.jobs().isEmpty()
+        && ReservationRows.in(store.latest(), cluster).owners(Job.GROUP).isEmpty()) {
+      dispatcher.publish(QueueHead.EMPTY);
       return Revisit.NEVER;
     } else if (!duty.isServing(shares)) {
+      dispatcher.publish(QueueHead.EMPTY);
       return Revisit.SOON;
     }
     Moment now = clock.now(time -> index.agenda().hasLate(time) || !expired(time).isEmpty());
     boolean hasReviewed = review(now);
     boolean hasDeleted = expire(now) || archive(now);
-    boolean hasStarted = !index.agenda().hasLate(now) && plan(now);
+    boolean hasStarted = !index.agenda().hasLate(now) && plan();
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
   }
 
@@ -96,9 +105,9 @@ final class QueueRunner {
     Catalog seen = store.latest();
     Map<Slice.Id, WorkItem> changes = new LinkedHashMap<>();
     for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
-      Candidate job = known(id.job());
+      ResolvedJob job = known(id.job());
       Slice before = job.state().slice(id.index());
-      Slice after = JobRows.reviewed(seen, job.state(), job.shape().definition(), before, now);
+      Slice after = JobRows.reviewed(seen, job.state(), job.task().definition(), before, now);
       if (after.equals(before)) {
         index.agenda().reviewed(id);
       } else {
@@ -115,7 +124,7 @@ final class QueueRunner {
   }
 
   private List<Job> expired(Moment now) {
-    return index.agenda().endedBy(OutcomeRetention.of(store.latest()).cutoff(now), STARTS_MAX);
+    return index.agenda().endedBy(OutcomeRetention.of(store.latest()).cutoff(now), REMOVALS_MAX);
   }
 
   /**
@@ -126,10 +135,10 @@ final class QueueRunner {
       return false;
     }
     archivedAtMillis = now.millis();
-    List<Job> old = index.agenda().toArchive(now, STARTS_MAX);
+    List<Job> old = index.agenda().toArchive(now, REMOVALS_MAX);
     boolean hasMoved =
         !old.isEmpty() && Archiver.isSupported(store.latest()) && remove(old, Jobs::archive);
-    if (hasMoved && old.size() == STARTS_MAX) {
+    if (hasMoved && old.size() == REMOVALS_MAX) {
       archivedAtMillis = 0;
     }
     return hasMoved;
@@ -142,8 +151,8 @@ final class QueueRunner {
     return !old.isEmpty();
   }
 
-  /** Returns whether there were tasks to start, or room was claimed. */
-  private boolean plan(Moment now) {
+  /** Returns whether there were tasks to start, or room was reserved. */
+  private boolean plan() {
     Catalog before = store.latest();
     // A scheduler of release 0.3.0 holds room in the counters.
     before.held(cluster).keySet().stream()
@@ -154,69 +163,42 @@ final class QueueRunner {
       empty = new EmptyCluster(seen, cluster);
       index.backlog().reconsider(empty::instances);
     }
-    CatalogClusterView view = new CatalogClusterView(seen, cluster, empty, usage, now);
-    QueuePlanner.Pass pass =
-        new QueuePlanner(view.queue(), index.backlog(), view, engine.chance()).plan(STARTS_MAX);
-    preemption.begin(pass, index.backlog(), view);
-    return carryOut(pass.turns(), view);
+    return dispatcher.serve(
+        Queue.of(seen, cluster).spec(),
+        index.backlog(),
+        Suppliers.ofInstance(empty),
+        this::start,
+        work -> waitingJob(work).map(JobItems::request));
   }
 
-  /**
-   * A claim comes after the starts of its own rank or a higher one, and before all others. But a
-   * job with a time limit reserves before the jobs behind it start, because they can still
-   * backfill.
-   */
-  private boolean carryOut(List<Turn> turns, CatalogClusterView view) {
-    boolean hasActed = turns.stream().anyMatch(turn -> !turn.places().isEmpty());
-    int started = 0;
-    for (int position = 0; position < turns.size(); position++) {
-      Turn turn = turns.get(position);
-      Optional<PreemptionOptions> options = preemption.options(turn, view);
-      if (options.isEmpty()) {
-        continue;
-      }
-      Candidate claimant = turn.candidate();
-      boolean goesFirst = claimant.hasTimeLimit() && options.get().waits();
-      int from = started;
-      while (started < (goesFirst ? position + 1 : turns.size())
-          && !claimant.entitlement().outranks(turns.get(started).candidate().entitlement())) {
-        started++;
-      }
-      start(turns.subList(from, started));
-      boolean hasChanged =
-          index
-              .backlog()
-              .job(claimant.name())
-              .map(job -> preemption.reserve(turn, job, options.get()))
-              .orElse(false);
-      if (hasChanged && goesFirst && preemption.hasEstimate(claimant)) {
-        return true; // The next pass plans the other jobs around the reservation.
-      }
-      hasActed |= hasChanged;
-    }
-    start(turns.subList(started, turns.size()));
-    return hasActed;
+  private Optional<ResolvedJob> waitingJob(WaitingWork work) {
+    return Job.nameIn(work.owner()).flatMap(index::job).filter(job -> job.waiting() > 0);
   }
 
-  /** Commits one item for each slice. */
-  private void start(List<Turn> turns) {
+  /** Commits one item for each slice. The waiting tasks with the lowest numbers start. */
+  private void start(List<Turn> turns, boolean isFixed) {
     Map<Slice.Id, WorkItem> items = new LinkedHashMap<>();
     for (Turn turn : turns) {
-      Candidate job = turn.candidate();
-      Slice.Id.ofTasks(job.name(), turn.places().keySet())
-          .forEach((id, numbers) -> {
-            Map<Integer, String> places =
-                turn.places().subMap(numbers.getFirst(), numbers.getLast() + 1);
-            items.put(id, starting(job, id, places));
-          });
+      ResolvedJob job = waitingJob(turn.work()).orElseThrow();
+      SortedMap<Integer, String> places = new TreeMap<>();
+      job.state()
+          .waiting(turn.places().size())
+          .forEach(number -> places.put(number, turn.places().get(places.size())));
+      Slice.Id.ofTasks(job.name(), places.keySet())
+          .forEach((id, numbers) ->
+              items.put(
+                  id,
+                  starting(
+                      job, id, places.subMap(numbers.getFirst(), numbers.getLast() + 1), isFixed)));
     }
     commit(items);
   }
 
   /** The variables of an attempt can make its overrides too long. */
-  private WorkItem starting(Candidate job, Slice.Id id, Map<Integer, String> places) {
+  private WorkItem starting(
+      ResolvedJob job, Slice.Id id, Map<Integer, String> places, boolean isFixed) {
     try {
-      return JobItems.item(store.latest(), job, job.state().slice(id.index()), places);
+      return JobItems.item(store.latest(), job, job.state().slice(id.index()), places, isFixed);
     } catch (EcsException invalid) {
       if (invalid.isOfTheService()) {
         throw invalid;
@@ -253,7 +235,7 @@ final class QueueRunner {
     slices.forEach(slice -> index.refresh(seen, slice));
   }
 
-  private Candidate known(String job) {
-    return index.backlog().job(job).orElseThrow();
+  private ResolvedJob known(String job) {
+    return index.job(job).orElseThrow();
   }
 }

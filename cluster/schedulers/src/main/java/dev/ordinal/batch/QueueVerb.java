@@ -25,14 +25,14 @@ final class QueueVerb extends JobVerb {
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
-      description = "The age at which instances are reserved for such a job. Default: 60.")
+      description = "The age at which any waiting work reserves room. Default: 60.")
   private @Nullable Long patienceSeconds;
 
   @Option(
       names = "--preemption",
       arity = "1",
       paramLabel = "true|false",
-      description = "Whether tasks of less important jobs are stopped for it. Default: false.")
+      description = "Whether tasks of less important jobs are stopped for a job. Default: false.")
   private @Nullable Boolean preemption;
 
   @Within(min = 1)

@@ -128,7 +128,8 @@ final class ScheduleRunner {
               .filter(Job::isOpen)
               .limit(1)
               .flatMap(run -> JobRows.slice(draft, run, 0).stream())
-              .forEach(first -> JobRows.put(draft, first, jobs.cancelled(first, cancellation)));
+              .forEach(
+                  first -> JobRows.put(draft, first, jobs.cancelled(draft, first, cancellation)));
           yield schedule;
         }
       };

@@ -187,7 +187,8 @@ public final class DaemonReconciler implements Reconciler {
           round.offer(
               WorkItem.of(task)
                   .onlyIf(now -> isAsSeen(now, environment))
-                  .usingReservation(environment.group()));
+                  .usingReservation(environment.group())
+                  .arrivedAt(preemption.arrival(environment.clusterName(), environment.group())));
     }
     return round.finish();
   }

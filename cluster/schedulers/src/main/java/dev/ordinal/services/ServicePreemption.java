@@ -2,14 +2,18 @@ package dev.ordinal.services;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.Engine;
-import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.PreemptionRequest;
+import dev.ordinal.engine.queue.plan.Arrival;
+import dev.ordinal.engine.queue.plan.Turn;
+import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.ReservationWrites;
 import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.Needs;
@@ -30,6 +34,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -40,18 +45,18 @@ import java.util.function.Predicate;
 public final class ServicePreemption {
   private final Engine engine;
 
-  /** Each cluster has its own preemption. */
-  private final Map<String, Preemption> byCluster = new HashMap<>();
-
-  /** Holds the time since which each group has been blocked. */
-  private final Map<Name, Long> sinceMillis = new HashMap<>();
+  /** Holds the queue of each cluster in which a group has been blocked. */
+  private final Map<String, BlockedGroups> byCluster = new HashMap<>();
 
   public ServicePreemption(Engine engine) {
     this.engine = engine;
   }
 
-  private Preemption preemption(String cluster) {
-    return byCluster.computeIfAbsent(cluster, _ -> engine.preemption(cluster));
+  /** Returns the place of a group among the waiting work of its cluster. */
+  public Arrival arrival(String cluster, String group) {
+    return Optional.ofNullable(byCluster.get(cluster))
+        .flatMap(blocked -> blocked.arrival(group))
+        .orElseGet(() -> Arrival.at(new Moment(engine.clock().millis())));
   }
 
   /** Reserves for tasks that may go anywhere, unless one can start. Returns whether none can. */
@@ -62,10 +67,9 @@ public final class ServicePreemption {
             || new Planner(fleet(tasks), engine.chance())
                 .choose(need, tasks.rules(), Choice.by(new Strategy.FirstFit()), List.of())
                 .isEmpty();
-    if (isBlocked) {
-      reserve(
-          new PreemptionRequest(tasks.rules().group(), tasks, count, false, Where.BEST, isWanted));
-    }
+    note(
+        new PreemptionRequest(tasks.rules().group(), tasks, count, false, Where.BEST, isWanted),
+        isBlocked);
     return isBlocked;
   }
 
@@ -84,16 +88,15 @@ public final class ServicePreemption {
         (!lacking.isEmpty() && isRefused(tasks, need))
             || lacking.stream()
                 .anyMatch(each -> Planner.obstacle(each, need, tasks.rules()) != null);
-    if (isBlocked) {
-      reserve(
-          new PreemptionRequest(
-              group,
-              tasks,
-              lacking.size(),
-              false,
-              new Where.On(lacking.stream().map(Instance::id).toList()),
-              isWanted));
-    }
+    note(
+        new PreemptionRequest(
+            group,
+            tasks,
+            lacking.size(),
+            false,
+            new Where.On(lacking.stream().map(Instance::id).toList()),
+            isWanted),
+        isBlocked);
     return isBlocked;
   }
 
@@ -103,18 +106,35 @@ public final class ServicePreemption {
   }
 
   private boolean isRefused(TaskTemplate tasks, Need need) {
-    return new QuotaCheck(
-            engine.store().latest(), tasks.cluster(), preemption(tasks.cluster()).reservations())
+    Catalog seen = engine.store().latest();
+    return new QuotaCheck(seen, tasks.cluster(), ReservationRows.in(seen, tasks.cluster()))
         .refusal(tasks.entitlement(), tasks.rules().group(), Resources.of(need), Resources.NONE)
         .isPresent();
   }
 
-  private void reserve(PreemptionRequest request) {
-    String cluster = request.template().cluster();
-    long since =
-        sinceMillis.computeIfAbsent(
-            new Name(cluster, request.owner()), _ -> engine.clock().millis());
-    boolean _ = preemption(cluster).reserve(request, preemption(cluster).options(since));
+  /** A group waits from its first blocked task until it has nothing left to start. */
+  private void note(PreemptionRequest request, boolean isBlocked) {
+    TaskTemplate tasks = request.template();
+    String scheduler = tasks.entitlement().scheduler();
+    BlockedGroups queue =
+        byCluster.computeIfAbsent(
+            tasks.cluster(), cluster -> new BlockedGroups(engine.dispatcher(cluster, scheduler)));
+    if (!isBlocked && queue.arrival(request.owner()).isEmpty()) {
+      return;
+    }
+
+    WaitingWork work =
+        new WaitingWork(
+            request.owner(),
+            request.shape(),
+            request.count(),
+            arrival(tasks.cluster(), request.owner()));
+    queue.put(work);
+    if (isBlocked) {
+      boolean isAtCeiling = isRefused(tasks, work.shape().need());
+      queue.reserve(
+          Turn.lacking(isAtCeiling ? Turn.Shortage.QUOTA : Turn.Shortage.ROOM, work), request);
+    }
   }
 
   /** Releases the reservations that a service does not need for this plan. */
@@ -163,7 +183,8 @@ public final class ServicePreemption {
   /** A group that starts nothing keeps only its reservations for replacements. */
   private void trim(Catalog seen, Name group, boolean isStarting, Predicate<Reservation> isNeeded) {
     if (!isStarting) {
-      sinceMillis.remove(group);
+      Optional.ofNullable(byCluster.get(group.cluster()))
+          .ifPresent(blocked -> blocked.remove(group.name()));
     }
     List<Reservation> unwanted = new ArrayList<>();
     for (Reservation each : ReservationRows.in(seen, group.cluster()).of(group.name())) {
@@ -172,6 +193,6 @@ public final class ServicePreemption {
         unwanted.add(each);
       }
     }
-    preemption(group.cluster()).release(unwanted);
+    ReservationWrites.deleteAll(engine.store(), group.cluster(), unwanted);
   }
 }

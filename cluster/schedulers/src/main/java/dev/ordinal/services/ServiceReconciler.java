@@ -69,8 +69,8 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     this.ports = new PortCheck(engine.store().host(), isOpen);
     this.store = engine.store();
     this.clock = engine.clock();
-    this.tasks = new ServiceTasks(engine, clock);
     this.preemption = new ServicePreemption(engine);
+    this.tasks = new ServiceTasks(engine, clock, preemption);
     this.pace = pace;
   }
 
@@ -114,6 +114,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
     String cluster = item.cluster();
     Optional<Service> service = seen.service(cluster, item.name());
     if (service.isEmpty()) {
+      preemption.release(seen, new Name(cluster, GROUP + item.name()));
       return Revisit.NEVER;
     }
     TaskFacts facts = new TaskFacts(seen, new Moment(clock.millis()));
@@ -277,7 +278,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       List<TargetPlan.Stop> stops = new ArrayList<>(targets.stops());
       stops.addAll(traffic.failed(new TargetChanges(events, ports).apply(targets)));
       steps.stop(stops, facts::isProtected);
-      tasks.claim(seen, managed, plan.starts(), preemption);
+      tasks.claim(seen, managed, plan.starts());
       if (isWorkLeft) {
         return Revisit.NEXT;
       } else if (!isSettled(plan, targets)) {

@@ -2,6 +2,7 @@ package dev.ordinal.services;
 
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.Round;
+import dev.ordinal.engine.queue.plan.Arrival;
 import dev.ordinal.engine.work.ItemResult;
 import dev.ordinal.engine.work.NewTask;
 import dev.ordinal.engine.work.TaskOptions;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  * Starts the tasks of services. Several schedulers may do so at the same time: each task has a
  * number in its deployment and is started once.
  */
-public record ServiceTasks(Engine engine, InstantSource clock) {
+public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption preemption) {
 
   /** The limit of starts for one service in one pass, so that others get their turn. */
   static final int STARTS_MAX = 500;
@@ -72,12 +73,16 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
         };
     Round round = engine.round(service.clusterName());
     Predicate<Catalog> isWanted = isWanted(seen, managed);
+    Arrival arrival = preemption.arrival(service.clusterName(), service.group());
     int placed = 0;
     for (Iterator<NewTask> rest = wanted.iterator(); placed < STARTS_MAX && rest.hasNext(); ) {
       boolean isBlocked =
           round
                   .offer(
-                      WorkItem.of(rest.next()).onlyIf(isWanted).usingReservation(service.group()))
+                      WorkItem.of(rest.next())
+                          .onlyIf(isWanted)
+                          .usingReservation(service.group())
+                          .arrivedAt(arrival))
                   .orElse(null)
               instanceof ItemResult.Blocked;
       placed += isBlocked ? 0 : 1;
@@ -106,7 +111,7 @@ public record ServiceTasks(Engine engine, InstantSource clock) {
    * Claims room for the first of these starts that lacks it. The claim is void once one of its
    * tasks has started.
    */
-  void claim(Catalog seen, ManagedService managed, List<Starts> all, ServicePreemption preemption) {
+  void claim(Catalog seen, ManagedService managed, List<Starts> all) {
     Service service = managed.service();
     int count = Math.min(STARTS_MAX, all.stream().mapToInt(Starts::count).sum());
     for (Starts starts : all) {

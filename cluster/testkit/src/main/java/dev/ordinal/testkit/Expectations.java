@@ -50,7 +50,7 @@ record Expectations(SimulatedCluster cluster, Judge judge) {
         return;
       } catch (AssertionError unmet) {
         if (waited.compareTo(limit) >= 0) {
-          throw judge.report(rule, text(unmet) + WaitingWork.describe(cluster), unmet);
+          throw judge.report(rule, text(unmet) + WaitReport.describe(cluster), unmet);
         }
       }
       if (waited.compareTo(AGREEMENT_MAX) < 0) {

@@ -82,7 +82,7 @@ public final class SimulatedCluster implements AutoCloseable {
     journal.onCommit(judge::committed);
     this.client = journal.client(loop.world());
     this.store = new ClusterStore(client);
-    this.time = new TimeControl(loop, journal, store, () -> WaitingWork.describe(this));
+    this.time = new TimeControl(loop, journal, store, () -> WaitReport.describe(this));
     this.managers = new Managers(loop, journal, REALM, settings.managers);
     this.machines = new Machines(this, managers, judge);
     this.faults = new RandomFaults(this, managers);

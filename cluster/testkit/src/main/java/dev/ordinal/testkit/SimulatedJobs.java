@@ -73,20 +73,17 @@ public final class SimulatedJobs {
 
   /** Sets whether jobs may start while an earlier one does not fit. The default is true. */
   public void setBackfill(boolean isOn) {
-    change(old ->
-        new Queue(
-            isOn, old.patienceSeconds(), old.preemption(), old.weights(), old.halfLifeDays()));
+    change(old -> old.withBackfill(isOn));
   }
 
   /**
-   * Sets the age at which a job that does not fit reserves instances. The default is 60 s.
+   * Sets the age at which any work that does not fit reserves instances. The default is 60 s.
    *
    * @throws IllegalArgumentException unless the age is a whole number of seconds, at least 0
    */
   public void setPatience(Duration age) {
     long seconds = wholeSeconds("the patience", age, 0);
-    change(old ->
-        new Queue(old.backfill(), seconds, old.preemption(), old.weights(), old.halfLifeDays()));
+    change(old -> old.withPatienceSeconds(seconds));
   }
 
   /**
@@ -94,8 +91,7 @@ public final class SimulatedJobs {
    * SimulatedShares#setPreemption} covers the tasks of all schedulers.
    */
   public void setPreemption(boolean isOn) {
-    change(old ->
-        new Queue(old.backfill(), old.patienceSeconds(), isOn, old.weights(), old.halfLifeDays()));
+    change(old -> old.withPreemption(isOn));
   }
 
   /**
@@ -107,8 +103,7 @@ public final class SimulatedJobs {
     change(old -> {
       SortedMap<String, Integer> weights = new TreeMap<>(old.weights());
       weights.put(share, weight);
-      return new Queue(
-          old.backfill(), old.patienceSeconds(), old.preemption(), weights, old.halfLifeDays());
+      return old.withWeights(weights);
     });
   }
 

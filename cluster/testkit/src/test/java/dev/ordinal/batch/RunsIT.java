@@ -32,6 +32,8 @@ import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -119,6 +121,65 @@ class RunsIT {
             name,
             new Schedule.Timing("* * * * *", "UTC", Schedule.Missed.LATEST, overlap),
             request.build());
+  }
+
+  @Test
+  void aFileNeitherClosesACycleNorRunsADeletedDependencyBesideItsDependant() {
+    submit("a", request());
+    submit("gate", request());
+    submit("b", after("a", "gate"));
+    exit("a", 0);
+    assertThatThrownBy(
+            () -> new BulkSubmission(jobs, new TreeMap<>(Map.of("a", after("b").build())), true))
+        .hasMessageContaining("its own dependant");
+
+    clean("a");
+    var file = new TreeMap<>(Map.of("a", request().build(), "b", after("a", "gate").build()));
+    assertThatThrownBy(() -> new BulkSubmission(jobs, file, true))
+        .hasMessageContaining("Its dependency a was deleted");
+  }
+
+  @Test
+  void aDependencyThatFailedFirstDecidesAlsoWithoutAScheduler() {
+    scheduler.stop();
+    submit("a", request());
+    submit("b", after("a"));
+    jobs.cancel("a");
+    pass(1);
+
+    assertThat(jobs.cancel("b").status()).isEqualTo(Status.FAILED);
+  }
+
+  @Test
+  void anArrayFailsByIndexWhileItStillWaitsForAWholeJob() {
+    submit("gate", request());
+    submit(
+        "parts", request().count(2).options(JobOptions.of(true, List.of(), List.of(), List.of())));
+    submit(
+        "next",
+        request()
+            .count(2)
+            .options(JobOptions.of(true, List.of("gate"), List.of("parts"), List.of())));
+
+    exit("parts", 1);
+
+    assertThat(status("next")).isEqualTo(Status.FAILED);
+  }
+
+  @Test
+  void aDeadlineHoldsAfterTheClockOfItsSchedulerHasGoneBack() {
+    scheduler.stop();
+    Instant jump = cluster.now().plusSeconds(5);
+    InstantSource clock =
+        () -> cluster.now().minus(Duration.ofDays(cluster.now().isAfter(jump) ? 30 : 0));
+    cluster.reconcile(
+        "jobs",
+        store -> new JobReconciler(new Engine(store, cluster.realm(), clock, new Random(1))));
+    submit("a", request().deadlineSeconds(10));
+
+    pass(35);
+
+    assertThat(status("a")).isEqualTo(Status.LATE);
   }
 
   @ParameterizedTest

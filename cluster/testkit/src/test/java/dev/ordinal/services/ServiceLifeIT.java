@@ -158,7 +158,8 @@ class ServiceLifeIT {
   }
 
   private ServiceTasks tasks(ClusterStore store, InstantSource clock, int seed) {
-    return new ServiceTasks(new Engine(store, cluster.realm(), clock, new Random(seed)), clock);
+    Engine engine = new Engine(store, cluster.realm(), clock, new Random(seed));
+    return new ServiceTasks(engine, clock, new ServicePreemption(engine));
   }
 
   private static List<String> start(

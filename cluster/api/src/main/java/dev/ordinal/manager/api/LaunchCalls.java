@@ -209,7 +209,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
         failures(now, cluster, started.unplaced()));
   }
 
-  /** A pause or a ceiling is a failure of the cluster; the others belong to instances. */
+  /** A pause, a ceiling or a rival is a failure of the cluster; the others belong to instances. */
   private List<Failure> failures(Catalog now, String cluster, List<NoPlace> unplaced) {
     List<Failure> failures = new ArrayList<>();
     String arn = site.realm().arn(Realm.Kind.CLUSTER, cluster);
@@ -221,7 +221,11 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
             failures.add(
                 new Failure(
                     arn,
-                    why instanceof WaitReason.Paused ? "PAUSED" : "QUOTA",
+                    switch (why) {
+                      case WaitReason.Paused _ -> "PAUSED";
+                      case WaitReason.Behind _ -> "RESOURCE:CPU";
+                      default -> "QUOTA";
+                    },
                     WaitWords.line(why))));
     PlacementExplanation places =
         PlacementExplanation.of(

@@ -1,16 +1,16 @@
 package dev.ordinal.manager.inspect;
 
 import com.google.common.base.Suppliers;
-import dev.ordinal.engine.provisioning.QueueForecast;
+import dev.ordinal.engine.provisioning.RequestQueue;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -22,18 +22,13 @@ final class UnplacedTasks {
   private final Catalog catalog;
   private final String cluster;
   private final Moment now;
-  private final Supplier<QueueForecast> forecast;
+  private final Supplier<Map<String, RequestQueue.Wait>> forecast;
 
   UnplacedTasks(Catalog catalog, String cluster, Moment now) {
     this.catalog = catalog;
     this.cluster = cluster;
     this.now = now;
-    this.forecast = Suppliers.memoize(this::forecast);
-  }
-
-  private QueueForecast forecast() {
-    Realm realm = Realm.of(catalog.cluster(cluster).orElseThrow().clusterArn()).orElseThrow();
-    return new QueueForecast(catalog, cluster, realm, now);
+    this.forecast = Suppliers.memoize(() -> new RequestQueue(catalog, cluster).forecast(now));
   }
 
   Diagnosis diagnose(Task task) {
@@ -55,7 +50,9 @@ final class UnplacedTasks {
   /** Says how many tasks wait, and why the first ones do. */
   Diagnosis diagnoseQueue() {
     List<String> tasks =
-        UnplacedRows.hasWaiting(catalog, cluster) ? forecast.get().tasks() : List.of();
+        UnplacedRows.hasWaiting(catalog, cluster)
+            ? List.copyOf(forecast.get().keySet())
+            : List.of();
     return tasks.stream()
         .limit(EXPLAINED_MAX)
         .map(this::waiting)
@@ -68,7 +65,7 @@ final class UnplacedTasks {
 
   private Diagnosis waiting(String id) {
     String name = "Task " + Phrases.shortId(id);
-    QueueForecast.Wait wait = forecast.get().of(id).orElse(null);
+    RequestQueue.Wait wait = forecast.get().get(id);
     if (wait == null) {
       return Diagnosis.of(Diagnosis.Cause.STARTING, name + " has room, and is about to start.");
     }

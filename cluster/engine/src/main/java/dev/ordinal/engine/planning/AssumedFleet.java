@@ -1,5 +1,7 @@
 package dev.ordinal.engine.planning;
 
+import dev.ordinal.engine.queue.CatalogView;
+import dev.ordinal.engine.queue.plan.Rivals;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Reserved resources count as taken, except for the owner whose item is being planned.
  */
-public final class AssumedFleet {
+public final class AssumedFleet implements Rivals.Launches {
   private final String cluster;
 
   /** Holds the planned launches by the ID of their first instance. No list is empty. */
@@ -56,6 +58,9 @@ public final class AssumedFleet {
 
   private @Nullable String owner;
 
+  /** Null until an item is planned on the present catalog. */
+  private @Nullable Rivals rivals;
+
   public AssumedFleet(Catalog seen, String cluster) {
     this.cluster = cluster;
     this.seen = seen;
@@ -68,11 +73,19 @@ public final class AssumedFleet {
     return seen;
   }
 
+  Rivals rivals(Moment now) {
+    if (rivals == null) {
+      rivals = new Rivals(CatalogView.of(seen, cluster, now));
+    }
+    return rivals;
+  }
+
   Reservations reservations() {
     return reservations;
   }
 
-  Resources charges(String share) {
+  @Override
+  public Resources ofShare(String share) {
     return charges.getOrDefault(share, Resources.NONE);
   }
 
@@ -111,7 +124,7 @@ public final class AssumedFleet {
     Reservations respected = backfill.against(end, owner);
     for (Instance each : backfill.instances()) {
       if (open.instance(each.id()).isPresent()) {
-        open = open.with(respected.leftFor(withLaunches(each), usable(each.id())::contains));
+        open = open.with(respected.leftFor(addedTo(each), usable(each.id())::contains));
       }
     }
     return new Room(open, respected);
@@ -144,6 +157,7 @@ public final class AssumedFleet {
     Fleet before = stored;
     Catalog earlier = seen;
     seen = later;
+    rivals = null;
     stored = later.fleet(cluster);
     readReservations();
     if (assumed.isEmpty() && reservations.of(owner).isEmpty()) {
@@ -244,7 +258,7 @@ public final class AssumedFleet {
     } else if (isReserved(id)) {
       fleet = fleet.with(reservations.leftFor(unreserved(id), usable(id)::contains));
     } else {
-      fleet = fleet.with(withLaunches(instance));
+      fleet = fleet.with(addedTo(instance));
     }
   }
 
@@ -262,10 +276,11 @@ public final class AssumedFleet {
 
   /** Returns an instance of the fleet, with its reserved resources counted as free. */
   Instance unreserved(String id) {
-    return withLaunches(ReservationRows.unreserved(seen, cluster, id).orElseThrow());
+    return addedTo(ReservationRows.unreserved(seen, cluster, id).orElseThrow());
   }
 
-  private Instance withLaunches(Instance before) {
+  @Override
+  public Instance addedTo(Instance before) {
     Instance instance = before;
     for (Launch launch : assumed.getOrDefault(before.id(), List.of())) {
       instance = charged(instance, launch);

@@ -3,6 +3,9 @@ package dev.ordinal.engine.planning;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import dev.ordinal.engine.commit.ItemWrites;
+import dev.ordinal.engine.queue.plan.RivalStarts;
+import dev.ordinal.engine.queue.plan.Rivals;
+import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.engine.quota.QuotaCheck;
 import dev.ordinal.engine.work.EngineSettings;
 import dev.ordinal.engine.work.ItemResult;
@@ -44,6 +47,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -81,6 +85,13 @@ public final class ItemPlanner {
     }
   }
 
+  /** Holds an item whose premises hold, and how often the store has refused it. */
+  private record Attempt(WorkItem item, int refusals, Premises premises, Moment now) {
+    Plan blocked(NoPlace why) {
+      return new Plan(ItemWrites.of(premises), new ItemResult.Blocked(item, refusals, why));
+    }
+  }
+
   /**
    * @param chance draws among equally good instances
    */
@@ -115,8 +126,8 @@ public final class ItemPlanner {
   }
 
   /**
-   * Plans an item in four steps: it checks the premises, checks the quota, chooses an instance for
-   * each task, and encodes the writes.
+   * Plans an item in five steps: it checks the premises, checks the quota, leaves room to rivals,
+   * chooses an instance for each task, and encodes the writes.
    *
    * @param attempts how often the item was refused
    * @param assumed the cluster, with the launches in flight
@@ -128,13 +139,47 @@ public final class ItemPlanner {
       return new Plan(ItemWrites.of(premises), new ItemResult.Obsolete(item, attempts));
     }
     Moment now = new Moment(clock.millis());
+    Attempt attempt = new Attempt(item, attempts, premises, now);
     AssumedFleet.Room room = assumed.roomFor(item, now);
     NoPlace refused = refusal(item, assumed, room.respected()).orElse(null);
     if (refused != null) {
-      return new Plan(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, refused));
+      return attempt.blocked(refused);
     }
+    Rivals rivals = assumed.rivals(now);
+    WaitingWork work = rivals.exist() ? asWaitingWork(item) : null;
+    RivalStarts ahead = work == null ? null : rivals.startsBefore(work, assumed);
+    Plan plan = place(attempt, ahead == null ? room.fleet() : ahead.leftOf(room.fleet()), assumed);
+    if (ahead == null || !(plan.end() instanceof ItemResult.Blocked(_, _, NoPlace why))) {
+      return plan;
+    }
+
+    Plan alone = place(attempt, room.fleet(), assumed);
+    return alone.end() != null
+        ? alone
+        : attempt.blocked(new NoPlace(why.task(), why.need(), List.of(), rivals.waitFor(ahead)));
+  }
+
+  /** Returns null if the item has no tasks, or its queue has placed them in their order already. */
+  private static @Nullable WaitingWork asWaitingWork(WorkItem item) {
+    if (item.tasks().isEmpty() || item.tasks().getFirst().where() instanceof Where.Planned) {
+      return null;
+    }
+
+    NewTask first = item.tasks().getFirst();
+    return new WaitingWork(
+        Objects.requireNonNullElse(item.reservation(), item.name()),
+        first.template().shape(first.where(), item.tasks().size()),
+        item.tasks().size(),
+        item.arrival());
+  }
+
+  private Plan place(Attempt attempt, Fleet room, AssumedFleet assumed) {
+    WorkItem item = attempt.item;
+    int attempts = attempt.refusals;
+    Moment now = attempt.now;
+    Catalog seen = assumed.seen();
     boolean hasReserved = !assumed.reservations().of(item.reservation()).isEmpty();
-    Fleet fleet = room.fleet().expecting(expected);
+    Fleet fleet = room.expecting(expected);
     var occasion = new TaskTemplate.Occasion(seen, arns, now);
     RecentFailures failures = RecentFailures.in(seen, cluster);
     GangItem gang = GangItem.of(item, this::need);
@@ -143,8 +188,7 @@ public final class ItemPlanner {
             ? List.of()
             : gang.places(new GangPlanner(fleet, failures.count(gang.definition(), now), chance));
     if (gang != null && fixed.isEmpty()) {
-      return new Plan(
-          ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, gang.whyNot(fleet)));
+      return attempt.blocked(gang.whyNot(fleet));
     }
     List<Launch> launches = new ArrayList<>();
     for (NewTask task : item.tasks()) {
@@ -159,8 +203,7 @@ public final class ItemPlanner {
                   hasReserved ? 1 : placesMax(item, task, attempts),
                   attempts > 0);
       if (places.isEmpty()) {
-        NoPlace why = new NoPlace(task, need, candidates(fleet, task));
-        return new Plan(ItemWrites.of(premises), new ItemResult.Blocked(item, attempts, why));
+        return attempt.blocked(new NoPlace(task, need, candidates(fleet, task)));
       }
       Launch launch = launch(task, need, places, occasion);
       boolean needsRooms =
@@ -174,7 +217,7 @@ public final class ItemPlanner {
         fleet = fleet.with(AssumedFleet.charged(places.getFirst(), launches.getLast()));
       }
     }
-    return encode(item, premises, launches, used(item, launches, assumed));
+    return encode(item, attempt.premises, launches, used(item, launches, assumed));
   }
 
   private static boolean packs(NewTask task) {
@@ -213,7 +256,7 @@ public final class ItemPlanner {
       Need need = need(task.template());
       Resources sum = wanted.merge(who.share(), Resources.of(need), Resources::plus);
       Optional<WaitReason> why =
-          limits.refusal(who, item.reservation(), sum, assumed.charges(who.share()));
+          limits.refusal(who, item.reservation(), sum, assumed.ofShare(who.share()));
       if (why.isPresent()) {
         return Optional.of(new NoPlace(task, need, List.of(), why.get()));
       }

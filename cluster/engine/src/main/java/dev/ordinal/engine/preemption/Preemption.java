@@ -7,6 +7,7 @@ import dev.ordinal.engine.commit.LaunchSender;
 import dev.ordinal.engine.commit.LaunchTransaction;
 import dev.ordinal.engine.preemption.plan.Allocation;
 import dev.ordinal.engine.preemption.plan.FailedSearches;
+import dev.ordinal.engine.preemption.plan.InstanceAllocations;
 import dev.ordinal.engine.preemption.plan.PendingTasks;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
@@ -25,6 +26,7 @@ import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.scheduler.chain.Instance;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -39,12 +41,6 @@ import org.jspecify.annotations.Nullable;
  * object between passes. For one thread.
  */
 public final class Preemption {
-  /**
-   * A scheduler without a setting of its own waits this long before it reserves what running tasks
-   * use.
-   */
-  public static final Duration PATIENCE = Duration.ofMinutes(1);
-
   private static final int ATTEMPTS_MAX = 4;
 
   /**
@@ -103,12 +99,10 @@ public final class Preemption {
         now);
   }
 
-  /** Returns the default options for tasks that have waited since that time. */
-  public PreemptionOptions options(long sinceMillis) {
-    Catalog seen = store.latest();
-    return new PreemptionOptions(
-        scope(seen, cluster),
-        clock.millis() - sinceMillis >= PATIENCE.toMillis() && Sharing.isSupported(seen));
+  /** Returns the instances as they would be with only their services and daemons. */
+  public static List<Instance> vacated(Catalog seen, String cluster, Moment now) {
+    return new CatalogSnapshot(seen, cluster, now)
+        .instances().stream().map(InstanceAllocations::vacated).toList();
   }
 
   public Reservations reservations() {

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMultiset;
 import dev.ordinal.engine.preemption.plan.PendingTasks;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
 import dev.ordinal.engine.preemption.plan.SchedulerChoice;
+import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
@@ -40,6 +41,10 @@ public record PreemptionRequest(
     Where where,
     Predicate<Catalog> premise)
     implements SchedulerChoice {
+  public Shape shape() {
+    return template.shape(where, together ? count : 1);
+  }
+
   PendingTasks pending(PreemptionOptions options, PendingTasks.History history) {
     List<String> instances = where instanceof Where.On(List<String> ids) ? ids : List.of();
     return new PendingTasks(

@@ -25,36 +25,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One waiting task, or those that must start together. It keeps at hand what orders the queue. */
+/** A unit is one waiting task of {@code RunTask}, or those that must start together. */
 public final class WaitingUnit {
   /** The owner of a unit's reservations is this text and the unit's name. */
-  public static final String OWNER_PREFIX = Entitlement.RUN_TASK + ":";
-
-  static final Comparator<WaitingUnit> BY_AGE = Comparator.comparingLong(unit -> unit.sequence);
+  static final String OWNER_PREFIX = Entitlement.RUN_TASK + ":";
 
   private final List<UnplacedTask> rows;
-  private final long sequence;
-  private final Entitlement entitlement;
-  private final Shape shape;
 
   private WaitingUnit(List<UnplacedTask> rows) {
-    UnplacedTask first = rows.getFirst();
     this.rows = List.copyOf(rows);
-    this.sequence = first.ticket().sequence();
-    this.entitlement = first.task().entitlement();
-    this.shape = new Shape(first.ticket().shape(), rows.size());
   }
 
-  /** If a unit has no place, then no other unit of its shape has one. */
-  record Shape(String ofTasks, int count) {}
-
-  /** Returns the units that wait in a cluster. */
-  public static List<WaitingUnit> all(Catalog seen, String cluster) {
+  /** Returns the units that wait in a cluster, the oldest first. */
+  static List<WaitingUnit> all(Catalog seen, String cluster) {
     Map<String, List<UnplacedTask>> units = new LinkedHashMap<>();
     for (UnplacedTask row : UnplacedRows.waiting(seen, cluster)) {
       units.computeIfAbsent(row.ticket().unit(), _ -> new ArrayList<>(1)).add(row);
     }
-    return units.values().stream().map(WaitingUnit::new).sorted(BY_AGE).toList();
+    return units.values().stream()
+        .map(WaitingUnit::new)
+        .sorted(Comparator.comparingLong(unit -> unit.first().ticket().sequence()))
+        .toList();
   }
 
   /** Returns the {@linkplain UnplacedTask.Ticket#shape shape} of these tasks. */
@@ -79,7 +70,7 @@ public final class WaitingUnit {
     return rows.getFirst();
   }
 
-  public String name() {
+  private String name() {
     return first().ticket().unit();
   }
 
@@ -87,16 +78,8 @@ public final class WaitingUnit {
     return OWNER_PREFIX + name();
   }
 
-  public Entitlement entitlement() {
-    return entitlement;
-  }
-
   public Moment since() {
     return first().task().createdAt();
-  }
-
-  Shape shape() {
-    return shape;
   }
 
   /** Whether no task has left the queue or changed. */
@@ -112,9 +95,12 @@ public final class WaitingUnit {
    *
    * @throws EcsException if their definition is gone
    */
-  WorkItem item(Catalog seen) {
-    List<NewTask> tasks =
-        rows.stream().map(row -> new NewTask(template(seen, row), row.task().id())).toList();
+  public WorkItem item(Catalog seen, List<String> places, boolean isFixed) {
+    List<NewTask> tasks = new ArrayList<>();
+    for (UnplacedTask row : rows) {
+      Where where = new Where.Planned(places.get(tasks.size()), isFixed);
+      tasks.add(new NewTask(template(seen, row), row.task().id(), where));
+    }
     return WorkItem.of(name(), tasks)
         .onlyIf(this::isAsIn)
         .writing((draft, _) -> rows.forEach(row -> UnplacedRows.dequeue(draft, row.task())))

@@ -15,13 +15,19 @@ import org.jspecify.annotations.Nullable;
  * tasks that do not fit is cheap.
  *
  * @param instances the candidates as the planner saw them; the list is immutable, and is not copied
- * @param refusal the pause, ceiling or topology that refuses its whole item; null: there is none
+ * @param refusal the pause, ceiling, rival or topology that refuses its whole item; null: there is
+ *     none
  */
 public record NoPlace(
     NewTask task, Need need, List<Instance> instances, @Nullable WaitReason refusal) {
   /** Says that no instance suits the task. */
   public NoPlace(NewTask task, Need need, List<Instance> instances) {
     this(task, need, instances, null);
+  }
+
+  /** Returns whether the task would fit, but other work is about to take the room. */
+  public boolean isBehindRival() {
+    return refusal instanceof WaitReason.Behind;
   }
 
   /** Returns the obstacles by instance ID. An instance that the scheduler declined has none. */

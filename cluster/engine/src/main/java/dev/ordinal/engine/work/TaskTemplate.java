@@ -1,5 +1,6 @@
 package dev.ordinal.engine.work;
 
+import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
@@ -252,6 +253,16 @@ public record TaskTemplate(
   /** Returns when a task that is launched at this time will have ended; see {@link Overruns}. */
   public long endMillis(Moment launch) {
     return Overruns.endMillis(launch, limits(options, entitlement, TaskLimits.NONE), definition);
+  }
+
+  /** Returns the shape of so many such tasks that start together. */
+  public Shape shape(Where where, int together) {
+    return new Shape(
+        entitlement,
+        Needs.of(definition),
+        Where.rules(where, rules),
+        together,
+        endMillis(new Moment(0)));
   }
 
   private TaskLimits limits(Catalog seen) {

@@ -60,7 +60,8 @@ public sealed interface Where {
    * If a rival has filled the instance, the strategies of the task's rules choose another. Tasks
    * that need one value of an attribute are then all placed again.
    *
-   * @param isFixed whether the item waits instead, because its tasks were told this instance
+   * @param isFixed whether the item waits instead, because its tasks were told this instance, or
+   *     other room may be a rival's
    */
   record Planned(String instance, boolean isFixed) implements Where {
     public Planned(String instance) {

@@ -1,5 +1,6 @@
 package dev.ordinal.engine.work;
 
+import dev.ordinal.engine.queue.plan.Arrival;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Task;
@@ -17,13 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param premise see {@link #onlyIf}
  * @param changes see {@link #writing}
  * @param reservation see {@link #usingReservation}
+ * @param arrival see {@link #arrivedAt}
  */
 public record WorkItem(
     String name,
     List<NewTask> tasks,
     Predicate<Catalog> premise,
     @Nullable BiConsumer<Draft, List<Task>> changes,
-    @Nullable String reservation) {
+    @Nullable String reservation,
+    Arrival arrival) {
   public WorkItem {
     tasks = List.copyOf(tasks);
     if (tasks.size() > 1 && tasks.stream().map(NewTask::id).distinct().count() < tasks.size()) {
@@ -33,7 +36,7 @@ public record WorkItem(
 
   /** Creates an item with any number of tasks. An item without tasks only changes rows. */
   public static WorkItem of(String name, List<NewTask> tasks) {
-    return new WorkItem(name, tasks, _ -> true, null, null);
+    return new WorkItem(name, tasks, _ -> true, null, null, Arrival.NEW_REQUEST);
   }
 
   /** Creates an item that is named after its only task. */
@@ -46,13 +49,13 @@ public record WorkItem(
    * obsolete once the premise is false.
    */
   public WorkItem onlyIf(Predicate<Catalog> holds) {
-    return new WorkItem(name, tasks, premise.and(holds), changes, reservation);
+    return new WorkItem(name, tasks, premise.and(holds), changes, reservation, arrival);
   }
 
   /** Adds changes of the scheduler's own rows. {@code more} gets the tasks as they are placed. */
   public WorkItem writing(BiConsumer<Draft, List<Task>> more) {
     return new WorkItem(
-        name, tasks, premise, changes == null ? more : changes.andThen(more), reservation);
+        name, tasks, premise, changes == null ? more : changes.andThen(more), reservation, arrival);
   }
 
   /**
@@ -60,6 +63,14 @@ public record WorkItem(
    * they use.
    */
   public WorkItem usingReservation(String owner) {
-    return new WorkItem(name, tasks, premise, changes, owner);
+    return new WorkItem(name, tasks, premise, changes, owner, arrival);
+  }
+
+  /**
+   * Gives the item its place among the waiting work of all schedulers. By default it is the
+   * youngest.
+   */
+  public WorkItem arrivedAt(Arrival place) {
+    return new WorkItem(name, tasks, premise, changes, reservation, place);
   }
 }

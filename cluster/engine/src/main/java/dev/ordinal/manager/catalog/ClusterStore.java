@@ -28,8 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -55,6 +53,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   private final CatalogIndex index;
   private final LaunchTally tally;
   private final TaskUpdates taskUpdates;
+  private final QueueHeadRows queueHeads;
   private final MirrorListeners listeners;
   private final boolean closesMirror;
   private final boolean closesClient;
@@ -78,6 +77,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
     this.tally = new LaunchTally(client.host().clock());
     this.index = new CatalogIndex(documents, mirror.view());
     this.taskUpdates = new TaskUpdates(this, client);
+    this.queueHeads = new QueueHeadRows(client);
     this.listeners = new MirrorListeners(mirror, index);
     mirror.listen(index);
   }
@@ -92,6 +92,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
     this.index = base.index;
     this.listeners = new MirrorListeners(mirror, index);
     this.taskUpdates = base.taskUpdates;
+    this.queueHeads = base.queueHeads;
     this.labels = labels;
   }
 
@@ -176,13 +177,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   }
 
   private Catalog heard(CompletableFuture<Mirror.View> view) {
-    try {
-      return index.catalog(view.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join());
-    } catch (CompletionException failure) {
-      throw failure.getCause() instanceof OrdinalException known
-          ? StoreErrors.failed(known)
-          : StoreErrors.unavailable(String.valueOf(failure.getCause()));
-    }
+    return index.catalog(StoreErrors.await(view, PATIENCE));
   }
 
   /**
@@ -447,6 +442,11 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   }
 
   @Internal
+  public QueueHeadRows queueHeads() {
+    return queueHeads;
+  }
+
+  @Internal
   public LaunchTally tally() {
     return tally;
   }
@@ -485,6 +485,7 @@ public final class ClusterStore implements Clusters, AutoCloseable {
   public void close() {
     listeners.close();
     if (closesMirror) {
+      queueHeads.close();
       mirror.close();
     }
     if (closesClient) {

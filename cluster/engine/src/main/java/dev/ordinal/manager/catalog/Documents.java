@@ -10,6 +10,7 @@ import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,8 @@ public final class Documents {
   /** The tasks of a group share a few equal values. */
   private static final int PLACED_MAX = 1 << 14;
 
+  private static final int CLUSTERS_MAX = 1 << 10;
+
   private final Cache<Row, Object> read =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
   private final ParsedValues<Placed> placed = new ParsedValues<>(PLACED_MAX);
@@ -49,6 +52,9 @@ public final class Documents {
 
   private final UnreadableRows unreadable = new UnreadableRows();
 
+  private final Cache<List<Object>, Object> ofClusters =
+      Caffeine.newBuilder().maximumSize(CLUSTERS_MAX).executor(Runnable::run).build();
+
   /** Holds what readers have derived from each instance, by the type of the result. */
   private final Map<Class<?>, Cache<InstanceState, Object>> derived = new ConcurrentHashMap<>();
 
@@ -59,6 +65,11 @@ public final class Documents {
             .computeIfAbsent(
                 type, _ -> Caffeine.newBuilder().weakKeys().executor(Runnable::run).build())
             .get(state, _ -> derive.get()));
+  }
+
+  /** Returns the object of this type that the readers of a cluster share. It may be forgotten. */
+  public <T> T ofCluster(String cluster, Class<T> type, Supplier<T> create) {
+    return type.cast(ofClusters.get(List.of(cluster, type), _ -> create.get()));
   }
 
   public UnreadableRows unreadable() {

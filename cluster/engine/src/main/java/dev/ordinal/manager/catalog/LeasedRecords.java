@@ -14,10 +14,11 @@ import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mutex;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +37,12 @@ final class LeasedRecords implements AutoCloseable {
 
   private final OrdinalClient client;
   private final Host host;
+  private final boolean deletesAny;
 
   private final Map<Key, Value> records = new TreeMap<>();
 
   /** The keys whose rows may differ from {@link #records}, with the value that each may have. */
-  private final NavigableMap<Key, Value> unsettled = new TreeMap<>();
+  private final SequencedMap<Key, Value> unsettled = new LinkedHashMap<>();
 
   /** The deletions that have failed. One key can have several, as its row may have any of them. */
   private final SequencedSet<Map.Entry<Key, Value>> undeleted = new LinkedHashSet<>();
@@ -55,6 +57,12 @@ final class LeasedRecords implements AutoCloseable {
   private volatile boolean closed;
 
   LeasedRecords(OrdinalClient client) {
+    this(client, false);
+  }
+
+  /** With {@code deletesAny}, a deletion also removes what another program has written. */
+  LeasedRecords(OrdinalClient client, boolean deletesAny) {
+    this.deletesAny = deletesAny;
     this.client = client;
     this.host = client.host();
     this.granting = new Mutex(host);
@@ -74,6 +82,24 @@ final class LeasedRecords implements AutoCloseable {
       records.remove(key, value);
     }
     boolean _ = withdraw(key, value);
+  }
+
+  /** Writes a record in the background. A later value may replace it before that. */
+  synchronized void enterLater(Key key, Value value) {
+    records.put(key, value);
+    repairLater(Map.of(key, value));
+  }
+
+  /** Deletes a record in the background, if there is one. */
+  synchronized void leaveLater(Key key) {
+    Value last = records.remove(key);
+    if (last != null) {
+      repairLater(Map.of(key, last));
+    }
+  }
+
+  synchronized Map<Key, Value> all() {
+    return new TreeMap<>(records);
   }
 
   /** Whether the lease is certain to be alive. */
@@ -99,11 +125,17 @@ final class LeasedRecords implements AutoCloseable {
       present = value(key);
       written = present == null ? written : present;
       isDone = present == null ? withdraw(key, written) : write(key, present);
-    } while (isDone && !Objects.equals(present, value(key)));
+    } while (isDone && isOverlooked(key, present));
     if (!isDone) {
       repairLater(Map.of(key, written));
     }
     return isDone;
+  }
+
+  /** Returns whether a record has changed, and waits for no later turn of the repairer. */
+  private synchronized boolean isOverlooked(Key key, @Nullable Value settled) {
+    return !Objects.equals(settled, records.get(key))
+        && !(deletesAny && unsettled.containsKey(key));
   }
 
   private boolean write(Key key, Value value) {
@@ -129,7 +161,7 @@ final class LeasedRecords implements AutoCloseable {
     Outcome outcome =
         client.commit(
             Transaction.blind()
-                .require(Guard.valueEquals(key, value))
+                .require(deletesAny ? Guard.exists(key) : Guard.valueEquals(key, value))
                 .operation(Operation.delete(key).asBlind())
                 .build());
     boolean isDone = outcome.isCommitted() || outcome instanceof Outcome.Refused;

@@ -5,6 +5,10 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Turns failures of the store into errors of the API. */
@@ -66,5 +70,16 @@ public final class StoreErrors {
 
   public static EcsException unavailable(String why) {
     return new EcsException(EcsException.Kind.SERVER, "The store did not answer: %s", why);
+  }
+
+  /** Returns the result of a read, or throws the error for its failure. */
+  static <T> T await(CompletableFuture<T> read, Duration patience) {
+    try {
+      return read.orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).join();
+    } catch (CompletionException failure) {
+      throw failure.getCause() instanceof OrdinalException known
+          ? failed(known)
+          : unavailable(String.valueOf(failure.getCause()));
+    }
   }
 }

@@ -1,48 +1,36 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.engine.queue.QueueSettings;
+import dev.ordinal.engine.queue.plan.QueueSpec;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Shelf;
-import dev.ordinal.manager.usage.UsageLedger;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Collections;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
- * The settings of a cluster's queue.
+ * This row has the {@link QueueSettings} of a cluster, and two settings for its jobs only.
  *
  * @param backfill whether jobs may start while one before them does not fit
- * @param patienceSeconds the age at which instances are reserved for a job that does not fit
  * @param preemption whether tasks of less important jobs are stopped for a job that does not fit
- * @param weights how much of the cluster each share gets, compared with others; 1 if missing
- * @param halfLifeDays after which the past use of a share counts half; 0: only present use counts
  */
+@RecordBuilder
 public record Queue(
     boolean backfill,
     long patienceSeconds,
     boolean preemption,
     SortedMap<String, Integer> weights,
-    int halfLifeDays) {
+    int halfLifeDays)
+    implements QueueBuilder.With {
   /** The place of queues in the store, by cluster. */
-  public static final Shelf<Queue> SHELF = new Shelf<>("queues", Queue.class);
+  public static final Shelf<Queue> SHELF = new Shelf<>(QueueSettings.SHELF.name(), Queue.class);
 
   /** The default settings. */
-  public static final Queue USUAL = new Queue(true, 60, false, Collections.emptySortedMap());
+  public static final Queue USUAL =
+      new Queue(true, QueueSettings.DEFAULT.patienceSeconds(), false, Collections.emptySortedMap());
 
   public Queue {
-    weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
-    if (halfLifeDays < 0 || halfLifeDays > UsageLedger.DAYS_MAX) {
-      throw new IllegalArgumentException(
-          "the half-life must be 0 to %d days, not %d"
-              .formatted(UsageLedger.DAYS_MAX, halfLifeDays));
-    }
-    if (patienceSeconds < 0) {
-      throw new IllegalArgumentException("patience must be 0 s or more, not " + patienceSeconds);
-    }
-    weights.forEach((share, weight) -> {
-      if (weight < 1) {
-        throw new IllegalArgumentException(
-            "the weight of share %s must be 1 or more, not %d".formatted(share, weight));
-      }
-    });
+    weights = new QueueSettings(patienceSeconds, weights, halfLifeDays).weights();
   }
 
   /** Creates the settings of a queue in which only present use counts. */
@@ -54,7 +42,11 @@ public record Queue(
     this(backfill, patienceSeconds, preemption, weights, 0);
   }
 
-  public int weight(String share) {
-    return weights.getOrDefault(share, 1);
+  public static Queue of(Catalog seen, String cluster) {
+    return seen.on(SHELF, cluster).orElse(USUAL);
+  }
+
+  public QueueSpec spec() {
+    return new QueueSpec(Job.SCHEDULER, Job.GROUP, backfill, preemption);
   }
 }

@@ -2,7 +2,6 @@ package dev.ordinal.batch.plan;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
-import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -36,21 +35,6 @@ final class Samples {
   /** Submitted at {@code millis}. */
   static Job job(String name, JobRequest wish, long millis) {
     return Job.submitted(name, wish, new Moment(millis), 0);
-  }
-
-  static JobRequest sized(JobRequest wish, int cpu, int memory) {
-    return new JobRequest(
-        wish.cluster(),
-        wish.taskDefinition(),
-        wish.command(),
-        wish.count(),
-        wish.gang(),
-        wish.priority(),
-        wish.share(),
-        wish.retries(),
-        wish.deadlineSeconds(),
-        new TaskSettings(cpu, memory, null, null, null, null),
-        null);
   }
 
   static JobRequest wish(int count, boolean gang, int priority, String share) {

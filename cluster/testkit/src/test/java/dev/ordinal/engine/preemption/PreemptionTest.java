@@ -208,8 +208,7 @@ class PreemptionTest {
     all.job("capped", "c256", 4, 9);
     JobRequest tried = new JobRequest("default", "c512", List.of(), 1, false, 5, "x", 0, 0);
     Jobs jobs = new Jobs(cluster.store(), cluster::now);
-    assertThat(jobs.tryOut("tried", tried).turn("tried").orElseThrow().room().get().victims())
-        .hasSize(2);
+    assertThat(jobs.tryOut("tried", tried).turn("tried").orElseThrow().room().victims()).hasSize(2);
     assertThat(all.victims()).hasSize(1);
   }
 

@@ -7,14 +7,14 @@ import static dev.ordinal.engine.provisioning.Requests.tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.engine.Engine;
-import dev.ordinal.engine.Round;
 import dev.ordinal.engine.TaskRequests;
+import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
-import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
 import dev.ordinal.manager.catalog.Premises;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -102,14 +102,16 @@ class ProvisioningQueueTest {
         TaskTemplate.of("default", definition, PlacementRules.of("new", definition), null);
     TaskTemplate high =
         plain.with(TaskOptions.tagged(List.of(new Tag("ordinal:precedence", "500"))));
+    cluster.advance(Duration.ofMillis(100));
     cluster.managers().getFirst().freeze(Duration.ofSeconds(3));
     cluster.shares().resume("run-task");
 
     TaskRequests requests = new TaskRequests(engine);
     assertThat(requests.tryStart(new Premises(cluster.catalog()), plain, List.of("equal")))
         .isEmpty();
-    assertThat(requests.start(plain, List.of("equal"), false).tasks()).isEmpty();
+
     assertThat(requests.start(high, List.of("higher"), false).tasks()).containsExactly("higher");
+    assertThat(requests.start(plain, List.of("equal"), false).tasks()).isEmpty();
     cluster.settle();
     assertThat(ecs.statuses(waiting.toArray(String[]::new)))
         .containsExactlyInAnyOrder("RUNNING", "PROVISIONING");
@@ -236,7 +238,7 @@ class ProvisioningQueueTest {
   }
 
   @Test
-  void aPassPlansEachShapeOnce() {
+  void requestsThatDifferOnlyInTheirCommandsHaveOneShape() {
     for (int request = 0; request < 6; request++) {
       String family = request % 2 == 0 ? "c256" : "c512";
       String overrides =
@@ -245,20 +247,10 @@ class ProvisioningQueueTest {
 
       ecs.run(family, ", 'count': 10" + overrides);
     }
-    Catalog seen = cluster.catalog();
-    Round round = new Engine(cluster.store(), cluster.realm()).round("default");
-    List<WorkItem> planned = new ArrayList<>();
-    QueuePass pass =
-        new QueuePass(
-            seen,
-            "default",
-            item -> {
-              planned.add(item);
-              return round.leaveToOthers(item);
-            });
-    pass.run(WaitingUnit.all(seen, "default"), 100);
-    assertThat(pass.blocked()).hasSize(60);
-    assertThat(planned).hasSize(2);
+    RequestQueue queue = new RequestQueue(cluster.catalog(), "default");
+
+    assertThat(queue.forecast(new Moment(cluster.now().toEpochMilli()))).hasSize(60);
+    assertThat(queue.backlog().head(true).work()).map(WaitingWork::tasks).containsExactly(30, 30);
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.ordinal.testkit;
 
-import dev.ordinal.engine.provisioning.QueueForecast;
+import dev.ordinal.engine.provisioning.RequestQueue;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.model.Moment;
@@ -11,18 +11,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists what has not started, for the report of a test that waited in vain. */
-final class WaitingWork {
+final class WaitReport {
 
   private static final int LINES_MAX = 10;
 
-  private WaitingWork() {}
+  private WaitReport() {}
 
   /** Lines to append to a message; empty if nothing waits. */
   static String describe(SimulatedCluster cluster) {
     Stream<String> wishes =
         cluster.schedulers().stream()
             .filter(each -> each.isRunning() && each.hasStarted())
-            .flatMap(WaitingWork::wishes)
+            .flatMap(WaitReport::wishes)
             .distinct();
     Stream<String> queued = Submissions.paths(cluster.store().latest());
     return section("Wishes that wait", wishes.toList())
@@ -31,17 +31,16 @@ final class WaitingWork {
         + section(
             "Reservations",
             ReservationRows.in(cluster.store().latest(), cluster.name()).all().stream()
-                .map(WaitingWork::line)
+                .map(WaitReport::line)
                 .toList());
   }
 
   private static List<String> provisioning(SimulatedCluster cluster) {
     Moment now = new Moment(cluster.now().toEpochMilli());
-    QueueForecast queue =
-        new QueueForecast(cluster.store().latest(), cluster.name(), cluster.realm(), now);
-    return queue.tasks().stream()
-        .map(id -> id + ": " + WaitWords.line(queue.of(id).orElseThrow().reason().get()))
-        .toList();
+    return new RequestQueue(cluster.store().latest(), cluster.name())
+        .forecast(now).entrySet().stream()
+            .map(each -> each.getKey() + ": " + WaitWords.line(each.getValue().reason().get()))
+            .toList();
   }
 
   private static Stream<String> wishes(SimulatedScheduler scheduler) {

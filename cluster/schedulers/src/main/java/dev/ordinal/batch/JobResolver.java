@@ -5,8 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.TaskSettings;
-import dev.ordinal.batch.plan.Candidate;
-import dev.ordinal.batch.plan.Shape;
+import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.placement.TaskSize;
@@ -14,16 +14,16 @@ import dev.ordinal.scheduler.chain.Topology;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Gives equal jobs the same {@link Shape}, which is kept while one of them uses it. */
-final class Shapes {
-  private final Cache<Kind, Shape> known =
+/** Gives equal jobs the same {@link ResolvedTask}, which is kept while one of them uses it. */
+final class JobResolver {
+  private final Cache<Kind, ResolvedTask> known =
       Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
   private record Kind(
       String definition, TaskSize size, @Nullable String strategy, Topology topology) {}
 
   /** Empty if the job is not valid. A revision is never deleted while a job names it. */
-  Optional<Candidate> candidate(Catalog seen, JobState state) {
+  Optional<ResolvedJob> resolve(Catalog seen, JobState state) {
     Job job = state.job();
     TaskSettings settings = job.request().settingsOrNone();
     Kind kind =
@@ -36,17 +36,17 @@ final class Shapes {
         seen,
         job.name(),
         () -> {
-          Shape shape =
+          ResolvedTask task =
               known.get(
                   kind,
                   _ ->
-                      Shape.of(
+                      ResolvedTask.of(
                           job,
                           seen.definition(kind.definition)
                               .orElseThrow(() ->
                                   EcsException.client(
                                       "There is no task definition %s.", kind.definition))));
-          return Optional.of(new Candidate(state, shape));
+          return Optional.of(new ResolvedJob(state, task));
         });
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class ShapeTest {
+class ResolvedTaskTest {
   private static final GpuNeed TWO = GpuNeed.whole(2).ofModels(List.of("T4"));
 
   /** With a size of the whole task, a soft limit of memory, and GPUs. */
@@ -31,7 +31,7 @@ class ShapeTest {
   private static Need need(TaskSettings settings) {
     JobRequest wish =
         new JobRequest("default", "grade", List.of(), 1, false, 0, "x", 0, 0, settings, null);
-    return Shape.of(Samples.job("a", wish, 0), LARGE).need();
+    return ResolvedTask.of(Samples.job("a", wish, 0), LARGE).need();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.ordinal.engine.planning;
+package dev.ordinal.engine.queue;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterators;

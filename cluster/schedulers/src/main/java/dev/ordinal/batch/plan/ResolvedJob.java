@@ -1,0 +1,69 @@
+package dev.ordinal.batch.plan;
+
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.engine.queue.plan.Arrival;
+import dev.ordinal.engine.queue.plan.Backlog;
+import dev.ordinal.engine.queue.plan.Shape;
+import dev.ordinal.engine.queue.plan.WaitingWork;
+import dev.ordinal.manager.attempt.Overruns;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.scheduler.chain.Need;
+import dev.ordinal.scheduler.chain.Rules;
+import java.util.Optional;
+
+/** A job, and what each of its tasks needs. */
+public record ResolvedJob(JobState state, ResolvedTask task) {
+  public Job job() {
+    return state.job();
+  }
+
+  public String name() {
+    return job().name();
+  }
+
+  public Need need() {
+    return task.need();
+  }
+
+  public Rules rules() {
+    return task.rules().inGroup(job().group());
+  }
+
+  /** Returns how many tasks wait for room. Those that pause do not. */
+  public int waiting() {
+    return job().isOpen() ? state.count(JobTask.State.WAITING) - state.paused() : 0;
+  }
+
+  /** Returns the job as waiting work, if any of its tasks waits. */
+  public Optional<Backlog.Entry> entry() {
+    if (waiting() == 0) {
+      return Optional.empty();
+    }
+
+    Job job = job();
+    boolean isGang = job.request().gang();
+    TaskLimits limits = job.request().limits();
+    long holdMillis =
+        limits == null
+            ? Overruns.NEVER
+            : Overruns.endMillis(new Moment(0), limits, task.definition());
+    // A gang that waits has no running tasks to avoid, so equal gangs get one shape.
+    Shape shape =
+        new Shape(
+            job.request().entitlement(),
+            need(),
+            isGang ? task.rules() : rules(),
+            isGang ? waiting() : 1,
+            holdMillis);
+    Arrival arrival = new Arrival(job.submittedAt(), job.position(), job.priorityInShare());
+    return Optional.of(
+        new Backlog.Entry(
+            new WaitingWork(job.group(), shape, waiting(), arrival),
+            rules(),
+            task.definition().taskDefinitionArn(),
+            isGang ? state.count(JobTask.State.STOPPING) : 0));
+  }
+}
