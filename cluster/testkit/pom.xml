@@ -121,6 +121,7 @@
               <!-- lab/integration plants bugs under these workloads, and runs one on real processes. -->
               <includes>
                 <include>**/sweep/*</include>
+                <include>**/reference/**</include>
               </includes>
             </configuration>
           </execution>

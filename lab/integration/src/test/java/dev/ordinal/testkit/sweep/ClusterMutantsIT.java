@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.simulation.mutants.Mutant;
 import dev.ordinal.simulation.mutants.MutantHunt;
 import dev.ordinal.simulation.mutants.Mutants;
+import dev.ordinal.testkit.reference.Scenario;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -62,6 +63,17 @@ class ClusterMutantsIT {
   @Tag("long")
   void eachInvariantOfAttemptsFindsItsBug(Mutant mutant) {
     hunt(mutant, AttemptRun.class);
+  }
+
+  static List<Mutant> ofWaitingWork() {
+    return Mutants.read(SeededRun.class, "reference.diff");
+  }
+
+  @ParameterizedTest
+  @MethodSource("ofWaitingWork")
+  @Tag("long")
+  void theReferenceFindsEachBugOfWaitingWork(Mutant mutant) {
+    hunt(mutant, Scenario.BrokenPromise.class);
   }
 
   private static void hunt(Mutant mutant, Class<? extends LongFunction<String>> run) {

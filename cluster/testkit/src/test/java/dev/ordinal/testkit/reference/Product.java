@@ -1,0 +1,169 @@
+package dev.ordinal.testkit.reference;
+
+import com.google.common.base.Splitter;
+import dev.ordinal.batch.BatchMain;
+import dev.ordinal.batch.aws.BatchApi;
+import dev.ordinal.manager.ClusterMain;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.api.ApiRequest;
+import dev.ordinal.manager.api.EcsApi;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.remote.ClusterVerb;
+import dev.ordinal.manager.remote.VerbCall;
+import dev.ordinal.manager.remote.VerbContext;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedInstance;
+import dev.ordinal.testkit.reference.model.Known;
+import dev.ordinal.testkit.reference.model.Reference;
+import java.io.ByteArrayInputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Calls the verbs and the APIs of a simulated cluster as a user does, and keeps a transcript. */
+final class Product {
+  /** Holds the class of each verb that works on the store, by its words. */
+  static final Map<String, Class<?>> VERBS =
+      Stream.of(BatchMain.commandLine(), ClusterMain.line())
+          .flatMap(line -> line.getSubcommands().values().stream())
+          .filter(line -> line.getCommand() instanceof ClusterVerb)
+          .collect(
+              Collectors.toMap(
+                  line -> line.getCommandSpec().qualifiedName().replace("ordinal ", ""),
+                  line -> line.getCommand().getClass()));
+
+  final List<String> transcript = new ArrayList<>();
+
+  private final SimulatedCluster cluster;
+  private final EcsApi ecs;
+  private final BatchApi batch;
+
+  record Answer(boolean isAccepted, String text) {
+    JsonNode json() {
+      return JsonMapper.shared().readTree(text);
+    }
+
+    /** Returns whether it is accepted, and fails unless the reference allows that. */
+    boolean asExpected(Known accepts) {
+      Reference.require(
+          accepts != Known.of(!isAccepted),
+          "the call is wrongly %s: %s",
+          isAccepted ? "accepted" : "refused",
+          text);
+      return isAccepted;
+    }
+
+    Answer accepted() {
+      asExpected(Known.YES);
+      return this;
+    }
+  }
+
+  Product(SimulatedCluster cluster) {
+    ApiContext site = new ApiContext(cluster.store(), cluster.realm(), cluster::now, 100);
+    this.cluster = cluster;
+    this.ecs = new EcsApi(site);
+    this.batch = new BatchApi(site, ecs);
+  }
+
+  void log(String line) {
+    transcript.add(cluster.now().truncatedTo(ChronoUnit.MILLIS) + " " + line);
+  }
+
+  /** Runs a command. Blanks separate its words, and a {@code ~} is a blank within one. */
+  Answer verb(String line) {
+    return verb(line, "");
+  }
+
+  Answer verb(String line, String input) {
+    List<String> words =
+        Splitter.on(' ')
+            .omitEmptyStrings()
+            .splitToStream(line)
+            .map(word -> word.replace('~', ' '))
+            .toList();
+    String name = words.get(0) + " " + words.get(1);
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, true);
+    boolean staysConnected = !name.equals("batch wait"); // That one would wait in real time.
+    VerbContext context =
+        new VerbContext(
+            cluster.store(),
+            cluster::store,
+            Rights.ALL,
+            new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+            Optional.of(new VerbContext.InManager(Optional.empty(), () -> staysConnected)));
+    int code =
+        create(name).runFor(new VerbCall(name, words.subList(2, words.size())), context, out, out);
+    return noted(line + " " + input, new Answer(code == 0, text.toString()));
+  }
+
+  private static ClusterVerb create(String name) {
+    try {
+      return (ClusterVerb)
+          CommandLine.defaultFactory().create(Objects.requireNonNull(VERBS.get(name), name));
+    } catch (Exception impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /** Calls ECS. The fields are JSON with single quotes, and without the outer braces. */
+  Answer ecs(String operation, String fields) {
+    return call(operation, fields, (body, request) -> ecs.answer(operation, body, request));
+  }
+
+  /** The judge of the simulated cluster must hear of this call. */
+  void deregister(SimulatedInstance machine) {
+    String name = "DeregisterContainerInstance";
+    call(
+            name,
+            "'containerInstance':'%s','force':true".formatted(machine.id()),
+            (body, _) -> cluster.call(name, body).toString())
+        .accepted();
+  }
+
+  Answer batch(String operation, String fields) {
+    return call(
+        operation,
+        fields,
+        (body, request) -> batch.answer("POST", BatchApi.ROOT + operation, body, request));
+  }
+
+  static String json(String fields) {
+    return "{" + fields.replace('\'', '"') + "}";
+  }
+
+  private Answer call(String operation, String fields, BiFunction<String, ApiRequest, String> api) {
+    Answer answer;
+    try {
+      answer =
+          new Answer(
+              true,
+              api.apply(
+                  json(fields),
+                  new ApiRequest("call-" + transcript.size(), "http://manager.invalid", 0)));
+    } catch (EcsException refusal) {
+      answer = new Answer(false, String.valueOf(refusal.getMessage()));
+    }
+    return noted(operation + " " + fields, answer);
+  }
+
+  private Answer noted(String line, Answer answer) {
+    log(answer.isAccepted ? line : line + " -> " + answer.text.strip());
+
+    return answer;
+  }
+}

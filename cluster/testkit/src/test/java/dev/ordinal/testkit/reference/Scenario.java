@@ -1,0 +1,122 @@
+package dev.ordinal.testkit.reference;
+
+import dev.ordinal.testkit.reference.model.Violation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A scenario is a sequence of operations, which runs on the product and the reference together. */
+public record Scenario(long seed, List<Step> steps) {
+  private static final int STEPS = 200;
+
+  /** An operation with at least this weight is part of every scenario. */
+  private static final int COMMON_WEIGHT = 5;
+
+  private static final int SHRINKING_RUNS_MAX = 150;
+
+  /** A step draws its arguments from its own seed, so it can run without the steps before it. */
+  record Step(Operation operation, long seed) {}
+
+  /**
+   * The result of a run.
+   *
+   * @param comparisons how often the order between two schedulers was checked
+   */
+  record Result(@Nullable Throwable failure, int steps, List<String> transcript, int comparisons) {
+    /** Returns the kind of its failure; empty if it has none. */
+    String kind() {
+      return switch (failure) {
+        case null -> "";
+        case Violation broken -> broken.kind;
+        default -> failure.getClass().getSimpleName();
+      };
+    }
+  }
+
+  /** Each seed leaves out half of the rare operations, so that no fault hides all others. */
+  public static Scenario of(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    List<Operation> lots =
+        Stream.of(Operation.values())
+            .filter(each -> each.weight >= COMMON_WEIGHT || random.nextBoolean())
+            .flatMap(each -> Collections.nCopies(each.weight, each).stream())
+            .toList();
+    List<Step> steps = new ArrayList<>();
+    while (steps.size() < STEPS) {
+      steps.add(new Step(lots.get(random.nextInt(lots.size())), random.nextLong()));
+    }
+    steps.add(new Step(Operation.RECOVER, 0));
+    steps.add(new Step(Operation.ASK, 0));
+    return new Scenario(seed, steps);
+  }
+
+  Result run() {
+    try (World world = new World(seed)) {
+      Throwable failure = null;
+      int begun = 0;
+      try {
+        for (Step step : steps) {
+          begun++;
+          world.random = new SplittableRandom(step.seed);
+          step.operation.run(world);
+          world.rest();
+        }
+      } catch (AssertionError | RuntimeException broken) {
+        failure = broken;
+      }
+      return new Result(failure, begun, world.product.transcript, world.model.comparisons());
+    }
+  }
+
+  /** Says which promise the product breaks with a seed; empty if none. */
+  public static final class BrokenPromise implements LongFunction<String> {
+    @Override
+    public String apply(long seed) {
+      Result result = of(seed).run();
+      return result.failure == null ? "" : result.kind() + ": " + result.failure.getMessage();
+    }
+  }
+
+  /** Runs it, and throws with the transcript of the shortest part that still fails. */
+  Result check() {
+    Result result = run();
+    if (result.failure == null) {
+      return result;
+    }
+
+    Result shortest =
+        new Scenario(seed, steps.subList(0, result.steps))
+            .shrunk(part -> part.run().kind().equals(result.kind()))
+            .run();
+    throw new AssertionError(
+        ("seed %d fails with %s%n%d steps are enough:%n%s%n%s%nRepeat it with: mvn verify"
+             + " -Pintegration -pl cluster/testkit -am -Dit.test=ReferenceSweepIT -Dsweep.seeds=1"
+             + " -Dsweep.first=%1$d")
+            .formatted(
+                seed,
+                result.failure,
+                shortest.steps,
+                String.join("\n", shortest.transcript),
+                shortest.failure),
+        shortest.failure);
+  }
+
+  /** Leaves out ever smaller blocks of steps, as long as the rest still fails. */
+  Scenario shrunk(Predicate<Scenario> fails) {
+    List<Step> kept = steps;
+    int runs = 0;
+    for (int size = Integer.highestOneBit(kept.size()); size > 0; size /= 2) {
+      for (int until = kept.size(); until > 0 && runs++ < SHRINKING_RUNS_MAX; until -= size) {
+        List<Step> fewer = new ArrayList<>(kept);
+        fewer.subList(Math.max(0, until - size), until).clear();
+        kept = fails.test(new Scenario(seed, fewer)) ? fewer : kept;
+      }
+    }
+    return new Scenario(seed, kept);
+  }
+}

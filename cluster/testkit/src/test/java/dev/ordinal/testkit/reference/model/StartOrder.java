@@ -1,0 +1,177 @@
+package dev.ordinal.testkit.reference.model;
+
+import dev.ordinal.testkit.reference.model.Terms.Kind;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The promises about who gets room: none stays idle, and all schedulers keep one order. */
+final class StartOrder {
+  /** A service keeps the room of an ended task for this long. */
+  private static final long REPLACEMENT = 125_000;
+
+  private final Reference model;
+
+  /**
+   * Holds the work that waited when the cluster last came to rest, and has started nothing since.
+   */
+  private final Set<Work> waited = new LinkedHashSet<>();
+
+  /** Holds the starts since then, with the load of each share before them. */
+  private final Map<Attempt, Map<String, Double>> starts = new LinkedHashMap<>();
+
+  private final Map<Work, Long> replacingUntil = new HashMap<>();
+
+  /** Holds the waiting work that has outlasted the patience, and so may have a reservation. */
+  private final Set<Work> overdue = new HashSet<>();
+
+  private int exits;
+  private int comparisons;
+
+  StartOrder(Reference model) {
+    this.model = model;
+  }
+
+  int comparisons() {
+    return comparisons;
+  }
+
+  void forget() {
+    waited.clear();
+  }
+
+  void started(Attempt attempt) {
+    Map<String, Double> loads = new HashMap<>();
+    model.attempts.values().stream()
+        .map(each -> each.work.terms.share())
+        .forEach(share ->
+            loads.put(
+                share,
+                (double) used(each -> each.work.terms.share().equals(share))
+                    / model.settings.weights.getOrDefault(share, 1)));
+    starts.put(attempt, loads);
+    waited.remove(attempt.work);
+  }
+
+  void exited(Attempt attempt) {
+    exits++;
+    if (attempt.work.is(Kind.SERVICE)) {
+      replacingUntil.put(attempt.work, model.now() + REPLACEMENT);
+    }
+  }
+
+  private int used(Predicate<Attempt> counts) {
+    return model.attempts.values().stream()
+        .filter(counts)
+        .mapToInt(each -> each.work.terms.cores())
+        .sum();
+  }
+
+  void atRest() {
+    replacingUntil.values().removeIf(until -> until < model.now() && starts.isEmpty());
+    model.work.values().stream().filter(this::isOverdue).forEach(overdue::add);
+    List<Work> waiting = model.open().filter(this::waitsForRoom).toList();
+    for (Work each : waiting) {
+      Reference.require(!fits(each) || mayBeKeptOut(each), "%s waits although it has room", each);
+      if (waited.contains(each)) {
+        starts.forEach((start, loads) -> compare(start.work, each, loads));
+      }
+    }
+    starts.clear();
+    exits = 0;
+    waited.clear();
+    waited.addAll(waiting);
+  }
+
+  private boolean isOverdue(Work work) {
+    return model.now() - work.submittedAt >= model.settings.patience;
+  }
+
+  /** Returns whether nothing but room and other work can keep this work from starting. */
+  private boolean waitsForRoom(Work work) {
+    Terms terms = work.terms;
+    return terms.cluster().equals("default")
+        && model.isServed(terms.kind())
+        && work.waiting(Known.YES) > 0
+        && work.pausedUntil < model.now()
+        && (model.settings.hasBackfill || !work.is(Kind.JOB));
+  }
+
+  private boolean fits(Work work) {
+    Terms terms = work.terms;
+    int places =
+        model.settings.coresByMachine.entrySet().stream()
+            .mapToInt(machine ->
+                (machine.getValue() - used(each -> each.machine.equals(machine.getKey())))
+                    / terms.cores())
+            .sum();
+    int total =
+        used(each -> each.work.terms.share().equals(terms.share()))
+            + terms.cores() * terms.together();
+    return places >= terms.together()
+        && total <= model.settings.ceilings.getOrDefault(terms.share(), total);
+  }
+
+  /** Only work that does not fit keeps room idle, and without preemption not from a higher rank. */
+  private boolean mayBeKeptOut(Work work) {
+    return !replacingUntil.isEmpty()
+        || model
+            .open()
+            .anyMatch(other ->
+                other.waiting(Known.MAYBE) > 0
+                    && !fits(other)
+                    && (model.settings.preempts
+                        || (overdue.contains(other)
+                            && other.terms.precedence() >= work.terms.precedence())));
+  }
+
+  private void compare(Work started, Work passed, Map<String, Double> loads) {
+    Terms first = started.terms;
+    Terms other = passed.terms;
+    boolean couldUseTheRoom =
+        other.together() == 1
+            && other.cores() <= first.cores()
+            && (other.share().equals(first.share())
+                || !model.settings.ceilings.containsKey(other.share()));
+    boolean isOfOnePolicy =
+        first.kind() == other.kind() && (started.is(Kind.WISH) || started.is(Kind.SUBMISSION));
+    if (!couldUseTheRoom
+        || isOfOnePolicy
+        || model.settings.preempts
+        || replacingUntil.containsKey(started)
+        || first.limitSeconds() > 0) {
+      return;
+    }
+
+    comparisons += first.kind() == other.kind() ? 0 : 1;
+    Reference.require(
+        first.precedence() >= other.precedence(),
+        "%s passes %s, which has a higher precedence",
+        started,
+        passed);
+    if (first.precedence() > other.precedence()
+        || overdue.contains(started)
+        || starts.size() > 1
+        || exits > 1) {
+      return;
+    }
+
+    if (!first.share().equals(other.share())) {
+      boolean isFair =
+          loads.getOrDefault(first.share(), 0.0) <= loads.getOrDefault(other.share(), 0.0);
+      Reference.require(
+          isFair || model.settings.countsPastUse,
+          "%s passes %s, whose share has less for its weight",
+          started,
+          passed);
+    } else if (!passed.is(Kind.SERVICE) && !passed.is(Kind.WISH) && passed.schedule == null) {
+      Reference.require(
+          started.submittedAt <= passed.submittedAt, "%s passes the older %s", started, passed);
+    }
+  }
+}
