@@ -22,7 +22,8 @@ run_node() {
   if [ -n "$node_dir" ] && [ -r "$node_dir/node.conf" ]; then supervise_node; fi
   skip_optimising_compiler
   add_aot_cache verb node
-  add_flags command
+  # The watchdog logs, unlike a command.
+  if [ "${1:-}" = watchdog ]; then add_heap_flags agent; else add_flags command; fi
   run_client dev.ordinal.node.NodeMain "$@"
 }
 
@@ -98,7 +99,8 @@ watch_agent() {
     if [[ $note =~ $pattern ]]; then
       if [ "${BASH_REMATCH[1]}" != "$confirmed" ]; then confirmed=${BASH_REMATCH[1]} looks=0; fi
       if ((looks++ == silent || first)); then
-        "$ORDINAL_LAUNCHER" node watchdog --dir "$PWD" > >(write_log watchdog) 2>&1 &
+        # A session of its own gets its own share of a busy processor.
+        setsid "$ORDINAL_LAUNCHER" node watchdog --dir "$PWD" > >(write_log watchdog) 2>&1 &
         wait $! || looks=$silent
       fi
     fi

@@ -176,7 +176,9 @@ final class TaskRun {
           return;
         }
         actions.forEach(this::perform);
-        nextEvent().ifPresent(life::observe);
+        Optional<LifeEvent> event = nextEvent();
+        observeFence(); // The watchdog may have caused this exit, while the agent was frozen.
+        event.ifPresent(life::observe);
       }
     } catch (RejectedExecutionException abandoned) {
       throw new InterruptedException("the agent ends");
