@@ -58,12 +58,14 @@ public final class Draft extends Catalog {
     return view;
   }
 
-  /** A cluster that is deleted loses its quotas, pauses and limits. */
+  /** A cluster that is deleted loses its quotas, pauses, limits and features. */
   public void put(Cluster cluster) {
     view.put(Keys.CLUSTERS.key(cluster.clusterName()), Documents.write(cluster));
     if (!cluster.isActive()) {
       view.delete(Keys.SHARING.key(cluster.clusterName()));
       delete(LimitRows.SHELF, cluster.clusterName());
+      delete(FeatureRows.CLUSTERS, cluster.clusterName());
+      PoolRow.deleteAll(this, cluster.clusterName());
       delete(UnplacedRows.ADMITTED, cluster.clusterName());
     }
   }

@@ -97,7 +97,7 @@ public enum Keys {
   private static final List<String> OF_INSTANCES =
       Stream.of(INSTANCES, FREE, PORTS, AGENTS, PLACED).map(kind -> kind.word).toList();
 
-  private static final int PART_LENGTH_MAX = 300;
+  public static final int PART_LENGTH_MAX = 300;
 
   /** Enough for a key with two IDs. */
   private static final int USUAL_LENGTH = 112;

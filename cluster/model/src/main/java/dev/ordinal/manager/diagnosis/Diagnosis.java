@@ -117,6 +117,12 @@ public record Diagnosis(Cause cause, List<String> sentences, @Nullable Output ou
         output == null ? other.output : output);
   }
 
+  /** Adds findings about the surroundings, and takes back the claim that nothing is wrong. */
+  public Diagnosis despite(List<String> findings) {
+    Stream<String> kept = sentences.stream().filter(each -> !each.startsWith("Nothing is wrong"));
+    return new Diagnosis(cause, Stream.concat(kept, findings.stream()).toList(), output);
+  }
+
   /** The same, introduced by {@code sentence}. */
   public Diagnosis after(String sentence) {
     return of(cause, sentence).and(this);

@@ -44,6 +44,9 @@ public final class Capabilities {
   /** The agent stops tasks when it has been cut off for their {@link TaskLimits}. */
   @Internal public static final String FENCING = NEW + "ordinal.fencing";
 
+  /** The agent follows its cluster's directory, and applies the provisions of tasks. */
+  @Internal public static final String DIRECTORY = NEW + "ordinal.directory";
+
   /** The attribute with the name of the machine that runs the tasks. */
   public static final String HOSTNAME = "ecs.ordinal.hostname";
 

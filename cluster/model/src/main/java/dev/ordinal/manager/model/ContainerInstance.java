@@ -4,6 +4,7 @@ import dev.ordinal.common.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -208,6 +209,15 @@ public record ContainerInstance(
             resources,
             attributes.stream().filter(each -> !Capabilities.isCapability(each.name())).toList())
         .withAttributes(fresh.attributes);
+  }
+
+  /** The value of its attribute {@code ordinal.address}, which can be any text. */
+  @Internal
+  public Optional<String> address() {
+    return attributes.stream()
+        .filter(each -> each.name().equals(Attribute.ADDRESS))
+        .findAny()
+        .map(Attribute::value);
   }
 
   /** Whether it has the attribute of this name. */

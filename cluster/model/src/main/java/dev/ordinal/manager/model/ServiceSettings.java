@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,10 @@ public record ServiceSettings(
           new Inert(null, null, null, null, null, null, null),
           null);
 
-  /** Settings that are returned as they were sent, and have no effect. Null: never set. */
+  /**
+   * Settings that are returned as they were sent. Rebalancing and Service Connect take effect with
+   * a deployment, and the others never. Null: never set.
+   */
   public record Inert(
       @Nullable String availabilityZoneRebalancing,
       @Nullable Kept monitoring,
@@ -41,6 +45,12 @@ public record ServiceSettings(
 
   public CircuitBreaker breaker() {
     return Objects.requireNonNullElse(circuitBreaker, CircuitBreaker.DISABLED);
+  }
+
+  /** Whether {@code availabilityZoneRebalancing} is enabled. */
+  @Internal
+  public boolean rebalances() {
+    return "ENABLED".equals(inert.availabilityZoneRebalancing());
   }
 
   public Duration grace() {

@@ -1,8 +1,12 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import java.util.Collections;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +26,8 @@ public record Target(
     int port,
     @Nullable Moment drainingSince,
     SortedMap<String, Integer> ports) {
+  private static final Pattern TARGET_GROUP = Pattern.compile(".*:targetgroup/([^/]+).*");
+
   public Target {
     ports =
         Collections.unmodifiableSortedMap(ports == null ? new TreeMap<>() : new TreeMap<>(ports));
@@ -39,5 +45,17 @@ public record Target(
   /** Returns the target deregistered, without new requests from {@code now} on. */
   public Target draining(Moment now) {
     return new Target(task, address, port, now, ports);
+  }
+
+  /** The name of a load balancer's port in {@link #ports}. */
+  @Internal
+  public static String portName(Service.LoadBalancer balancer) {
+    String text =
+        String.valueOf(
+            balancer.targetGroupArn() == null
+                ? balancer.loadBalancerName()
+                : balancer.targetGroupArn());
+    Matcher group = TARGET_GROUP.matcher(text);
+    return (group.matches() ? group.group(1) : text).toLowerCase(Locale.ROOT);
   }
 }

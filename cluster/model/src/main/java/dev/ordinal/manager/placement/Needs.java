@@ -1,11 +1,13 @@
 package dev.ordinal.manager.placement;
 
+import com.google.common.collect.Streams;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
@@ -59,11 +61,19 @@ public final class Needs {
             .map(mapping -> port(mapping, onHost))
             .distinct()
             .toList(),
-        required.stream().filter(name -> !Capabilities.isOfVolumes(name)).toList(),
-        GpuRequirements.need(definition),
         Stream.concat(
+                required.stream().filter(name -> !Capabilities.isOfVolumes(name)),
+                Provided.fileSystemsOf(definition)
+                    .map(Provided::fileSystem)
+                    .map(Provided::required))
+            .toList(),
+        GpuRequirements.need(definition),
+        Streams.concat(
                 required.stream().filter(Capabilities::isOfVolumes),
-                RequiredAttributes.ofPlatform(definition))
+                RequiredAttributes.ofPlatform(definition),
+                Stream.of(Provided.NETWORK)
+                    .filter(_ -> definition.isAwsvpc())
+                    .map(Provided::required))
             .toList());
   }
 

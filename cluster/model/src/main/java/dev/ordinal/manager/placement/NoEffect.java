@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.DockerLabels;
 import dev.ordinal.manager.model.LinuxParameters;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.Provided;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,14 @@ public final class NoEffect {
 
   /** Their names in order, separated by commas; empty if all fields have their effect. */
   public static Optional<String> on(ContainerInstance instance, TaskDefinition definition) {
+    return on(instance, definition, List.of());
+  }
+
+  /** The same for a task with these security groups, which restrict nothing. */
+  public static Optional<String> on(
+      ContainerInstance instance, TaskDefinition definition, List<String> securityGroups) {
     NoEffect found = new NoEffect(instance);
+    found.add("securityGroups", securityGroups);
     found.look(definition);
     definition.containerDefinitions().forEach(each -> found.look(each, definition));
     return Optional.of(String.join(", ", found.fields)).filter(text -> !text.isEmpty());
@@ -71,9 +79,12 @@ public final class NoEffect {
 
   private void look(TaskDefinition.Volume volume) {
     boolean mounts = Capabilities.runsContainers(instance);
-    // Ordinal's agent uses a volume of its instance in place of the file system.
-    if (!mounts || instance.has(Capabilities.TASK_NETWORK)) {
-      add("efsVolumeConfiguration", volume.efsVolumeConfiguration());
+    var efs = volume.efsVolumeConfiguration();
+    if (efs != null && Provided.by(instance, Provided.fileSystem(efs.fileSystemId()))) {
+      add("efsVolumeConfiguration.transitEncryption", "ENABLED".equals(efs.transitEncryption()));
+    } else if (!mounts || instance.has(Capabilities.TASK_NETWORK)) {
+      // Ordinal's agent uses a volume of its instance in place of the file system.
+      add("efsVolumeConfiguration", efs);
     }
     var docker = volume.dockerVolumeConfiguration();
     add(
@@ -88,6 +99,10 @@ public final class NoEffect {
     if (!Capabilities.runsContainers(instance)) {
       lookAsProcess(container, isOld);
     } else {
+      add(
+          "versionConsistency",
+          "enabled".equals(container.versionConsistency())
+              && !instance.has(Capabilities.DIRECTORY));
       lookAtSwap(container, definition);
       lookAtLabels(DockerLabels.of(container), definition);
     }

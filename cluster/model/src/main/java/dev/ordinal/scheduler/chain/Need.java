@@ -8,7 +8,7 @@ import java.util.List;
  * @param cpu units, 1,024 a core
  * @param memory MiB
  * @param ports those it asked for by number
- * @param attributes that the instance must have, of any value
+ * @param attributes that the instance must have, of any value; {@code NAME=VALUE} is as below
  * @param containerAttributes that the instance must have only if it runs containers; {@code
  *     NAME=VALUE}: if it has that attribute, then with this value
  */

@@ -244,6 +244,10 @@ public final class Planner {
     Ranking.Criteria criteria = Ranking.Criteria.of(need, rules).withoutStrategies();
     List<Instance> all = ranking(criteria).without(taken).fitting();
     List<Instance> fitting = wanted == null ? all : all.stream().filter(wanted).toList();
+    if (choice instanceof StayingChoice staying && !fitting.isEmpty()) {
+      Planner tied = new Planner(fleet.narrowedTo(staying.best(fleet, fitting)), chance, contested);
+      return tied.best(need, rules.with(List.of(Scoring.last(rules))), _ -> true, taken.size());
+    }
     return fitting.isEmpty()
         ? Optional.empty()
         : choice.among(Collections.unmodifiableList(fitting));

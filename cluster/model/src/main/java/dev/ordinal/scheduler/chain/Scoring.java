@@ -3,7 +3,9 @@ package dev.ordinal.scheduler.chain;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.pcollections.TreePMap;
 
@@ -18,7 +20,15 @@ final class Scoring {
   /** The tasks of the group in each part, including those on full instances. */
   private final TreePMap<Part, Long> tasks;
 
-  private Scoring(List<Strategy> strategies, String group, TreePMap<Part, Long> tasks) {
+  /** The tasks of the group that do not count, by instance. */
+  private final Map<String, Integer> leaving;
+
+  private Scoring(
+      List<Strategy> strategies,
+      String group,
+      TreePMap<Part, Long> tasks,
+      Map<String, Integer> leaving) {
+    this.leaving = leaving;
     this.strategies = strategies;
     this.group = group;
     this.tasks = tasks;
@@ -35,7 +45,11 @@ final class Scoring {
   }
 
   static Scoring of(Fleet fleet, Rules rules) {
-    Scoring scoring = new Scoring(deciding(rules), rules.group(), TreePMap.empty());
+    return of(fleet, rules, Collections.emptyMap());
+  }
+
+  static Scoring of(Fleet fleet, Rules rules, Map<String, Integer> leaving) {
+    Scoring scoring = new Scoring(deciding(rules), rules.group(), TreePMap.empty(), leaving);
     if (scoring.strategies.stream().anyMatch(Strategy.SpreadOverAttribute.class::isInstance)) {
       for (Instance host : fleet.hosting(rules.group())) {
         scoring = scoring.counting(host, 1);
@@ -66,7 +80,7 @@ final class Scoring {
 
   /** Adds the tasks of {@code instance} to its parts ({@code sign} 1), or subtracts them (-1). */
   Scoring counting(Instance instance, int sign) {
-    long more = (long) sign * instance.tasksOf(group);
+    long more = (long) sign * staying(instance);
     if (more == 0) {
       return this;
     }
@@ -75,7 +89,11 @@ final class Scoring {
       long sum = counted.getOrDefault(part, 0L) + more;
       counted = sum == 0 ? counted.minus(part) : counted.plus(part, sum);
     }
-    return new Scoring(strategies, group, counted);
+    return new Scoring(strategies, group, counted, leaving);
+  }
+
+  private int staying(Instance instance) {
+    return Math.max(0, instance.tasksOf(group) - leaving.getOrDefault(instance.id(), 0));
   }
 
   List<Part> parts(Instance instance) {
@@ -100,7 +118,7 @@ final class Scoring {
     for (int index = 0; index < score.length; index++) {
       score[index] =
           switch (strategies.get(index)) {
-            case Strategy.SpreadOverInstances() -> instance.tasksOf(group);
+            case Strategy.SpreadOverInstances() -> staying(instance);
             case Strategy.Binpack(Strategy.Amount amount) -> instance.free().of(amount);
             case Strategy.SpareGpus() -> Long.signum(instance.free().gpuMilli());
             // Instances without the attribute come last.

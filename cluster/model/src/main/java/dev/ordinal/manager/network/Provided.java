@@ -1,0 +1,80 @@
+package dev.ordinal.manager.network;
+
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.TaskDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The attributes that say whether an instance provides its cluster's network and file systems.
+ * Managers set them. A task needs the value {@code ready} only where the attribute exists, so it
+ * runs anywhere in a cluster without these features.
+ */
+public final class Provided {
+  public static final String NETWORK = "ecs.ordinal.network";
+  private static final String FILE_SYSTEM = "ecs.ordinal.file-system.";
+  private static final String READY = "ready";
+
+  private Provided() {}
+
+  public static String fileSystem(String id) {
+    return FILE_SYSTEM + id;
+  }
+
+  /** Returns the attribute in the form that a task's need has. */
+  public static String required(String attribute) {
+    return attribute + "=" + READY;
+  }
+
+  public static boolean by(ContainerInstance instance, String attribute) {
+    return instance.attributes().contains(attribute(attribute, true));
+  }
+
+  /** Returns the IDs of the file systems that a definition names. */
+  public static Stream<String> fileSystemsOf(TaskDefinition definition) {
+    return definition.volumes().stream()
+        .flatMap(volume -> Stream.ofNullable(volume.efsVolumeConfiguration()))
+        .map(TaskDefinition.Volume.EfsVolume::fileSystemId)
+        .distinct();
+  }
+
+  /**
+   * Returns the instance with the attributes that follow from its report. Amazon's agent gets none:
+   * it runs no {@code awsvpc} task, and mounts EFS itself.
+   *
+   * @param hasMembers whether any machine has joined the network. Until then tasks run without it
+   */
+  public static ContainerInstance marked(
+      ContainerInstance instance,
+      ClusterFeatures features,
+      MachineReport report,
+      boolean hasMembers) {
+    List<Attribute> marks = new ArrayList<>();
+    if (instance.has(Capabilities.TASK_NETWORK)) {
+      features
+          .fileSystems()
+          .forEach((id, source) ->
+              marks.add(attribute(fileSystem(id), report.mounts().contains(source.fingerprint()))));
+      features
+          .openNetwork()
+          .filter(_ -> hasMembers && Capabilities.runsContainers(instance))
+          .ifPresent(network ->
+              marks.add(attribute(NETWORK, report.hasJoined(network) && report.problem() == null)));
+    }
+    List<String> former =
+        instance.attributes().stream()
+            .map(Attribute::name)
+            .filter(name -> name.equals(NETWORK) || name.startsWith(FILE_SYSTEM))
+            .toList();
+    return former.isEmpty() && marks.isEmpty()
+        ? instance
+        : instance.withoutAttributes(former).withAttributes(marks);
+  }
+
+  private static Attribute attribute(String name, boolean isReady) {
+    return Attribute.of(name, isReady ? READY : "unavailable");
+  }
+}
