@@ -22,7 +22,7 @@ public final class ImageDefinitions {
   private static final String MARK = "image=";
 
   /** The names of their families begin with this text. */
-  private static final String FAMILY = "image-";
+  static final String FAMILY = "image-";
 
   private static final int HASH_DIGITS = 16;
 

@@ -4,7 +4,6 @@ import dev.ordinal.batch.model.BatchDetails;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
-import dev.ordinal.batch.model.JobVariables;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.preemption.PreemptionRequest;
@@ -18,12 +17,10 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
-import dev.ordinal.services.plan.Traffic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Turns what the queue has decided into items for the engine. */
 final class JobItems {
@@ -89,24 +86,15 @@ final class JobItems {
     }
     Map<Integer, String> ids = new HashMap<>();
     List<NewTask> tasks = new ArrayList<>();
-    boolean isGang = job.job().request().gang();
-    String mainAddress =
-        Optional.ofNullable(isGang ? places.get(0) : null)
-            .flatMap(seen.fleet(job.job().request().cluster())::instance)
-            .map(instance -> instance.attribute(Traffic.ADDRESS))
-            .orElse(null);
+    GangAddresses gang = GangAddresses.of(seen, job, slice, places);
     places.forEach((number, instance) -> {
       String id = TaskTemplate.id(slice.origin(number), 0);
       ids.put(number, id);
       tasks.add(
           new NewTask(
-              template(
-                  job,
-                  number,
-                  queuedAt(slice, number),
-                  JobVariables.of(slice, number, mainAddress)),
+              template(job, number, queuedAt(slice, number), gang.variables(slice, number)),
               id,
-              new Where.Planned(instance, isFixed || (mainAddress != null && number == 0))));
+              new Where.Planned(instance, isFixed || gang.fixes(number))));
     });
     return changing(slice, slice.started(ids), tasks)
         .onlyIf(now -> Dependencies.areUnchanged(seen, now, slice.job()))

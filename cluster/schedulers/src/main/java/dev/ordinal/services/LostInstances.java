@@ -6,6 +6,7 @@ import dev.ordinal.manager.attempt.Absences;
 import dev.ordinal.manager.catalog.InstanceRoster;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.services.plan.Health;
 import dev.ordinal.services.plan.Situation;
 import java.util.HashMap;
@@ -58,7 +59,8 @@ final class LostInstances {
         health,
         new TreeSet<>(),
         _ -> false,
-        false);
+        false,
+        DeploymentFeatures.NONE);
   }
 
   private static boolean isImpaired(InstanceRoster roster, String id) {

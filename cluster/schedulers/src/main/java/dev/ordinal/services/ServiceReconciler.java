@@ -7,6 +7,7 @@ import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
@@ -32,6 +33,7 @@ import dev.ordinal.services.plan.Situation;
 import dev.ordinal.services.plan.Starts;
 import dev.ordinal.services.plan.TargetPlan;
 import dev.ordinal.services.plan.Traffic;
+import dev.ordinal.services.plan.ZoneBalance;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,10 +149,17 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       this.seen = facts.seen();
       this.managed = ServiceRecords.joined(seen, service);
       this.own = own;
-      this.situation = situation;
+      this.situation =
+          situation.with(FeatureRows.of(seen, service, managed.revision().id()).inForce(managed));
       this.events = new ServiceEvents(store, clock, managed);
       this.steps = new ServiceSteps(events);
-      this.traffic = new Traffic(managed, seen.targets(service), pace.draining(), facts::isOnHost);
+      this.traffic =
+          new Traffic(
+              managed,
+              seen.targets(service),
+              pace.draining(),
+              facts::isOnHost,
+              task -> FeatureRows.of(seen, service, task.startedBy()).hasAliases());
     }
 
     /** A change of the deployment ends the pass, so that no task starts after it has failed. */
@@ -163,7 +172,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
         boolean _ = steps.record(null);
         steps.settle(own, plan);
         return next;
-      } else if (updateDetails()) {
+      } else if (updateDetails() || new ImagePins(store, seen, service).update(own, facts.now())) {
         return Revisit.NEXT;
       }
       ServiceDemand demand = ServiceDemand.ofAll(service, seen::definition);
@@ -281,10 +290,21 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       tasks.claim(seen, managed, plan.starts());
       if (isWorkLeft) {
         return Revisit.NEXT;
-      } else if (!isSettled(plan, targets)) {
+      } else if (!isSettled(plan, targets) || awaitsRoomInZone()) {
         return Revisit.SOON;
       }
-      return managed.service().isDaemon() ? Revisit.WITH_INSTANCES : Revisit.NEVER;
+      return managed.service().isDaemon() || situation.features().rebalances()
+          ? Revisit.WITH_INSTANCES
+          : Revisit.NEVER;
+    }
+
+    /** Whether the end of another task may allow a move. */
+    private boolean awaitsRoomInZone() {
+      return managed.service().isActive()
+          && !managed.service().isDaemon()
+          && situation.features().rebalances()
+          && new ZoneBalance(ServiceDemand.ofAll(managed.service(), seen::definition), situation)
+              .isUneven(own);
     }
 
     /** Whether neither time nor the tasks of others can call for another step. */

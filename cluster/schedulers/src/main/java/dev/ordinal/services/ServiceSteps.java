@@ -2,6 +2,7 @@ package dev.ordinal.services;
 
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.model.Container;
@@ -9,6 +10,8 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.network.ClusterFeatures;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.placement.NoEffect;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -44,7 +47,56 @@ record ServiceSteps(ServiceEvents events) {
           Notice.plain(
               Service.STARTED + "%d tasks: %s.".formatted(ids.size(), ServiceEvents.named(ids))));
       reportIgnoredFields(ids);
+      reportMissingFeatures(ids);
     }
+  }
+
+  /** Warns of tasks that find other volumes than their predecessors, or no aliases. */
+  private void reportMissingFeatures(List<String> ids) {
+    Catalog latest = events.store().latest();
+    Service service = events.service();
+    String cluster = service.clusterName();
+    List<Task> started = latest.tasks(cluster, ids.stream()).toList();
+    started.stream()
+        .filter(task -> FeatureRows.of(latest, service, task.startedBy()).connect() != null)
+        .filter(task ->
+            latest
+                .instance(cluster, task.instanceId())
+                .filter(each -> Provided.by(each, Provided.NETWORK))
+                .isEmpty())
+        .findFirst()
+        .ifPresent(task ->
+            warn(
+                task,
+                "That is not in the cluster's network, so the task finds"
+                    + " no alias of Service Connect."));
+    for (String id :
+        latest
+            .definition(service.taskDefinition())
+            .map(latest.on(FeatureRows.CLUSTERS, cluster).orElse(ClusterFeatures.NONE)::unmapped)
+            .orElse(List.of())) {
+      started.stream()
+          .filter(task -> NoEffect.includes(task, "efsVolumeConfiguration"))
+          .filter(task ->
+              latest
+                  .groupFrom(cluster, service.group(), "")
+                  .anyMatch(other -> !other.instanceId().equals(task.instanceId())))
+          .findFirst()
+          .ifPresent(task ->
+              warn(
+                  task,
+                  "It does not see the files of tasks on other instances. "
+                      + ClusterFeatures.warning(id)));
+    }
+  }
+
+  private void warn(Task task, String why) {
+    events.tellOncePerDeployment(
+        Notice.problem(
+            why,
+            task.instanceId(),
+            "has placed (task %s) on (container-instance %s). %s"
+                .formatted(task.id(), task.instanceId(), why)));
   }
 
   /** Names the fields of the task definition that the instances of these tasks cannot apply. */

@@ -54,6 +54,7 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
       Catalog seen, ManagedService managed, Starts starts, int others, Shares shares) {
     Service service = managed.service();
     TaskTemplate tasks = template(seen, managed, starts.deployment());
+    Where where = LeavingTasks.where(seen, managed, tasks);
     Stream<NewTask> wanted =
         switch (starts) {
           case Starts.Anywhere(_, int count) ->
@@ -61,7 +62,7 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
                   .skip(others)
                   .limit(count)
                   .filter(shares::has)
-                  .map(id -> new NewTask(tasks, id));
+                  .map(id -> new NewTask(tasks, id, where));
           case Starts.OneOnEach(_, List<String> instances) ->
               instances.stream()
                   .filter(instance -> shares.has(service.serviceArn() + instance))

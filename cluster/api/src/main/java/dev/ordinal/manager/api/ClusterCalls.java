@@ -4,6 +4,7 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.inspect.JobRuns;
 import dev.ordinal.manager.model.AccountSetting;
@@ -88,6 +89,7 @@ record ClusterCalls(ApiContext site) {
         asked.applyTo(
             ClusterSettings.initial(draft.setting(AccountSetting.CONTAINER_INSIGHTS)), draft));
     draft.setTags(ResourceName.ofCluster(name), tags);
+    FeatureRows.create(draft, name);
   }
 
   private One changed(String name) {

@@ -6,6 +6,7 @@ import com.google.common.collect.Comparators;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.DescribedDefinition.Status;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.EcsException;
@@ -17,16 +18,21 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.RuntimePlatform;
+import dev.ordinal.manager.network.ClusterFeatures;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.placement.DefinitionRules;
 import dev.ordinal.manager.placement.RequiredAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** The operations on task definitions. */
 record DefinitionCalls(ApiContext site) {
+  private static final Logger LOG = LoggerFactory.getLogger(DefinitionCalls.class);
   private static final int LENGTH_MAX = 64 << 10;
   private static final int DELETED_MAX = 10;
 
@@ -53,9 +59,10 @@ record DefinitionCalls(ApiContext site) {
     }
   }
 
-  record One(JsonNode taskDefinition, @Nullable List<Tag> tags) {
+  record One(
+      JsonNode taskDefinition, @Nullable List<Tag> tags, @Nullable List<String> ordinalWarnings) {
     One(TaskDefinition definition, @Nullable List<Tag> tags) {
-      this(DescribedDefinition.of(definition), tags);
+      this(DescribedDefinition.of(definition), tags, null);
     }
   }
 
@@ -85,7 +92,22 @@ record DefinitionCalls(ApiContext site) {
           draft.setTags(ResourceName.of(next), tags);
           return next;
         });
-    return new One(registered, tags.isEmpty() ? null : tags);
+    List<String> warnings = warnings(registered);
+    warnings.forEach(each -> LOG.atWarn().addKeyValue("definition", registered.name()).log(each));
+    return new One(
+        DescribedDefinition.of(registered),
+        tags.isEmpty() ? null : tags,
+        warnings.isEmpty() ? null : warnings);
+  }
+
+  /** Names the file systems for which no cluster has a source. */
+  private List<String> warnings(TaskDefinition definition) {
+    return Provided.fileSystemsOf(definition)
+        .filter(id ->
+            site.store().latest().all(FeatureRows.CLUSTERS).stream()
+                .noneMatch(each -> each.fileSystems().containsKey(id)))
+        .map(ClusterFeatures::warning)
+        .toList();
   }
 
   private TaskDefinition definition(

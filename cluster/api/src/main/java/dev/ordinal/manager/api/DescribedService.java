@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.Kept;
@@ -17,6 +18,7 @@ import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.network.ServiceConnect;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +96,7 @@ record DescribedService(
         service,
         counts.count(TaskStatus.RUNNING),
         counts.count(TaskStatus.PENDING),
-        service.deployments().stream().map(each -> of(managed, each, counts)).toList(),
+        service.deployments().stream().map(each -> of(managed, each, counts, catalog)).toList(),
         service.events(),
         DeploymentOptions.of(service.deploymentConfiguration(), managed.settings()),
         Capacity.of(managed.revision()),
@@ -106,13 +108,16 @@ record DescribedService(
   }
 
   private static OfDeployment of(
-      ManagedService service, Deployment deployment, ServiceCounts counts) {
+      ManagedService service, Deployment deployment, ServiceCounts counts, Catalog catalog) {
+    ServiceConnect connect = FeatureRows.of(catalog, service.service(), deployment.id()).connect();
+    Kept last = service.settings().inert().serviceConnectConfiguration();
+    Kept disabled = ServiceRequest.isOn(last, "enabled") ? null : last;
     return new OfDeployment(
         deployment,
         counts.count(deployment.id(), TaskStatus.RUNNING),
         counts.count(deployment.id(), TaskStatus.PENDING),
         RolloutStatus.of(service, deployment.id()),
         Capacity.of(service.revision(deployment.id())),
-        service.settings().inert().serviceConnectConfiguration());
+        connect == null ? disabled : connect.sent());
   }
 }

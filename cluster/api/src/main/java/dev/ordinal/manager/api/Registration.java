@@ -6,6 +6,7 @@ import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Cluster;
@@ -17,6 +18,8 @@ import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.network.MachineReport;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.ArrayList;
@@ -157,7 +160,11 @@ record Registration(ApiContext site) {
     if (draft.registered(cluster, id).isPresent()) {
       draft.put(cluster, id, resized(draft, cluster, id, fresh).registeredAgain(fresh));
     } else {
-      draft.put(cluster, id, fresh);
+      // It gets no task with a file system before it has found that.
+      draft.put(
+          cluster,
+          id,
+          Provided.marked(fresh, FeatureRows.of(draft, cluster), MachineReport.NONE, false));
       draft.createRoom(cluster, id, fresh, taken(fresh));
       draft.count(cluster, ClusterCounter.INSTANCES, 1);
     }

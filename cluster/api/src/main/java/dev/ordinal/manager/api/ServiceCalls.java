@@ -6,6 +6,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
@@ -29,8 +30,12 @@ import dev.ordinal.manager.model.ServiceSettings;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.DeploymentFeatures;
+import dev.ordinal.manager.network.ServiceConnect;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +99,12 @@ record ServiceCalls(ApiContext site) {
           if (present.isEmpty()) {
             checkName(fresh, seen);
             ServiceRecords.put(draft, fresh.with(fresh.settings().with(token)));
+            TaskDefinition definition = draft.usableDefinition(fresh.service().taskDefinition());
+            beginFeatures(
+                draft,
+                fresh,
+                ServiceConnectRequest.resolve(
+                    asked.serviceConnectConfiguration(), draft, cluster, definition));
             draft.setTags(resource, tags);
             draft.count(cluster, ClusterCounter.SERVICES, 1);
             return fresh;
@@ -103,6 +114,25 @@ record ServiceCalls(ApiContext site) {
           return present.get();
         });
     return answer(created, tags.isEmpty() ? null : tags);
+  }
+
+  /** Stores the features of the deployment that begins. */
+  private void beginFeatures(
+      Draft draft, ManagedService managed, @Nullable ServiceConnect connect) {
+    Service service = managed.service();
+    if (connect != null) {
+      FeatureRows.guardDeployments(draft, service.clusterName());
+      ServiceConnectRequest.check(
+          connect,
+          service,
+          draft.definition(service.taskDefinition()).orElseThrow(),
+          site.store().await(draft.order()));
+    }
+    FeatureRows.put(
+        draft,
+        managed,
+        managed.revision().id(),
+        new DeploymentFeatures(connect, managed.settings().rebalances(), new TreeMap<>()));
   }
 
   private static boolean isCreatedBy(ManagedService service, @Nullable ClientToken token) {
@@ -192,7 +222,10 @@ record ServiceCalls(ApiContext site) {
       @Nullable Kept monitoring)
       implements ServiceRequest {}
 
-  /** Changes the fields that are given. A change of the {@link Template} begins a deployment. */
+  /**
+   * Changes the fields that are given. A change of the {@link Template} or of Service Connect
+   * begins a deployment.
+   */
   One update(Update asked, ApiRequest request) {
     String text = ApiRequest.given(asked.service(), "service");
     asked.check();
@@ -214,7 +247,7 @@ record ServiceCalls(ApiContext site) {
     return answer(updated, null);
   }
 
-  private static ManagedService updated(
+  private ManagedService updated(
       Draft draft, ManagedService present, Update asked, Rights rights, Moment now) {
     rights.requireUse(
         Entitlement.of(present.service()), ServiceRecords.entitlement(draft, present.service()));
@@ -233,12 +266,29 @@ record ServiceCalls(ApiContext site) {
             .strategyFor(null, asked.capacityProviderStrategy());
     Template template = asked.template(before, definition.taskDefinitionArn());
     ManagedService updated = present.with(scaled(present.service(), asked, now));
-    if (!template.equals(before) || Boolean.TRUE.equals(asked.forceNewDeployment())) {
+    ServiceConnect connected =
+        FeatureRows.of(draft, present.service(), present.revision().id()).connect();
+    ServiceConnect connect =
+        asked.serviceConnectConfiguration() == null
+            ? connected
+            : ServiceConnectRequest.resolve(
+                asked.serviceConnectConfiguration(),
+                draft,
+                present.service().clusterName(),
+                definition);
+    boolean deploys =
+        !template.equals(before)
+            || !Objects.equals(connect, connected)
+            || Boolean.TRUE.equals(asked.forceNewDeployment());
+    if (deploys) {
       ServiceRules.checkRoomForDeployment(present.service());
       updated = updated.deploying(template, now);
     }
     updated = updated.with(asked.settings(present.settings()));
     ServiceRules.check(updated, definition);
+    if (deploys) {
+      beginFeatures(draft, updated, connect);
+    }
     return updated;
   }
 

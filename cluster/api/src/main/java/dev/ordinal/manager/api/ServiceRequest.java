@@ -65,10 +65,6 @@ interface ServiceRequest {
     if (controller != null && controller.type() != null && !controller.equals(Controller.ECS)) {
       throw EcsException.invalid(
           "deploymentController %s is not supported. Use ECS.", controller.type());
-    } else if (isOn(serviceConnectConfiguration(), "enabled")) {
-      throw EcsException.invalid(
-          "serviceConnectConfiguration cannot be enabled: there is no Service Connect proxy here."
-              + " Use serviceRegistries, which publishes tasks by DNS.");
     } else if (rebalancing != null && !rebalancing.matches("ENABLED|DISABLED")) {
       throw EcsException.invalid(
           "availabilityZoneRebalancing is ENABLED or DISABLED, not %s.", rebalancing);

@@ -28,7 +28,10 @@ public record Inspector(Catalog catalog, Moment now) {
         .cluster(Cluster.nameIn(cluster))
         .filter(Cluster::isActive)
         .flatMap(active -> new WaitingItems(catalog, active.clusterName(), now).diagnose(name))
-        .orElseGet(() -> diagnose(TaskSelection.of(catalog, cluster, name)));
+        .orElseGet(() -> {
+          TaskSelection found = TaskSelection.of(catalog, cluster, name);
+          return new MachineFindings(catalog, found.cluster()).addTo(diagnose(found), found);
+        });
   }
 
   private Diagnosis diagnose(TaskSelection found) {

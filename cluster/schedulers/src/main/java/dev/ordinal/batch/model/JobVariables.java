@@ -1,5 +1,6 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.manager.network.GangVariables;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -41,10 +42,7 @@ public final class JobVariables {
       all.put("AWS_BATCH_JOB_MAIN_NODE_INDEX", "0");
     }
     if (mainAddress != null) {
-      all.put("ORDINAL_MAIN_ADDRESS", mainAddress);
-      if (number > 0) { // Scripts for AWS Batch know the main node by the lack of this one.
-        all.put("AWS_BATCH_JOB_MAIN_NODE_PRIVATE_IPV4_ADDRESS", mainAddress);
-      }
+      all.putAll(GangVariables.ofAddress(mainAddress, number == 0));
     }
     return all;
   }

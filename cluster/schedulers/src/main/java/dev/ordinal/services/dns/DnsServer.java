@@ -1,57 +1,24 @@
 package dev.ordinal.services.dns;
 
 import dev.ordinal.manager.catalog.Catalog;
-import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import dev.ordinal.manager.dns.DnsListener;
+import dev.ordinal.manager.dns.DnsResponder;
+import dev.ordinal.manager.dns.ServiceNames;
+import dev.ordinal.manager.model.Target;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketAddress;
-import java.util.Arrays;
-import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
+import java.util.List;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Answers DNS queries for the targets of services, over UDP and TCP. */
+/** Answers DNS queries for the targets of all services in a store. */
 public final class DnsServer implements AutoCloseable {
   /** The default domain of services. */
-  public static final String DOMAIN = "ordinal.internal";
+  public static final String DOMAIN = ServiceNames.DOMAIN;
 
-  private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
+  private final DnsListener listener;
 
-  private static final int CONNECTIONS_MAX = 200;
-  private static final int IDLE_MILLIS_MAX = 10_000;
-  private static final int PORTS_TRIED_MAX = 20;
-
-  private final DnsResponder responder;
-  private final ServerSocket connections;
-  private final DatagramSocket datagrams;
-  private final Semaphore free = new Semaphore(CONNECTIONS_MAX);
-  private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-
-  private DnsServer(ServiceNames names, InetSocketAddress listen, Supplier<Catalog> latest)
-      throws IOException {
-    this.responder = new DnsResponder(names, latest);
-    this.connections = new ServerSocket(listen.getPort(), 0, listen.getAddress());
-    try {
-      this.datagrams =
-          new DatagramSocket(
-              new InetSocketAddress(listen.getAddress(), connections.getLocalPort()));
-    } catch (IOException taken) {
-      connections.close();
-      throw taken;
-    }
+  private DnsServer(DnsListener listener) {
+    this.listener = listener;
   }
 
   /**
@@ -65,110 +32,41 @@ public final class DnsServer implements AutoCloseable {
    */
   public static DnsServer start(InetSocketAddress listen, String domain, Supplier<Catalog> latest)
       throws IOException {
-    DnsServer server = bind(new ServiceNames(domain), listen, latest);
-    server.threads.execute(server::takeDatagrams);
-    server.threads.execute(server::takeConnections);
-    return server;
+    return new DnsServer(DnsListener.start(listen, responder(domain, latest)));
   }
 
-  /** The system chooses a port that is free for TCP, but it may be in use for UDP. */
-  private static DnsServer bind(
-      ServiceNames names, InetSocketAddress listen, Supplier<Catalog> latest) throws IOException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        return new DnsServer(names, listen, latest);
-      } catch (BindException taken) {
-        if (listen.getPort() != 0 || attempt == PORTS_TRIED_MAX) {
-          throw new BindException("%s for DNS: %s".formatted(listen, taken.getMessage()));
-        }
-      }
+  static DnsResponder responder(String domain, Supplier<Catalog> latest) {
+    ServiceNames names = new ServiceNames(domain);
+    return new DnsResponder((query, answer, own) -> {
+      names.answer(query.getQuestion(), answer, new Stored(latest.get()), own);
+      return answer;
+    });
+  }
+
+  private record Stored(Catalog seen) implements ServiceNames.Services {
+    @Override
+    public long serial() {
+      return seen.order();
+    }
+
+    @Override
+    public boolean hasCluster(String name) {
+      return seen.clusters().stream()
+          .anyMatch(each -> each.isActive() && each.clusterName().equalsIgnoreCase(name));
+    }
+
+    @Override
+    public List<List<Target>> targets(String cluster, String service) {
+      return seen.servicesNamed(cluster, service).map(seen::targets).toList();
     }
   }
 
   public int port() {
-    return connections.getLocalPort();
-  }
-
-  private void takeDatagrams() {
-    byte[] buffer = new byte[DnsResponder.PAYLOAD_BYTES_MAX];
-    while (!datagrams.isClosed()) {
-      DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
-      try {
-        datagrams.receive(packet);
-        byte[] query = Arrays.copyOf(buffer, packet.getLength());
-        Optional<byte[]> answer =
-            responder.answer(
-                query, DnsResponder.Transport.UDP, () -> addressFor(packet.getSocketAddress()));
-        if (answer.isPresent()) {
-          datagrams.send(
-              new DatagramPacket(answer.get(), answer.get().length, packet.getSocketAddress()));
-        }
-      } catch (IOException | RuntimeException unanswered) {
-        LOG.atDebug().setCause(unanswered).log("a datagram has no answer");
-      }
-    }
-  }
-
-  /** The address from which datagrams go to {@code client}. Finding it sends nothing. */
-  private InetAddress addressFor(SocketAddress client) {
-    if (!datagrams.getLocalAddress().isAnyLocalAddress()) {
-      return datagrams.getLocalAddress();
-    }
-    try (DatagramSocket route = new DatagramSocket()) {
-      route.connect(client);
-      return route.getLocalAddress();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void takeConnections() {
-    while (!connections.isClosed()) {
-      try {
-        Socket connection = connections.accept();
-        if (free.tryAcquire()) {
-          threads.execute(() -> serve(connection));
-        } else {
-          connection.close();
-        }
-      } catch (IOException closed) {
-        LOG.atDebug().setCause(closed).log("no connection");
-      }
-    }
-  }
-
-  private void serve(Socket connection) {
-    try (connection) {
-      connection.setSoTimeout(IDLE_MILLIS_MAX);
-      DataInputStream in = new DataInputStream(connection.getInputStream());
-      DataOutputStream out =
-          new DataOutputStream(new BufferedOutputStream(connection.getOutputStream()));
-      while (true) {
-        byte[] query = in.readNBytes(in.readUnsignedShort());
-        Optional<byte[]> answer =
-            responder.answer(query, DnsResponder.Transport.TCP, connection::getLocalAddress);
-        if (answer.isEmpty()) {
-          return;
-        }
-        out.writeShort(answer.get().length);
-        out.write(answer.get());
-        out.flush();
-      }
-    } catch (IOException | RuntimeException ended) {
-      LOG.atDebug().setCause(ended).log("a connection has ended");
-    } finally {
-      free.release();
-    }
+    return listener.port();
   }
 
   @Override
   public void close() {
-    datagrams.close();
-    try {
-      connections.close();
-    } catch (IOException e) {
-      LOG.atWarn().setCause(e).log("a socket was not closed");
-    }
-    threads.shutdownNow();
+    listener.close();
   }
 }

@@ -8,12 +8,10 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 record Endpoints(Task task, ServiceRevision.Template revision, boolean isOnHost) {
   /** Host names are not accepted, as not every client could resolve them. */
   private static final Pattern IP = Pattern.compile("[0-9.]+|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*");
-
-  private static final Pattern TARGET_GROUP = Pattern.compile(".*:targetgroup/([^/]+).*");
 
   /** Bindings that stand for every address of an instance. */
   private static final List<String> ANY = List.of("", "0.0.0.0", "::");
@@ -53,7 +49,7 @@ record Endpoints(Task task, ServiceRevision.Template revision, boolean isOnHost)
     for (LoadBalancer balancer : revision.loadBalancers()) {
       NetworkBinding binding = binding(balancer).orElseThrow();
       bindings.add(binding);
-      ports.putIfAbsent(name(balancer), binding.hostPort());
+      ports.putIfAbsent(Target.portName(balancer), binding.hostPort());
     }
     revision.serviceRegistries().forEach(each -> binding(each).ifPresent(bindings::add));
     bindings.forEach(
@@ -72,17 +68,6 @@ record Endpoints(Task task, ServiceRevision.Template revision, boolean isOnHost)
     return Optional.ofNullable(instance)
         .map(each -> each.attribute(Traffic.ADDRESS))
         .filter(address -> IP.matcher(address).matches());
-  }
-
-  /** The name of a load balancer's port in {@link Target#ports}. */
-  private static String name(LoadBalancer balancer) {
-    String text =
-        String.valueOf(
-            balancer.targetGroupArn() == null
-                ? balancer.loadBalancerName()
-                : balancer.targetGroupArn());
-    Matcher group = TARGET_GROUP.matcher(text);
-    return (group.matches() ? group.group(1) : text).toLowerCase(Locale.ROOT);
   }
 
   private Optional<NetworkBinding> binding(LoadBalancer balancer) {

@@ -80,13 +80,16 @@ final class ReplicaPlanner {
     int restored = Math.toIntExact(Math.min(room, missing()));
     long lacking = rollout.isHalted() ? 0 : wanted - current.size();
     int fresh = Math.toIntExact(Math.clamp(lacking, 0, room - restored));
-    boolean pauses = fresh > 0 && pauses();
+    Optional<String> move = room > 0 && existing == wanted ? move() : Optional.empty();
+    boolean pauses = (fresh > 0 || move.isPresent()) && pauses();
     List<Starts> starts = new ArrayList<>();
     if (restored > 0) {
       starts.add(new Starts.Anywhere(rollout.fallback().orElseThrow(), restored));
     }
     if (fresh > 0 && !pauses) {
       starts.add(new Starts.Anywhere(service.deployments().getFirst().id(), fresh));
+    } else if (move.isPresent() && !pauses) {
+      starts.add(new Starts.OneOnEach(service.deployments().getFirst().id(), List.of(move.get())));
     }
     List<Task> stops = stops();
     stops.addAll(replaced(lacking, spare + stopping + stops.size()));
@@ -110,11 +113,32 @@ final class ReplicaPlanner {
             service, tasks, situation, isDeployed() ? Optional.empty() : rollout.fallback()));
   }
 
+  /** The instance that gets a further task, so that a fuller zone can give one up. */
+  private Optional<String> move() {
+    return situation.features().rebalances()
+            && current.size() == wanted
+            && isDeployed()
+            && !situation.isAtCeiling()
+        ? new ZoneBalance(demand, situation).destination(current)
+        : Optional.empty();
+  }
+
+  private boolean isMoving() {
+    return situation.features().rebalances()
+        && current.size() == wanted + 1
+        && new ZoneBalance(demand, situation).isMoving(current);
+  }
+
   private void sort(Task task) {
     if (situation.isLost(task)) {
       lost.add(task);
     } else if (!unhealthy.has(task)) {
-      (service.isOfNewest(task) && situation.isHome(task) ? current : others).add(task);
+      (service.isOfNewest(task)
+                  && situation.isHome(task)
+                  && !situation.features().hasOtherImage(task)
+              ? current
+              : others)
+          .add(task);
     }
   }
 
@@ -208,7 +232,7 @@ final class ReplicaPlanner {
   }
 
   private ServicePlan.State state(boolean isChanging) {
-    if (isChanging) {
+    if (isChanging || isMoving()) {
       return ServicePlan.State.CHANGING;
     } else if (isDeployed()) {
       return ServicePlan.State.STEADY;
@@ -250,7 +274,7 @@ final class ReplicaPlanner {
    * counts only if it is healthy, as a healthy task would stop in its place.
    */
   private List<Task> scaledIn() {
-    if (current.size() <= wanted) {
+    if (current.size() <= wanted || isMoving()) {
       return List.of();
     }
     List<Task> counted =

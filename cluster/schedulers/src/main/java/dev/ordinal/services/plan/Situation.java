@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.Collections;
 import java.util.Objects;
@@ -24,6 +25,7 @@ import java.util.function.Predicate;
  * @param busy the IDs of draining instances that still run other tasks than daemons
  * @param hasProtection whether a task is protected from scale-in
  * @param isAtCeiling whether the share of the service that is planned allows no further task
+ * @param features those of that service's newest deployment
  */
 public record Situation(
     SortedMap<String, Instance> instances,
@@ -33,7 +35,8 @@ public record Situation(
     Health health,
     SortedSet<String> busy,
     Predicate<Task> hasProtection,
-    boolean isAtCeiling) {
+    boolean isAtCeiling,
+    DeploymentFeatures features) {
 
   public Situation {
     instances = Collections.unmodifiableSortedMap(instances);
@@ -53,18 +56,32 @@ public record Situation(
         health,
         new TreeSet<>(),
         _ -> false,
-        false);
+        false,
+        DeploymentFeatures.NONE);
   }
 
   /** The same with busy instances and protected tasks. */
   public Situation with(SortedSet<String> busyInstances, Predicate<Task> protection) {
     return new Situation(
-        instances, givenUp, lost, isImpaired, health, busyInstances, protection, isAtCeiling);
+        instances,
+        givenUp,
+        lost,
+        isImpaired,
+        health,
+        busyInstances,
+        protection,
+        isAtCeiling,
+        features);
   }
 
   public Situation atCeiling(boolean isReached) {
     return new Situation(
-        instances, givenUp, lost, isImpaired, health, busy, hasProtection, isReached);
+        instances, givenUp, lost, isImpaired, health, busy, hasProtection, isReached, features);
+  }
+
+  public Situation with(DeploymentFeatures ofNewest) {
+    return new Situation(
+        instances, givenUp, lost, isImpaired, health, busy, hasProtection, isAtCeiling, ofNewest);
   }
 
   /** The same with further lost instances. */
@@ -79,7 +96,8 @@ public record Situation(
             health,
             busy,
             hasProtection,
-            isAtCeiling);
+            isAtCeiling,
+            features);
   }
 
   private static SortedSet<String> union(SortedSet<String> some, Set<String> more) {

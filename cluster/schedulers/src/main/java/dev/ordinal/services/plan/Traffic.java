@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 /**
  * Plans the targets of a service, so that requests go only to tasks that are ready, and a task
  * stops only after it has finished its requests. A task becomes a target if its revision has a load
- * balancer or a service registry. While no target is ready, unhealthy tasks get the requests.
+ * balancer, a service registry or an alias. While no target is ready, unhealthy tasks get the
+ * requests.
  */
 public final class Traffic {
   /** The attribute with an instance's IP address. */
@@ -37,6 +38,7 @@ public final class Traffic {
   private final ManagedService service;
   private final Duration draining;
   private final Predicate<Task> isOnHost;
+  private final Predicate<Task> hasAliases;
 
   /** By task ID. */
   private final SortedMap<String, Target> targets = new TreeMap<>();
@@ -51,12 +53,15 @@ public final class Traffic {
    * @param targets the current targets of the service
    * @param draining how long a task may finish its requests
    * @param isOnHost whether a task has the network mode {@code host}
+   * @param hasAliases whether Service Connect leads to a task
    */
   public Traffic(
       ManagedService service,
       Collection<Target> targets,
       Duration draining,
-      Predicate<Task> isOnHost) {
+      Predicate<Task> isOnHost,
+      Predicate<Task> hasAliases) {
+    this.hasAliases = hasAliases;
     this.service = service;
     this.draining = draining;
     this.isOnHost = isOnHost;
@@ -196,7 +201,7 @@ public final class Traffic {
 
   private void admit(Task task, Situation situation) {
     ServiceRevision.Template revision = revision(task);
-    if (!revision.hasTargets() || !mayServe(task, situation.health())) {
+    if (!(revision.hasTargets() || hasAliases.test(task)) || !mayServe(task, situation.health())) {
       return;
     }
     Endpoints endpoints = new Endpoints(task, revision, isOnHost.test(task));

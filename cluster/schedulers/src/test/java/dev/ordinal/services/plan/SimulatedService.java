@@ -279,7 +279,7 @@ final class SimulatedService {
     ServicePlan plan =
         ServicePlanner.plan(service, DEMAND, view.tasks(), _ -> DEMAND.need(), situation);
     plan.starts().forEach(this::start);
-    new Traffic(service, List.of(), Duration.ZERO, _ -> false)
+    new Traffic(service, List.of(), Duration.ZERO, _ -> false, _ -> false)
         .plan(view.tasks(), plan.stops(), situation)
         .stops()
         .forEach(stop -> put(stop.task().with(stop.task().progress().toStop(stop.reason()))));

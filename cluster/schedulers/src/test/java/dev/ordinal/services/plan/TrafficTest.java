@@ -85,7 +85,7 @@ class TrafficTest {
   }
 
   private static Traffic traffic(Service service, List<Target> targets) {
-    return new Traffic(ManagedService.of(service), targets, DRAINING, _ -> false);
+    return new Traffic(ManagedService.of(service), targets, DRAINING, _ -> false, _ -> false);
   }
 
   private static Target target(String task, String address) {
@@ -273,7 +273,8 @@ class TrafficTest {
 
   @Test
   void inHostModeATargetHasTheContainerPortAlthoughNoBindingIsReported() {
-    Traffic onHost = new Traffic(ManagedService.of(BALANCED), NONE, DRAINING, _ -> true);
+    Traffic onHost =
+        new Traffic(ManagedService.of(BALANCED), NONE, DRAINING, _ -> true, _ -> false);
     Situation situation = situation(Map.of(Traffic.ADDRESS, "10.0.0.7"));
     Target target = onHost.plan(List.of(bound()), List.of(), situation).ready().getFirst().target();
     assertThat(target).extracting(Target::address, Target::port).containsExactly("10.0.0.7", 8080);

@@ -9,6 +9,7 @@ import dev.ordinal.manager.fields.FieldTable.Kind;
 import dev.ordinal.manager.fields.FieldTable.Owner;
 import dev.ordinal.manager.fields.FieldTable.Row;
 import dev.ordinal.manager.fields.FieldTable.Support;
+import dev.ordinal.manager.model.Kept;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -48,7 +49,7 @@ class FieldBindingTest {
       Class<?> bound = components.get(field.name());
       if (bound == null && List.of(Support.WORKS, Support.KEPT).contains(field.support())) {
         problems.add(owner.name() + "." + field.name());
-      } else if (bound != null && field.object() != null) {
+      } else if (bound != null && bound != Kept.class && field.object() != null) {
         compare(owner(field.object()), bound);
       }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Lists;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.dns.DnsResponder;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
@@ -71,7 +72,7 @@ class DnsProtocolIT {
           }
         });
     Catalog seen = store.current();
-    responder = new DnsResponder(new ServiceNames("test"), () -> seen);
+    responder = DnsServer.responder("test", () -> seen);
   }
 
   private static Target target(int i) {
@@ -182,7 +183,7 @@ class DnsProtocolIT {
   @Test
   void aClientThatRetriesOverTcpGetsAsManyTargetsAsFit() throws IOException {
     try (DnsServer server =
-        DnsServer.start(new InetSocketAddress(LOOPBACK, 0), "test", responder.latest())) {
+        DnsServer.start(new InetSocketAddress(LOOPBACK, 0), "test", store::latest)) {
       SimpleResolver resolver = new SimpleResolver(new InetSocketAddress(LOOPBACK, server.port()));
       resolver.setTimeout(Duration.ofMinutes(1));
       assertThat(resolver.send(query("big.default.test.", Type.A)).getSection(Section.ANSWER))

@@ -1,7 +1,5 @@
-package dev.ordinal.services.dns;
+package dev.ordinal.manager.dns;
 
-import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Target;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -32,7 +30,10 @@ import org.xbill.DNS.Type;
  * records use. If {@code ANY} is the name or container port of one of several load balancers, the
  * answer has the ports for that one.
  */
-final class ServiceNames {
+public final class ServiceNames {
+  /** The default domain of services. */
+  public static final String DOMAIN = "ordinal.internal";
+
   /** How long answers may be cached. Tasks that are removed keep answering for longer. */
   static final long TTL_SECONDS = 2;
 
@@ -50,11 +51,22 @@ final class ServiceNames {
   private final Name domain;
   private final Name server;
 
+  /** The services at one moment. Names are compared without case. */
+  public interface Services {
+    /** The serial number of the zone. */
+    long serial();
+
+    boolean hasCluster(String name);
+
+    /** Returns the targets of each active service with this name. */
+    List<List<Target>> targets(String cluster, String service);
+  }
+
   /**
    * @param domain such as {@code ordinal.internal}
    * @throws IllegalArgumentException if it is not valid
    */
-  ServiceNames(String domain) {
+  public ServiceNames(String domain) {
     try {
       this.domain = Name.fromString(domain, Name.root);
     } catch (TextParseException malformed) {
@@ -72,7 +84,7 @@ final class ServiceNames {
    *
    * @param own returns the address at which the client reaches this server
    */
-  void answer(Record asked, Message answer, Catalog seen, Supplier<InetAddress> own) {
+  public void answer(Record asked, Message answer, Services seen, Supplier<InetAddress> own) {
     Name name = asked.getName();
     int type = asked.getType();
     boolean isInternet = asked.getDClass() == DClass.IN || asked.getDClass() == DClass.ANY;
@@ -96,7 +108,13 @@ final class ServiceNames {
     }
   }
 
-  private void addApex(int type, Message answer, Catalog seen, Supplier<InetAddress> own) {
+  /** Fills {@code answer} for a name outside the zone that has these targets. */
+  public static void answerWith(List<Target> targets, Record asked, Message answer) {
+    answer.getHeader().setFlag(Flags.AA);
+    addTargets(asked, reached(asked.getName(), targets, ""), answer);
+  }
+
+  private void addApex(int type, Message answer, Services seen, Supplier<InetAddress> own) {
     if (type == Type.SOA || type == Type.ANY) {
       answer.addRecord(authority(seen), Section.ANSWER);
     } else if (type == Type.NS) {
@@ -152,8 +170,8 @@ final class ServiceNames {
   }
 
   /** The SOA record, which says how long a negative answer may be cached (RFC 2308). */
-  private Record authority(Catalog seen) {
-    long serial = seen.order() & SERIAL_MASK;
+  private Record authority(Services seen) {
+    long serial = seen.serial() & SERIAL_MASK;
     return new SOARecord(
         domain,
         DClass.IN,
@@ -176,22 +194,19 @@ final class ServiceNames {
    * Finds the targets of a name below the domain; empty if there is no such name. A name that only
    * has others below it exists without targets: NXDOMAIN would deny those too (RFC 8020).
    */
-  private Optional<List<Reached>> find(Name name, Catalog seen) {
+  private Optional<List<Reached>> find(Name name, Services seen) {
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < name.labels() - domain.labels(); i++) {
       labels.add(name.getLabelString(i));
     }
     String cluster = labels.removeLast();
     if (labels.isEmpty()) {
-      return seen.clusters().stream()
-          .filter(each -> each.isActive() && each.clusterName().equalsIgnoreCase(cluster))
-          .findAny()
-          .map(_ -> List.of());
+      return seen.hasCluster(cluster) ? Optional.of(List.of()) : Optional.empty();
     }
     String service = labels.removeLast();
     boolean isPrefix = labels.stream().allMatch(label -> label.startsWith("_"));
     boolean isWhole = labels.isEmpty() || (labels.size() == 2 && isPrefix);
-    List<Service> named = seen.servicesNamed(cluster, service).toList();
+    List<List<Target>> named = seen.targets(cluster, service);
     if (named.size() != 1) {
       // If several services match, none is returned, as it could be the wrong one.
       return Optional.empty();
@@ -201,7 +216,7 @@ final class ServiceNames {
     String port =
         isWhole && !labels.isEmpty() ? labels.getFirst().substring(1).toLowerCase(Locale.ROOT) : "";
     Name whole = new Name(name, labels.size()).canonicalize();
-    Optional<List<Reached>> all = Optional.of(reached(whole, seen.targets(named.getFirst()), port));
+    Optional<List<Reached>> all = Optional.of(reached(whole, named.getFirst(), port));
     if (isWhole) {
       return all;
     }

@@ -1,6 +1,5 @@
-package dev.ordinal.services.dns;
+package dev.ordinal.manager.dns;
 
-import dev.ordinal.manager.catalog.Catalog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -20,9 +19,9 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /** Turns a query into its answer: the header, EDNS (RFC 6891), errors and truncation. */
-record DnsResponder(ServiceNames names, Supplier<Catalog> latest) {
+public record DnsResponder(Zone zone) {
   /** The largest datagram. HAProxy asks for this size, and does not retry over TCP. */
-  static final int PAYLOAD_BYTES_MAX = 8_192;
+  public static final int PAYLOAD_BYTES_MAX = 8_192;
 
   private static final Logger LOG = LoggerFactory.getLogger(DnsResponder.class);
 
@@ -32,7 +31,14 @@ record DnsResponder(ServiceNames names, Supplier<Catalog> latest) {
   /** The header has the low bits of a response code, the OPT record the others. */
   private static final int HEADER_RCODE_BITS = 4;
 
-  enum Transport {
+  /** Knows the names. */
+  public interface Zone {
+    /** Returns {@code answer} with its records, or another answer to the valid {@code query}. */
+    Message answer(Message query, Message answer, Supplier<InetAddress> own);
+  }
+
+  /** How a query has come. */
+  public enum Transport {
     UDP,
     TCP
   }
@@ -43,7 +49,7 @@ record DnsResponder(ServiceNames names, Supplier<Catalog> latest) {
    * @param own returns the address at which the client reaches this server
    * @return empty for what has no header, and for an answer: two servers would never stop
    */
-  Optional<byte[]> answer(byte[] bytes, Transport transport, Supplier<InetAddress> own) {
+  public Optional<byte[]> answer(byte[] bytes, Transport transport, Supplier<InetAddress> own) {
     Header header;
     try {
       header = new Header(bytes);
@@ -79,8 +85,7 @@ record DnsResponder(ServiceNames names, Supplier<Catalog> latest) {
       return answer;
     }
     try {
-      names.answer(query.getQuestion(), answer, latest.get(), own);
-      return answer;
+      return zone.answer(query, answer, own);
     } catch (RuntimeException failure) {
       LOG.atDebug().setCause(failure).log("a query has failed");
       return reply(query, Rcode.SERVFAIL);
