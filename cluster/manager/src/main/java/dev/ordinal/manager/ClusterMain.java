@@ -27,6 +27,8 @@ import picocli.CommandLine.Command;
       QuotaVerb.class,
       PreemptionVerb.class,
       LimitsVerb.class,
+      NetworkVerb.class,
+      FileSystemVerb.class,
       DryRunVerb.class,
       PauseVerb.class,
       ResumeVerb.class,

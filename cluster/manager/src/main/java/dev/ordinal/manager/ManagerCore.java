@@ -12,8 +12,10 @@ import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Presence;
 import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.exec.ExecService;
 import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.history.UnrecordedEnds;
@@ -83,9 +85,15 @@ public final class ManagerCore implements AutoCloseable {
     store.preferLeader();
     this.presence = new Presence(client);
     this.peers = new PeerManagers(store, presence, entropy);
+    Directories directories = Directories.on(store);
+    var _ = closed.thenRun(directories::close);
     AgentSessions sessions =
         AgentSessions.on(
-            store, presence, peers, () -> new SecretReader(client, settings.secretKey()));
+            store,
+            presence,
+            peers,
+            () -> new SecretReader(client, settings.secretKey()),
+            directories);
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     Map<String, CallerService> channels = new HashMap<>();
     channels.put(TaskUsage.KIND, new UsageService(store, agents));
@@ -173,6 +181,7 @@ public final class ManagerCore implements AutoCloseable {
           store.forget(
               new Moment(host.clock().millis() - stoppedKept.toMillis()), UnrecordedEnds::new);
       AgentKeys.forget(store);
+      FeatureRows.sweep(store);
     } catch (RuntimeException failure) {
       LOG.atWarn()
           .setCause(failure)

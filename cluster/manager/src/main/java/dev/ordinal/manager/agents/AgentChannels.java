@@ -22,6 +22,7 @@ public final class AgentChannels {
   private final ClusterStore store;
   private final AgentSessions sessions;
   private final PeerManagers peers;
+  private final AgentPings pings = new AgentPings(this);
   private final Semaphore free = new Semaphore(CHANNELS_MAX);
 
   public AgentChannels(ClusterStore store, AgentSessions sessions, PeerManagers peers) {
@@ -32,6 +33,10 @@ public final class AgentChannels {
 
   public AgentSessions sessions() {
     return sessions;
+  }
+
+  public AgentPings pings() {
+    return pings;
   }
 
   public PeerManagers peers() {

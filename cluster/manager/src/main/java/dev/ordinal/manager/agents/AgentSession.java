@@ -8,9 +8,11 @@ import dev.ordinal.engine.quota.ChargeCheck;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.network.MachineReport;
 import dev.ordinal.manager.protocol.Ack;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentStatus;
@@ -51,6 +53,7 @@ public final class AgentSession {
   private final Supplier<SecretReader> secrets;
   private final Name name;
   private final AgentLink link;
+  private final DirectorySession directory;
   private final Duration heartbeat;
   private final Mailbox<Signal> signals;
 
@@ -67,7 +70,7 @@ public final class AgentSession {
   private boolean hasConfirmed;
 
   /** Whether a task was not sent. The next heartbeat tries it again. */
-  private boolean isDelayed;
+  private volatile boolean isDelayed;
 
   /**
    * Creates a session; {@link #run} starts it.
@@ -79,7 +82,8 @@ public final class AgentSession {
       AgentRecords records,
       Supplier<SecretReader> secrets,
       AgentLink link,
-      Duration heartbeat) {
+      Duration heartbeat,
+      Directories directories) {
     this.host = store.host();
     this.signals = new Mailbox<>(host, Integer.MAX_VALUE);
     this.openedNanos = host.nanoTime();
@@ -89,6 +93,7 @@ public final class AgentSession {
     this.records = records;
     this.name = records.name();
     this.link = link;
+    this.directory = new DirectorySession(store, directories, name);
     this.heartbeat = heartbeat;
   }
 
@@ -127,7 +132,9 @@ public final class AgentSession {
 
   /** Handles a message of the agent. Reports about tasks are API calls and do not come this way. */
   public void received(String text) {
-    if (!text.contains(Ack.REFUSAL) && !text.contains(AgentStatus.TYPE)) {
+    if (!text.contains(Ack.REFUSAL)
+        && !text.contains(AgentStatus.TYPE)
+        && !text.contains(MachineReport.TYPE)) {
       return; // Nearly all are acknowledgements, which are not worth parsing.
     }
     JsonNode frame;
@@ -135,6 +142,9 @@ public final class AgentSession {
       frame = JsonMapper.shared().readTree(text);
       if (frame.path("type").asString("").equals(AgentStatus.TYPE)) {
         take(JsonMapper.shared().treeToValue(frame.path("message"), AgentStatus.class));
+      } else if (frame.path("type").asString("").equals(MachineReport.TYPE)) {
+        directory.take(JsonMapper.shared().treeToValue(frame.path("message"), MachineReport.class));
+        signals.offer(General.LOOK);
       }
     } catch (JacksonException malformed) {
       return;
@@ -183,6 +193,7 @@ public final class AgentSession {
       logHandOver(String.valueOf(unavailable.getMessage()));
     } finally {
       link.close();
+      directory.end();
       records.withdraw();
     }
   }
@@ -195,6 +206,7 @@ public final class AgentSession {
     }
     List<Signal> due = List.of(General.ANY_TASK_CHANGED);
     while (!due.contains(General.ENDED) && isAdmitted()) {
+      directory.advance(new Directories.Subscriber(link::send, this::retry));
       AgentStatus newest = status.getAndSet(null);
       List<String> disowned = newest == null ? List.of() : records.store(newest);
       if (!disowned.isEmpty()) {
@@ -202,13 +214,17 @@ public final class AgentSession {
       }
       if (!hasConfirmed && isConfirmed(store.latest())) {
         beat();
-        if (isDelayed) {
-          signals.offer(General.RETRY);
-        }
+        retry();
       }
       tell(due);
       due = new ArrayList<>(List.of(next()));
       due.addAll(signals.drain());
+    }
+  }
+
+  private void retry() {
+    if (isDelayed) {
+      signals.offer(General.RETRY);
     }
   }
 

@@ -9,6 +9,7 @@ import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.Admission;
@@ -24,13 +25,19 @@ public final class AgentSessions {
   private final ClusterStore store;
   private final Presence presence;
   private final PeerManagers peers;
+  private final Directories directories;
   private final Supplier<SecretReader> secrets;
 
   /** The latest session of each instance. */
   private final ConcurrentMap<AgentSession.Name, AgentSession> sessions = new ConcurrentHashMap<>();
 
   private AgentSessions(
-      ClusterStore store, Presence presence, PeerManagers peers, Supplier<SecretReader> secrets) {
+      ClusterStore store,
+      Presence presence,
+      PeerManagers peers,
+      Supplier<SecretReader> secrets,
+      Directories directories) {
+    this.directories = directories;
     this.peers = peers;
     this.secrets = secrets;
     this.store = store;
@@ -39,8 +46,12 @@ public final class AgentSessions {
 
   /** {@code secrets} makes a reader for each payload. */
   public static AgentSessions on(
-      ClusterStore store, Presence presence, PeerManagers peers, Supplier<SecretReader> secrets) {
-    AgentSessions sessions = new AgentSessions(store, presence, peers, secrets);
+      ClusterStore store,
+      Presence presence,
+      PeerManagers peers,
+      Supplier<SecretReader> secrets,
+      Directories directories) {
+    AgentSessions sessions = new AgentSessions(store, presence, peers, secrets, directories);
     store.watch(sessions::tell);
     return sessions;
   }
@@ -68,7 +79,8 @@ public final class AgentSessions {
     AgentSession.Name name = name(cluster, instance);
     AgentRecords records =
         new AgentRecords(store, presence, name, peers.nameConnection(), incarnation);
-    AgentSession session = new AgentSession(store, records, secrets, link, AgentSession.HEARTBEAT);
+    AgentSession session =
+        new AgentSession(store, records, secrets, link, AgentSession.HEARTBEAT, directories);
     boolean isAccepted = accept(name, session);
     var _ =
         store

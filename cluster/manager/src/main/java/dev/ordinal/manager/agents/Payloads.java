@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.ContainerDefinition.PortMapping;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
+import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.protocol.Frame;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.protocol.PayloadMessage.Association;
@@ -44,7 +45,10 @@ final class Payloads {
    * @param definition with the task's overrides
    */
   static PayloadMessage.OfTask of(
-      Task task, TaskDefinition definition, Function<ContainerDefinition, ContainerValues> values) {
+      Task task,
+      TaskDefinition definition,
+      Function<ContainerDefinition, ContainerValues> values,
+      Provisions provisions) {
     return new PayloadMessage.OfTask(
         task.taskArn(),
         definition.family(),
@@ -62,17 +66,18 @@ final class Payloads {
         definition.ipcMode(),
         task.progress().containers().stream().flatMap(Payloads::gpus).toList(),
         task.progress().lastStatus(),
-        launch(task));
+        launch(task, provisions));
   }
 
-  private static PayloadMessage.OfLaunch launch(Task task) {
+  private static PayloadMessage.OfLaunch launch(Task task, Provisions provisions) {
     return new PayloadMessage.OfLaunch(
         task.clusterName(),
         task.group().startsWith(SERVICE) ? task.group().substring(SERVICE.length()) : null,
         task.setup().launchType(),
         task.setup().availabilityZone(),
         task.setup().enableExecuteCommand(),
-        task.limits().lostAfterSeconds());
+        task.limits().lostAfterSeconds(),
+        provisions.equals(Provisions.NONE) ? null : provisions);
   }
 
   private static Stream<Association> gpus(Container container) {

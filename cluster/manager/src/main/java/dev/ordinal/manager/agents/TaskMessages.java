@@ -6,12 +6,16 @@ import dev.ordinal.engine.quota.ChargeCheck;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.directory.Rendezvous;
+import dev.ordinal.manager.directory.TaskProvisions;
+import dev.ordinal.manager.directory.Withheld;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
@@ -45,12 +49,13 @@ record TaskMessages(
                 ? Charges.definition(catalog, task)
                 : catalog.definition(task.taskDefinitionArn()))
             .map(found -> found.with(task.overrides()))
+            .map(new Rendezvous(store, task)::inItsMode)
             .orElse(null);
     if (definition == null) {
       return withoutDefinition(task);
     }
     if (task.progress().isToStop()) {
-      return Optional.of(withoutSecrets(task, definition));
+      return Optional.of(withoutSecrets(task, definition, Provisions.NONE));
     }
     if (lacksGpus(task, definition)) {
       fail(task, NO_GPUS, _ -> true);
@@ -62,13 +67,26 @@ record TaskMessages(
       fail(task, objection.get(), now -> !now.isRunning());
       return Optional.empty();
     }
+    try {
+      return toRun(task, definition);
+    } catch (Withheld withheld) {
+      withheld.failure().ifPresent(why -> fail(task, why, now -> !now.isRunning()));
+      return Optional.empty();
+    }
+  }
+
+  private Optional<PayloadMessage.OfTask> toRun(Task task, TaskDefinition definition)
+      throws Withheld {
     ContainerInstance instance =
         catalog.instance(task.clusterName(), task.instanceId()).orElseThrow();
+    Provisions provisions = new TaskProvisions(store, task, definition).on(instance);
+    Map<String, String> ofGang = new Rendezvous(store, task).variables(provisions);
     Map<ContainerDefinition, ContainerValues> values = new HashMap<>();
     for (ContainerDefinition container : definition.containerDefinitions()) {
       try {
         ContainerValues own =
             ContainerValues.withSecrets(container, Payloads.overrides(task, container), secrets);
+        ofGang.forEach(own.environment()::putIfAbsent);
         values.put(
             container, Capabilities.logsIn(instance) ? own.withLogin(container, secrets) : own);
       } catch (UnusableSecretException unusable) {
@@ -76,7 +94,7 @@ record TaskMessages(
           // Its containers have their secrets. After a restart, Ordinal's agent only takes them
           // over. Other agents would create a lost container again, without its secrets.
           return instance.has(Capabilities.TASK_NETWORK)
-              ? Optional.of(withoutSecrets(task, definition))
+              ? Optional.of(withoutSecrets(task, definition, provisions))
               : Optional.empty();
         }
         String why = "container %s: %s".formatted(container.name(), unusable.getMessage());
@@ -85,7 +103,8 @@ record TaskMessages(
       }
     }
     return Optional.of(
-        Payloads.of(task, definition, each -> Objects.requireNonNull(values.get(each))));
+        Payloads.of(
+            task, definition, each -> Objects.requireNonNull(values.get(each)), provisions));
   }
 
   /** Such a task cannot start. To stop it, the agent needs only the names of its containers. */
@@ -104,7 +123,10 @@ record TaskMessages(
               "containerDefinitions",
               containers);
       return Optional.of(
-          withoutSecrets(task, Times.MILLIS.mapper().convertValue(outline, TaskDefinition.class)));
+          withoutSecrets(
+              task,
+              Times.MILLIS.mapper().convertValue(outline, TaskDefinition.class),
+              Provisions.NONE));
     } else if (!task.isRunning()) {
       fail(
           task, "there is no task definition " + task.taskDefinitionArn(), now -> !now.isRunning());
@@ -117,9 +139,13 @@ record TaskMessages(
         && definition.containerDefinitions().stream().anyMatch(each -> each.gpus() > 0);
   }
 
-  private static PayloadMessage.OfTask withoutSecrets(Task task, TaskDefinition definition) {
+  private static PayloadMessage.OfTask withoutSecrets(
+      Task task, TaskDefinition definition, Provisions provisions) {
     return Payloads.of(
-        task, definition, each -> ContainerValues.plain(each, Payloads.overrides(task, each)));
+        task,
+        definition,
+        each -> ContainerValues.plain(each, Payloads.overrides(task, each)),
+        provisions);
   }
 
   /** The agent ends the task, because an earlier connection may have delivered it. */

@@ -4,6 +4,7 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Attribute;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -60,7 +60,7 @@ record Ec2Calls(ClusterStore store) {
     fields.put("instanceState", instance.isRegistered() ? RUNNING : TERMINATED);
     fields.put("vpcId", DefaultNetwork.VPC);
     fields.put("subnetId", DefaultNetwork.SUBNET);
-    address(instance).ifPresent(address -> fields.put("privateIpAddress", address));
+    instance.address().ifPresent(address -> fields.put("privateIpAddress", address));
     return fields;
   }
 
@@ -99,30 +99,32 @@ record Ec2Calls(ClusterStore store) {
         .stream();
   }
 
-  /** It has the address of the task's instance, as only that is reached from other machines. */
+  /** Its public address is that of the instance, and so is its private one without a network. */
   private static Map<String, ?> interfaceOf(Catalog seen, Task task) {
     String address =
         seen.instance(task.clusterName(), task.instanceId())
-            .flatMap(Ec2Calls::address)
+            .flatMap(ContainerInstance::address)
             .orElseThrow(() ->
                 new AwsException(
                     "IncorrectInstanceState",
                     "The instance %s has no address. Give its agent '--attribute %s=IP'.",
                     task.instanceId(),
                     Attribute.ADDRESS));
+    String own =
+        FeatureRows.network(seen, task.clusterName())
+            .flatMap(each -> each.addressOf(task))
+            .orElse(address);
     return Map.of(
-        "networkInterfaceId", Ec2Ids.ofInterface(task),
-        "status", "in-use",
-        "privateIpAddress", address,
-        "privateIpAddressesSet", List.of(Map.of("privateIpAddress", address, "primary", true)),
-        "association", Map.of("publicIp", address));
-  }
-
-  private static Optional<String> address(ContainerInstance instance) {
-    return instance.attributes().stream()
-        .filter(each -> each.name().equals(Attribute.ADDRESS))
-        .findAny()
-        .map(Attribute::value);
+        "networkInterfaceId",
+        Ec2Ids.ofInterface(task),
+        "status",
+        "in-use",
+        "privateIpAddress",
+        own,
+        "privateIpAddressesSet",
+        List.of(Map.of("privateIpAddress", own, "primary", true)),
+        "association",
+        Map.of("publicIp", address));
   }
 
   private static Stream<String> readable(Catalog seen, Rights rights) {

@@ -6,6 +6,8 @@ import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The parameters of a call in the JSON protocol. */
 final class JsonFields {
@@ -57,5 +59,12 @@ final class JsonFields {
 
   Stream<JsonNode> list(String name) {
     return fields.path(name).valueStream();
+  }
+
+  /** Returns a copy of all parameters. */
+  ObjectNode copy() {
+    return fields instanceof ObjectNode object
+        ? object.deepCopy()
+        : JsonMapper.shared().createObjectNode();
   }
 }

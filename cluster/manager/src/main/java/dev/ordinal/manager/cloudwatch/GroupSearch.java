@@ -96,6 +96,7 @@ final class GroupSearch {
             .filter(stream -> stream.endMillis(Long.MAX_VALUE) >= times.from() - SKEW_MILLIS)
             .sorted(Comparator.comparingLong(LogGroups.LogStream::createdMillis))
             .toList();
+    agents.skipSilent(streams.stream().map(each -> each.container().task()).toList());
     for (LogGroups.LogStream stream : streams) {
       long until = horizon == null ? times.until() : horizon.time().toEpochMilli();
       if (stream.createdMillis() - SKEW_MILLIS <= until) {

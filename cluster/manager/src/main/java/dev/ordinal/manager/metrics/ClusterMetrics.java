@@ -45,6 +45,7 @@ final class ClusterMetrics {
       MetricPage ofCluster = page.with("cluster", name);
       instances(seen.instanceStates(name), ofCluster);
       ShareMetrics.write(seen, name, ofCluster);
+      NetworkMetrics.write(seen, name, ofCluster);
       provisioning(inspector, name, ofCluster);
       for (Schedule schedule : Schedules.of(seen, name)) {
         MetricPage own = ofCluster.with("schedule", schedule.name());

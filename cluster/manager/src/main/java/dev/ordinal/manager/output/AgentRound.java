@@ -1,10 +1,12 @@
 package dev.ordinal.manager.output;
 
+import com.google.common.collect.Iterables;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.logs.OutputRequest;
 import dev.ordinal.manager.model.Task;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,6 +14,9 @@ import java.util.Map;
  * for each of its containers. Not thread-safe.
  */
 public final class AgentRound {
+  /** Pings at a time. Each takes one of the manager's channels. */
+  private static final int PINGS_MAX = 32;
+
   private final AgentChannels agents;
 
   /** Why an agent did not answer, by the ID of its instance. */
@@ -19,6 +24,28 @@ public final class AgentRound {
 
   public AgentRound(AgentChannels agents) {
     this.agents = agents;
+  }
+
+  /** Pings the agents of these tasks together, so that the dead ones do not delay the others. */
+  public void skipSilent(List<Task> tasks) throws InterruptedException {
+    Map<String, Task> byInstance = new HashMap<>();
+    tasks.forEach(task -> byInstance.put(task.instanceId(), task));
+    if (byInstance.size() < 2) {
+      return;
+    }
+    for (List<Task> some : Iterables.partition(byInstance.values(), PINGS_MAX)) {
+      for (Task task : some) {
+        agents.pings().send(task);
+      }
+      for (Task task : some) {
+        if (agents.pings().isSilent(task)) {
+          unreachable.put(
+              task.instanceId(),
+              new ChannelException(
+                  "The agent of instance %s does not answer.".formatted(task.instanceId())));
+        }
+      }
+    }
   }
 
   /** Sends {@code request} to the agent of a task. */

@@ -43,6 +43,7 @@ final class LogHistory implements AutoCloseable {
   /** Sends the merged entries. A container that cannot be read is noted in {@link #failures}. */
   void send(List<ContainerRef> containers, LogQuery query, CallerOutput out)
       throws ChannelException, InterruptedException {
+    agents.skipSilent(containers.stream().map(ContainerRef::task).toList());
     for (ContainerRef container : containers) {
       try {
         outputs.put(container, agents.open(container.task(), request(container, query)));

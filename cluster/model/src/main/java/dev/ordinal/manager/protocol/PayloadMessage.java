@@ -5,7 +5,9 @@ import dev.ordinal.manager.model.ContainerDefinition.RestartPolicy;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.network.Provisions;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +57,10 @@ public record PayloadMessage(
       associations = associations == null ? List.of() : List.copyOf(associations);
     }
 
+    public Provisions provisions() {
+      return Optional.ofNullable(ordinalLaunch).map(OfLaunch::provisions).orElse(Provisions.NONE);
+    }
+
     /** The IDs of the GPUs that the container of this name may use. */
     public List<String> gpuIds(String container) {
       return associations.stream()
@@ -69,6 +75,7 @@ public record PayloadMessage(
    * Where and for whom a task was launched.
    *
    * @param cluster its name
+   * @param provisions null: it gets none
    * @param serviceName null: the task belongs to no service
    * @param lostAfterSeconds see {@code TaskLimits}; null: the task runs on while its agent is cut
    *     off
@@ -79,7 +86,8 @@ public record PayloadMessage(
       String launchType,
       @Nullable String availabilityZone,
       boolean enableExecuteCommand,
-      @Nullable Long lostAfterSeconds) {}
+      @Nullable Long lostAfterSeconds,
+      @Nullable Provisions provisions) {}
 
   /** A device, by its ID, and the containers that use it. */
   public record Association(String name, String type, List<String> containers) {

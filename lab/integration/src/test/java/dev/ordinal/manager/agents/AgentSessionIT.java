@@ -8,6 +8,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.TestManager;
 import java.nio.file.Path;
@@ -71,7 +72,8 @@ class AgentSessionIT {
                 Optional.empty()),
             () -> new SecretReader(client, Optional.empty()),
             link,
-            Duration.ofMillis(100));
+            Duration.ofMillis(100),
+            Directories.on(store));
     Thread serving = Thread.ofVirtual().start(session::run);
     await()
         .pollInterval(Duration.ofMillis(1))

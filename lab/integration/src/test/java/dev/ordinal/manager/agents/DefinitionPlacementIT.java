@@ -31,6 +31,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskRequest;
+import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.testing.EcsClient;
@@ -471,7 +472,12 @@ class DefinitionPlacementIT {
     JsonNode sent =
         EcsClient.json(
                 Payloads.frame(
-                    "", Payloads.of(task, definition, each -> ContainerValues.plain(each, none))))
+                    "",
+                    Payloads.of(
+                        task,
+                        definition,
+                        each -> ContainerValues.plain(each, none),
+                        Provisions.NONE)))
             .path("message");
     assertThat(sent.path("cpu").asDouble()).isEqualTo(0.5);
     assertThat(sent.path("memory").asInt()).isEqualTo(256);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The calls beside ECS, at two managers of one store. {@code LeastRightsIT} has their rights. */
 class AwsServicesIT {
@@ -232,5 +233,30 @@ class AwsServicesIT {
         .contains(":usual");
     aws.call("sqs:DeleteQueue", "{'QueueUrl': 'usual'}");
     assertThat(aws.call("sqs:ReceiveMessage", request)).contains("DoesNotExist");
+  }
+
+  @Test
+  void cloudMapKeepsNamesUniqueAndDeletesOnlyWhatIsUnused() throws Exception {
+    String create = "{'Name': 'shop.local', 'Vpc': 'v', 'CreatorRequestId': '%s'}";
+    JsonNode operation = cloudMap("CreatePrivateDnsNamespace", create.formatted("a"));
+    JsonNode space =
+        cloudMap("GetOperation", operation.toString()).at("/Operation/Targets/NAMESPACE");
+    JsonNode service =
+        cloudMap("CreateService", "{'Name': 'db', 'NamespaceId': %s}".formatted(space))
+            .at("/Service/Id");
+
+    assertThat(cloudMap("CreatePrivateDnsNamespace", create.formatted("a"))).isEqualTo(operation);
+    assertThat(cloudMap("CreatePrivateDnsNamespace", create.formatted("b")).toString())
+        .contains("NamespaceAlreadyExists");
+    assertThat(cloudMap("DeleteNamespace", "{'Id': %s}".formatted(space)).toString())
+        .contains("ResourceInUse");
+    cloudMap("DeleteService", "{'Id': %s}".formatted(service));
+    cloudMap("DeleteNamespace", "{'Id': %s}".formatted(space));
+    assertThat(cloudMap("GetNamespace", "{'Id': %s}".formatted(space)).toString())
+        .contains("NamespaceNotFound");
+  }
+
+  private static JsonNode cloudMap(String operation, String body) throws Exception {
+    return JsonMapper.shared().readTree(aws.call("servicediscovery:" + operation, body));
   }
 }

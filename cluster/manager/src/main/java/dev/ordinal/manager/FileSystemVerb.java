@@ -1,0 +1,116 @@
+package dev.ordinal.manager;
+
+import com.google.common.base.Preconditions;
+import com.google.common.primitives.Booleans;
+import dev.ordinal.common.Printable;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.directory.FeatureUpkeep;
+import dev.ordinal.manager.inspect.MachineFindings;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.network.FileSource;
+import dev.ordinal.terminal.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster file-system}. */
+@Command(
+    name = "file-system",
+    sortOptions = false,
+    description = "Shows or sets where the machines find the file systems of EFS volumes.")
+final class FileSystemVerb extends StoreVerb {
+  @Parameters(arity = "0..1", paramLabel = "ID", description = "A fileSystemId. Default: show all.")
+  private @Nullable String id;
+
+  @Option(
+      names = "--nfs",
+      paramLabel = "SERVER:/PATH",
+      description = "The export that Docker mounts.")
+  private @Nullable String export;
+
+  @Option(
+      names = "--options",
+      paramLabel = "LIST",
+      description = "The options of that mount. Default: nfsvers=4.1,hard.")
+  private @Nullable String options;
+
+  @Option(
+      names = "--path",
+      paramLabel = "DIR",
+      description = "The folder at which each machine has mounted it.")
+  private @Nullable String path;
+
+  @Option(names = "--remove", description = "Forget its source. No file is deleted.")
+  private boolean removes;
+
+  private int changes() {
+    return Booleans.countTrue(export != null, path != null, removes);
+  }
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    if (changes() > 0) {
+      rights.requireAll(true);
+    }
+  }
+
+  @Override
+  int run(ClusterStore store, String cluster) {
+    String named = id;
+    Preconditions.checkArgument(
+        changes() <= (named == null ? 0 : 1), "give an ID, and one of --nfs, --path and --remove");
+    Preconditions.checkArgument(options == null || export != null, "--options needs --nfs");
+    if (named != null
+        && source() == null
+        && !FeatureRows.of(store.latest(), cluster).fileSystems().containsKey(named)) {
+      throw EcsException.client(
+          "The cluster %s has no file system %s. Add it with --nfs or --path.", cluster, named);
+    } else if (named != null && changes() > 0) {
+      store.update(draft ->
+          draft.put(
+              FeatureRows.CLUSTERS, cluster, FeatureRows.of(draft, cluster).with(named, source())));
+      // The next task must already avoid the machines that have not found it.
+      new FeatureUpkeep(store, cluster).run();
+      out()
+          .println(
+              Printable.line(
+                  removes
+                      ? "removed " + named
+                      : "new tasks find %s at %s".formatted(named, source())));
+    } else {
+      print(new MachineFindings(store.latest(), cluster));
+    }
+    return 0;
+  }
+
+  private @Nullable FileSource source() {
+    if (export != null) {
+      return FileSource.nfs(export, Objects.requireNonNullElse(options, "nfsvers=4.1,hard"));
+    }
+    return path == null ? null : FileSource.mounted(path);
+  }
+
+  private void print(MachineFindings findings) {
+    Table table = new Table("file system", "source", "instances");
+    List<String> problems = new ArrayList<>();
+    int machines = findings.machines().size();
+    FeatureRows.of(findings.catalog(), findings.cluster())
+        .fileSystems()
+        .forEach((name, source) -> {
+          if (id == null || id.equals(name)) {
+            List<String> own = findings.aboutFileSystem(name);
+            table.row(
+                name, source.toString(), "%d of %d".formatted(machines - own.size(), machines));
+            problems.addAll(own);
+          }
+        });
+    out().println(table.text().stripTrailing());
+    problems.forEach(sentence -> out().println(Printable.line(sentence)));
+  }
+}

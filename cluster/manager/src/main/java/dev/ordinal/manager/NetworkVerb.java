@@ -1,0 +1,188 @@
+package dev.ordinal.manager;
+
+import com.google.common.base.Preconditions;
+import dev.ordinal.common.Printable;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.PoolRow;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.inspect.MachineFindings;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.network.Cidr;
+import dev.ordinal.manager.network.ClusterFeatures;
+import dev.ordinal.manager.network.ClusterNetwork;
+import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Within;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code ordinal cluster network}. */
+@Command(
+    name = "network",
+    sortOptions = false,
+    description = "Shows or sets the network in which tasks reach each other across machines.")
+final class NetworkVerb extends StoreVerb {
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "on|off",
+      description = "It holds for the tasks that start from now on.")
+  private @Nullable String setting;
+
+  @Option(
+      names = "--range",
+      paramLabel = "CIDR",
+      description =
+          "Its addresses, with a /24 for each machine. At first a free /14, such as 10.200.0.0/14.")
+  private @Nullable String range;
+
+  @Within(min = 1, max = 65_535)
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      description = "The UDP port between machines. At first 7789.")
+  private @Nullable Integer port;
+
+  @Within(min = 0, max = ClusterNetwork.MTU_MAX)
+  @Option(
+      names = "--mtu",
+      paramLabel = "BYTES",
+      description = "The largest packet between tasks. At first 0: each machine derives it.")
+  private @Nullable Integer mtu;
+
+  @Option(
+      names = "--publish",
+      paramLabel = "all|balancers",
+      description = "Which ports of new awsvpc tasks get a host port. At first all.")
+  private @Nullable String publish;
+
+  private boolean hasOptions() {
+    return range != null || port != null || mtu != null || publish != null;
+  }
+
+  @Override
+  void requireMore(Rights rights, String cluster) {
+    if (setting != null || hasOptions()) {
+      rights.requireAll(true);
+    }
+  }
+
+  @Override
+  int run(ClusterStore store, String cluster) {
+    Preconditions.checkArgument(
+        setting == null || setting.matches("on|off"),
+        "the network is on or off, not '%s'",
+        setting);
+    Preconditions.checkArgument(
+        publish == null || publish.matches("all|balancers"),
+        "--publish is all or balancers, not '%s'",
+        publish);
+    if (setting != null || hasOptions()) {
+      store.update(draft -> change(draft, store.latest(), cluster));
+    }
+    Catalog seen = store.latest();
+    FeatureRows.network(seen, cluster)
+        .ifPresentOrElse(
+            network -> print(seen, cluster, network), () -> out().println("network  off"));
+    return 0;
+  }
+
+  /** Reads instances and services from {@code seen}, because they change all the time. */
+  private void change(Draft draft, Catalog seen, String cluster) {
+    ClusterFeatures features = FeatureRows.of(draft, cluster);
+    ClusterNetwork before = features.network();
+    if (before == null && !"on".equals(setting)) {
+      Preconditions.checkArgument(!hasOptions(), "the network is off; add the word on");
+      return;
+    }
+    Cidr block =
+        before != null && (range == null || Cidr.of(range).equals(before.range()))
+            ? before.range()
+            : newRange(draft, seen, cluster);
+    ClusterNetwork base = Objects.requireNonNullElse(before, ClusterNetwork.in(block));
+    Moment closedAt = "on".equals(setting) ? null : base.closedAt();
+    if ("off".equals(setting) && base.isOpen()) {
+      List<String> users =
+          seen.services(cluster)
+              .filter(
+                  each -> each.isActive() && FeatureRows.connects(seen, each).findAny().isPresent())
+              .map(Service::serviceName)
+              .toList();
+      if (!users.isEmpty()) {
+        throw EcsException.client(
+            "Service Connect needs the network. First disable it in %s.", Phrases.some(users));
+      }
+      closedAt = draft.documents().now();
+    }
+    draft.put(
+        FeatureRows.CLUSTERS,
+        cluster,
+        features.with(
+            new ClusterNetwork(
+                block,
+                Objects.requireNonNullElse(port, base.port()),
+                Objects.requireNonNullElse(mtu, base.mtu()),
+                publish == null ? base.publishesAll() : publish.equals("all"),
+                closedAt)));
+  }
+
+  private Cidr newRange(Draft draft, Catalog seen, String cluster) {
+    List<Cidr> taken = new ArrayList<>(FeatureRows.takenRanges(draft, cluster));
+    for (InstanceState state : seen.instanceStates(cluster)) {
+      state.instance().address().flatMap(Cidr::parse).ifPresent(taken::add);
+      if (!state.tasks().isEmpty()
+          && FeatureRows.network(seen, cluster)
+              .filter(FeatureRows.report(seen, cluster, state.id())::hasJoined)
+              .isPresent()) {
+        throw EcsException.client(
+            "Tasks use the present range. Stop them, or turn the network off and replace them.");
+      }
+    }
+    Cidr block =
+        range != null
+            ? Cidr.of(range)
+            : ClusterNetwork.freeRange(taken)
+                .orElseThrow(
+                    () -> EcsException.client("No /14 of 10.0.0.0/8 is free. Give --range."));
+    for (Cidr other : taken) {
+      Preconditions.checkArgument(
+          !block.overlaps(other),
+          "%s overlaps %s of a machine or another cluster; choose another --range",
+          block,
+          other);
+    }
+    PoolRow.deleteAll(draft, cluster);
+    return block;
+  }
+
+  private void print(Catalog seen, String cluster, ClusterNetwork network) {
+    out()
+        .printf(
+            "network  %s%nrange    %s%nport     %d%nmtu      %s%npublish  %s%n",
+            network.isOpen() ? "on" : "off for new tasks",
+            network.range(),
+            network.port(),
+            network.mtu() == 0 ? "derived" : Integer.toString(network.mtu()),
+            network.publishesAll() ? "all" : "balancers");
+    MachineFindings findings = new MachineFindings(seen, cluster);
+    Table table = new Table("instance", "address", "subnet");
+    for (InstanceState state : findings.machines()) {
+      table.row(
+          Phrases.shortId(state.id()),
+          state.instance().address().orElse("-"),
+          Objects.toString(FeatureRows.report(seen, cluster, state.id()).subnet(), "-"));
+    }
+    out().printf("%n%s%n", table.text().stripTrailing());
+    findings.aboutNetwork(_ -> true).forEach(sentence -> out().println(Printable.line(sentence)));
+  }
+}

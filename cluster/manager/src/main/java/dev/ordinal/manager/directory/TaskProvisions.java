@@ -1,0 +1,90 @@
+package dev.ordinal.manager.directory;
+
+import com.google.common.collect.Maps;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.PoolRow;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.ClusterNetwork;
+import dev.ordinal.manager.network.DeploymentFeatures;
+import dev.ordinal.manager.network.FileSource;
+import dev.ordinal.manager.network.Provided;
+import dev.ordinal.manager.network.Provisions;
+import dev.ordinal.manager.network.ServiceConnect;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the {@link Provisions} of a task. A running task is never withheld. */
+public record TaskProvisions(ClusterStore store, Task task, TaskDefinition definition) {
+  private static final Pattern GROUP = Pattern.compile("service:([\\w-]{1,255})");
+
+  /** Returns them, and stores the task's address if that is new. */
+  public Provisions on(ContainerInstance instance) throws Withheld {
+    Catalog seen = store.latest();
+    SortedMap<String, FileSource> fileSystems =
+        new TreeMap<>(FeatureRows.of(seen, task.clusterName()).fileSystems());
+    fileSystems.keySet().retainAll(Provided.fileSystemsOf(definition).toList());
+    if (!instance.has(Capabilities.DIRECTORY)) {
+      if (!fileSystems.isEmpty() && !task.isRunning() && instance.has(Capabilities.TASK_NETWORK)) {
+        throw Withheld.because(
+            "the file system %s needs an agent of 0.6.0 or later with --docker"
+                .formatted(fileSystems.firstKey()));
+      }
+      return Provisions.NONE;
+    }
+    Matcher group = GROUP.matcher(task.group());
+    Optional<Service> service =
+        group.matches() ? seen.service(task.clusterName(), group.group(1)) : Optional.empty();
+    DeploymentFeatures features =
+        service
+            .map(each -> FeatureRows.of(seen, each, task.startedBy()))
+            .orElse(DeploymentFeatures.NONE);
+    SortedMap<String, String> digests =
+        Maps.transformValues(features.images(), DeploymentFeatures.Pin::digest);
+    TaskLeases leases = new TaskLeases(store);
+    ClusterNetwork network =
+        "none".equals(definition.networkMode()) ? null : leases.network(task).orElse(null);
+    if (network == null) {
+      return new Provisions(null, null, null, fileSystems, digests);
+    }
+    String address = definition.isAwsvpc() ? leases.address(task, network).orElse(null) : null;
+    return new Provisions(
+        address,
+        resolver(seen, network, features.connect()),
+        address == null || network.publishesAll() ? null : balancedPorts(seen, service),
+        fileSystems,
+        digests);
+  }
+
+  private String resolver(Catalog seen, ClusterNetwork network, @Nullable ServiceConnect connect)
+      throws Withheld {
+    Optional<Integer> number =
+        Optional.ofNullable(connect)
+            .flatMap(each ->
+                PoolRow.resolvers(task.clusterName()).read(seen).numberOf(each.namespace()));
+    if (connect != null && number.isEmpty() && !task.isRunning()) {
+      throw Withheld.forNow();
+    }
+    return number.map(network.range()::address).orElse(network.plainResolver());
+  }
+
+  private List<Integer> balancedPorts(Catalog seen, Optional<Service> service) {
+    return service.stream()
+        .flatMap(each ->
+            ServiceRecords.joined(seen, each).revisionOf(task).template().loadBalancers().stream())
+        .flatMap(balancer -> Stream.ofNullable(balancer.containerPort()))
+        .toList();
+  }
+}
