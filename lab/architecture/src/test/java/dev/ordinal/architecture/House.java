@@ -16,6 +16,7 @@ final class House {
   /** Same input, same output: the packages that decide. They do nothing else. */
   static final String[] PURE = {
     "dev.ordinal.agent.life..",
+    "dev.ordinal.agent.network.plan..",
     "dev.ordinal.backup.catalog..",
     "dev.ordinal.batch.model..",
     "dev.ordinal.batch.plan..",
@@ -48,6 +49,7 @@ final class House {
     "dev.ordinal.manager.audit..",
     "dev.ordinal.manager.diagnosis..",
     "dev.ordinal.manager.model..",
+    "dev.ordinal.manager.network..",
     "dev.ordinal.manager.placement..",
     "dev.ordinal.manager.protocol..",
     "dev.ordinal.manager.reservation..",
