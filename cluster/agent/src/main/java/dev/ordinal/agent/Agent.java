@@ -138,6 +138,7 @@ public final class Agent implements AutoCloseable {
   /** Starts the agent, which works on its own threads. */
   public void start() {
     fencing.resume();
+    runtime.directory().ifPresent(directory -> directory.start(identity::read));
     spawn(reports::run);
     spawn(() -> ended.expire(arn -> spawn(() -> clean(() -> runtime.forget(arn)))));
     spawn(this::live);
@@ -270,12 +271,18 @@ public final class Agent implements AutoCloseable {
         ManagerSocket.uri(
             endpoints.path("endpoint").asString(), machine.cluster(), instance, incarnation);
     var handlers =
-        new ManagerSocket.Handlers(this::take, this::disown, this::confirm, readiness::heard);
+        new ManagerSocket.Handlers(
+            this::take,
+            this::disown,
+            this::confirm,
+            readiness::heard,
+            update -> runtime.directory().ifPresent(directory -> directory.take(update)));
     try (ManagerSocket socket = new ManagerSocket(manager, uri, handlers, services)) {
       onOpen.run();
       connection = socket;
       readiness.connected();
       status.sendTo(socket::send);
+      runtime.directory().ifPresent(directory -> directory.sendTo(socket::send));
       reconnectIfShrinkable(); // A task may have ended while there was no connection to close.
       leave(asked, socket.awaitEnd());
       if (socket.wasAdmitted()) {
@@ -294,6 +301,7 @@ public final class Agent implements AutoCloseable {
         .addKeyValue("cause", cause)
         .log("the connection to a manager is lost");
     status.sendTo(_ -> {});
+    runtime.directory().ifPresent(directory -> directory.sendTo(_ -> {}));
     manager.leave(lost);
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.network.DirectoryFile;
 import dev.ordinal.agent.output.OutputLimits;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.agent.runtime.ContainerRuntime;
@@ -13,6 +14,7 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Within;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,6 +197,18 @@ public final class AgentOptions {
         Host.system(),
         identity(folder),
         docker ? TaskKiller.ofDocker() : TaskKiller.ofProcesses(folder.resolve("tasks")));
+  }
+
+  /** Removes the devices and rules of the stopped Docker agent of {@code folder}. */
+  public void leaveNetwork(Path folder) throws IOException, InterruptedException {
+    try (ContainerRuntime runtime = runtime(folder)) {
+      runtime.directory().orElseThrow().leaveNetwork();
+    }
+  }
+
+  /** Whether the agent of this folder has work without a manager: to stop tasks, or serve names. */
+  public static boolean isNeededAlone(Path folder) {
+    return hasTasksToFence(folder) || new DirectoryFile(folder).exists();
   }
 
   private static Identity identity(Path folder) {

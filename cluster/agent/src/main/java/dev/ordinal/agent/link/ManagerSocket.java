@@ -8,6 +8,9 @@ import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.channel.FrameAssembler;
 import dev.ordinal.manager.channel.SocketSender;
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.network.Directory;
+import dev.ordinal.manager.network.MachineReport;
 import dev.ordinal.manager.protocol.Ack;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.protocol.AgentPaths;
@@ -37,6 +40,8 @@ import tools.jackson.databind.json.JsonMapper;
 /** The websocket over which a manager sends tasks to an agent, and opens channels to it. */
 public final class ManagerSocket implements AutoCloseable {
 
+  private static final JsonMapper MAPPER = Times.MILLIS.mapper();
+
   /** Three heartbeats. Schedulers replace the tasks of a disconnected agent after a minute. */
   private static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
@@ -53,12 +58,14 @@ public final class ManagerSocket implements AutoCloseable {
    * @param confirmed gets each time at which the store had the instance as connected, by the host's
    *     monotonic clock
    * @param heartbeats gets each heartbeat
+   * @param directory gets each change of the cluster's directory
    */
   public record Handlers(
       Consumer<PayloadMessage> tasks,
       Consumer<String> disowned,
       LongConsumer confirmed,
-      Consumer<Heartbeat> heartbeats) {}
+      Consumer<Heartbeat> heartbeats,
+      Consumer<Directory.Update> directory) {}
 
   /**
    * Connects an instance to the manager at {@code uri}.
@@ -99,6 +106,10 @@ public final class ManagerSocket implements AutoCloseable {
   public void send(AgentStatus status) {
     receiver.sender.text(
         JsonMapper.shared().writeValueAsString(new Frame<>(AgentStatus.TYPE, status)));
+  }
+
+  public void send(MachineReport report) {
+    receiver.sender.text(MAPPER.writeValueAsString(new Frame<>(MachineReport.TYPE, report)));
   }
 
   /** Whether the agent has had its instance to itself at some time of this connection. */
@@ -202,6 +213,10 @@ public final class ManagerSocket implements AutoCloseable {
           admission.disowned().forEach(handlers.disowned());
         } else if (frame.path("type").asString("").equals(Heartbeat.TYPE)) {
           confirm(JsonMapper.shared().treeToValue(frame.path("message"), Heartbeat.class));
+        } else if (frame.path("type").asString("").equals(Directory.Update.TYPE)) {
+          handlers
+              .directory()
+              .accept(MAPPER.treeToValue(frame.path("message"), Directory.Update.class));
         }
       }
       socket.request(1);

@@ -38,6 +38,11 @@ public interface ContainerRuntime extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** What gives tasks their cluster's network and file systems; empty: they get neither. */
+  default Optional<DirectoryFollower> directory() {
+    return Optional.empty();
+  }
+
   /** Returns the place where {@code task} runs. This call creates nothing on the machine. */
   TaskSandbox sandbox(PayloadMessage.OfTask task);
 

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.agent.network.plan.NameIndex;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -90,6 +91,9 @@ record ContainerShape(
     ObjectNode host = settings.hostConfig();
     request.set("HostConfig", host);
     connect(settings, request);
+    if (!sharesNetwork(task)) {
+      resolve(host);
+    }
     limit(container, host);
     giveGpus(task.gpuIds(container.name()), request);
     new DockerVolumes(task).mount(container, folders, host);
@@ -114,6 +118,14 @@ record ContainerShape(
           new ContainerNames(task)
               .resolveToLoopback(host.put("NetworkMode", ContainerSettings.HOST));
       default -> host.put("NetworkMode", settings.networkMode());
+    }
+  }
+
+  /** A container with its own {@code dnsServers} keeps them. */
+  private void resolve(ObjectNode host) {
+    String resolver = task.provisions().resolver();
+    if (resolver != null && host.path("Dns").isEmpty()) {
+      host.putArray("Dns").add(resolver);
     }
   }
 
@@ -184,14 +196,32 @@ record ContainerShape(
       network.ifPresent(name -> host.put("NetworkMode", name));
       ContainerSettings.of(task).forEach(each -> addNetworkOf(each, request));
       new ContainerNames(task).resolveToLoopback(host);
+      resolve(host);
+      giveAddress(request);
     } else {
       host.put("NetworkMode", "none");
     }
     return request;
   }
 
-  private static void addNetworkOf(ContainerSettings container, ObjectNode pause) {
-    publish(container.ports(), pause);
+  private void giveAddress(ObjectNode pause) {
+    String address = task.provisions().address();
+    if (address != null) {
+      pause.put("Hostname", NameIndex.hostName(address));
+      pause
+          .withObject("/NetworkingConfig/EndpointsConfig")
+          .putObject(DockerNetworkHost.NETWORK)
+          .putObject("IPAMConfig")
+          .put("IPv4Address", address);
+    }
+  }
+
+  private void addNetworkOf(ContainerSettings container, ObjectNode pause) {
+    publish(
+        container.ports().stream()
+            .filter(port -> task.provisions().publishes(port.containerPort()))
+            .toList(),
+        pause);
     JsonNode hostname = container.config().path("Hostname");
     if (hostname.isString()) {
       pause.set("Hostname", hostname);

@@ -63,7 +63,11 @@ final class DockerContainer implements RunningContainer {
             new DockerFacts(settings, described, network).bindings(),
             new Observed(
                 id,
-                runtime.images().digest(described.path("Image").asString()),
+                runtime
+                    .images()
+                    .digest(
+                        described.path("Image").asString(),
+                        described.at("/Config/Image").asString("")),
                 DockerFacts.health(settings, first),
                 isShared ? addresses(network) : List.of()));
   }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -66,10 +67,48 @@ final class DockerImages {
    */
   Optional<String> provide(String task, PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
-    // Without a tag or a digest, Docker would pull all tags.
+    return provide(task, container.image(), container);
+  }
+
+  /**
+   * The same with the digest that the task's deployment keeps, if there is one. An image that no
+   * registry has runs as it is on this machine.
+   */
+  Optional<String> provide(
+      String task, PayloadMessage.OfContainer container, Optional<String> digest)
+      throws StartFailed, InterruptedException {
     String image = container.image();
-    String tagged =
-        image.substring(image.lastIndexOf('/') + 1).contains(":") ? image : image + ":latest";
+    if (digest.isEmpty()) {
+      return provide(task, container);
+    }
+    try {
+      return provide(task, ImageNames.pinned(image, digest.get()), container);
+    } catch (StartFailed missing) {
+      pulled.hold(task, ImageNames.tagged(image));
+      // With the image store of containerd, an image that was built here has a digest too.
+      boolean isLocal =
+          isCached(image)
+              && (when == ImagePull.NEVER
+                  || digest(image, image) == null
+                  || (missing.fault() == null
+                      && pull(ImageNames.tagged(image), container).isPresent()));
+      if (!isLocal) {
+        throw missing;
+      }
+      return Optional.of(
+          Container.CACHED_IMAGE + "the deployment's digest cannot be pulled: " + digest.get());
+    }
+  }
+
+  /** Returns the name of the image that was provided. */
+  String choose(String image, Optional<String> digest) throws InterruptedException {
+    String pinned = digest.map(each -> ImageNames.pinned(image, each)).orElse(image);
+    return digest.isPresent() && !isCached(pinned) ? image : pinned;
+  }
+
+  private Optional<String> provide(String task, String image, PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    String tagged = ImageNames.tagged(image);
     pulled.hold(task, tagged);
     if (when != ImagePull.ALWAYS && isCached(image)) {
       return Optional.empty();
@@ -79,6 +118,10 @@ final class DockerImages {
           FAILURE + "Docker lacks %s, and the agent has --image-pull never".formatted(image));
     }
     Optional<PullFailure> failure = pull(tagged, container);
+    if (failure.filter(PullFailure::lacksSpace).isPresent()) {
+      pulled.reclaim(() -> true);
+      failure = pull(tagged, container);
+    }
     if (failure.isPresent()) {
       if (!isCached(image)) {
         throw new StartFailed(FAILURE + failure.get().cause(), failure.get().fault());
@@ -184,14 +227,14 @@ final class DockerImages {
     }
   }
 
-  /** The image's digest in its registry; null: it came from none. */
-  @Nullable String digest(String imageId) throws InterruptedException {
-    return engine
-        .inspect("/images/" + imageId + "/json")
-        .map(image -> image.path("RepoDigests").path(0).asString(""))
-        .filter(digest -> digest.contains("@"))
-        .map(digest -> digest.substring(digest.indexOf('@') + 1))
-        .orElse(null);
+  /** The digest of an image in the repository of this name; null: it did not come from there. */
+  @Nullable String digest(String imageId, String name) throws InterruptedException {
+    List<String> known =
+        engine.inspect("/images/" + Engine.escape(imageId) + "/json").stream()
+            .flatMap(image -> image.path("RepoDigests").valueStream())
+            .map(JsonNode::asString)
+            .toList();
+    return ImageNames.digest(name, known).orElse(null);
   }
 
   private boolean isCached(String image) throws InterruptedException {

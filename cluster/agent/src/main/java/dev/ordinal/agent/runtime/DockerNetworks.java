@@ -14,7 +14,7 @@ final class DockerNetworks {
   /** Replaces Docker's default network, which has no DNS server, for tasks that need one. */
   static final String WITH_DNS = "ordinal-tasks";
 
-  private static final String DEFAULT = "bridge";
+  static final String DEFAULT = "bridge";
 
   private final Engine engine;
   private final Optional<String> chosen;
@@ -34,7 +34,9 @@ final class DockerNetworks {
 
   /** Returns the task's network, and creates it if it is the agent's own; empty: the default. */
   Optional<String> provide(PayloadMessage.OfTask task) throws StartFailed, InterruptedException {
-    if (chosen.isPresent() || !new ContainerNames(task).needsDns()) {
+    if (task.provisions().address() != null) {
+      return Optional.of(DockerNetworkHost.NETWORK);
+    } else if (chosen.isPresent() || !new ContainerNames(task).needsDns()) {
       return chosen;
     }
     createWithDns();

@@ -31,6 +31,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
   private final Engine engine = new Engine();
   private final DockerNetworks networks;
+  private final DirectoryFollower follower;
   private final Duration patience;
   private final DockerImages images;
   private final OutputStore output;
@@ -83,11 +84,18 @@ public final class DockerRuntime implements ContainerRuntime {
             pull,
             folder.resolve("images"),
             DockerImages.SILENCE_MAX);
+    this.follower = new DirectoryFollower(this, folder);
+  }
+
+  @Override
+  public Optional<DirectoryFollower> directory() {
+    return Optional.of(follower);
   }
 
   @Override
   public List<Attribute> capabilities() throws InterruptedException {
     List<Attribute> capabilities = new ArrayList<>(Capabilities.ofDocker());
+    capabilities.add(Attribute.of(Capabilities.DIRECTORY, null));
     if (cgroups().isEmpty()) {
       LOG.atWarn()
           .log(
@@ -270,6 +278,7 @@ public final class DockerRuntime implements ContainerRuntime {
   /** Leaves containers running. */
   @Override
   public void close() {
+    follower.close();
     output.close();
     engine.close();
   }

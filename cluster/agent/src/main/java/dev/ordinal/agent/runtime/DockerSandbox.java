@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,8 @@ final class DockerSandbox implements TaskSandbox {
   private final DockerRuntime runtime;
   private final Engine engine;
   private final DockerVolumes volumes;
+  private volatile boolean hasNetwork;
+  private boolean hasPort;
 
   DockerSandbox(PayloadMessage.OfTask task, DockerRuntime runtime) {
     this.task = task;
@@ -63,7 +66,11 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public Optional<String> pull(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException {
-    return runtime.images().provide(task.arn(), container);
+    return runtime.images().provide(task.arn(), container, digest(container));
+  }
+
+  private Optional<String> digest(PayloadMessage.OfContainer container) {
+    return Optional.ofNullable(task.provisions().digests().get(container.name()));
   }
 
   @Override
@@ -72,6 +79,7 @@ final class DockerSandbox implements TaskSandbox {
     ContainerShape shape = prepare();
     try {
       ObjectNode request = shape.of(container, volumes.provide(container, engine));
+      request.put("Image", runtime.images().choose(container.image(), digest(container)));
       new GpuVariables(task.gpuIds(container.name()), runtime.hasGpus()).setIn(request);
       run(container.name(), DockerLogLimits.apply(request, runtime.info()));
     } catch (Engine.Refused refused) {
@@ -99,6 +107,8 @@ final class DockerSandbox implements TaskSandbox {
     } catch (IOException e) {
       throw StartFailed.here("the cpu and memory of the task cannot be limited: " + e);
     }
+    awaitNetwork();
+    volumes.provideFileSystems(runtime);
     ContainerShape shape =
         new ContainerShape(
             task, runtime.networks().provide(task), cgroups.map(each -> each.parent(id)));
@@ -106,7 +116,21 @@ final class DockerSandbox implements TaskSandbox {
       runtime.images().providePause(runtime.architecture());
       run(ContainerShape.PAUSE, shape.ofPause());
     }
+    if (!hasPort && task.provisions().address() != null) {
+      // A further audit sets up the port that the pause container has got on the bridge.
+      runtime.directory().orElseThrow().awaitNetwork(task.provisions());
+      hasPort = true;
+    }
     return shape;
+  }
+
+  /** The task's Docker network comes first, because the firewall names its device. */
+  private void awaitNetwork() throws StartFailed, InterruptedException {
+    if (!hasNetwork) {
+      Optional<String> _ = runtime.networks().provide(task);
+      runtime.directory().orElseThrow().awaitNetwork(task.provisions());
+      hasNetwork = true;
+    }
   }
 
   /** Creates the container unless it exists, and starts it unless it runs. */
@@ -149,6 +173,10 @@ final class DockerSandbox implements TaskSandbox {
   public Optional<InetAddress> hostAddress() throws StartFailed, InterruptedException {
     if (!runtime.isHere()) {
       return Optional.empty();
+    }
+    // A task that is taken over has its network, and its stop must not wait.
+    if (task.lastStatus() == TaskStatus.PENDING && task.desiredStatus() == TaskStatus.RUNNING) {
+      awaitNetwork();
     }
     return switch (ContainerSettings.of(task).getFirst().networkMode()) {
       case ContainerSettings.HOST -> Optional.of(InetAddress.getLoopbackAddress());

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,6 +19,20 @@ record DockerTrial(DockerRuntime runtime) {
 
   /** See {@link ContainerRuntime#tryStart}. */
   Optional<String> run(Optional<String> gpu) throws InterruptedException {
+    return start(request -> ContainerShape.giveGpus(gpu.stream().toList(), request));
+  }
+
+  /** Returns why a container cannot mount this volume; empty: it can. */
+  Optional<String> mount(String volume) throws InterruptedException {
+    return start(request ->
+        request
+            .withObjectProperty("HostConfig")
+            .put("NetworkMode", "none")
+            .putArray("Binds")
+            .add(volume + ":/volume:ro"));
+  }
+
+  private Optional<String> start(Consumer<ObjectNode> addition) throws InterruptedException {
     Optional<PauseImage> image = PauseImage.of(runtime.architecture());
     if (image.isEmpty() || !runtime.info().path("OSType").asString("linux").equals("linux")) {
       return Optional.empty();
@@ -26,7 +41,7 @@ record DockerTrial(DockerRuntime runtime) {
     String name = "ordinal-trial-" + UUID.randomUUID();
     try {
       runtime.images().provide(image.get());
-      create(name, gpu);
+      create(name, addition);
       JsonNode _ = engine.call(Method.POST, "/containers/" + name + "/start");
       return Optional.empty();
     } catch (Engine.Refused refused) {
@@ -36,7 +51,7 @@ record DockerTrial(DockerRuntime runtime) {
     }
   }
 
-  private void create(String name, Optional<String> gpu)
+  private void create(String name, Consumer<ObjectNode> addition)
       throws Engine.Refused, InterruptedException {
     ObjectNode request = JsonMapper.shared().createObjectNode().put("Image", PauseImage.NAME);
     request.putArray("Entrypoint").add(PauseImage.PROGRAM);
@@ -44,7 +59,7 @@ record DockerTrial(DockerRuntime runtime) {
     ObjectNode host = request.putObject("HostConfig");
     host.putObject("LogConfig").put("Type", "none");
     runtime.networks().chosen().ifPresent(network -> host.put("NetworkMode", network));
-    ContainerShape.giveGpus(gpu.stream().toList(), request);
+    addition.accept(request);
     try {
       JsonNode _ = runtime.engine().post("/containers/create?name=" + name, request);
     } catch (Engine.Refused refused) {

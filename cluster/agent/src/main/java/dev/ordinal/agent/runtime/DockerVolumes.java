@@ -7,8 +7,10 @@ import dev.ordinal.manager.model.ContainerDefinition.MountPoint;
 import dev.ordinal.manager.model.ContainerDefinition.VolumeFrom;
 import dev.ordinal.manager.model.TaskDefinition.Volume.DockerVolume;
 import dev.ordinal.manager.model.TaskDefinition.Volume.EfsVolume;
+import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.protocol.PayloadMessage.OfVolume;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +88,56 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     return folders;
   }
 
+  /** Creates the volumes of the file systems that have a source. Docker would create empty ones. */
+  void provideFileSystems(DockerRuntime runtime) throws StartFailed, InterruptedException {
+    for (Map.Entry<String, FileSource> each : task.provisions().fileSystems().entrySet()) {
+      FileSource source = each.getValue();
+      Optional<String> obstacle =
+          source.server() == null && runtime.isHere()
+              ? MountChecks.obstacle(Path.of(source.path()))
+              : Optional.empty();
+      if (obstacle.isPresent()) {
+        throw StartFailed.here(obstacle.get());
+      }
+      String _ = provide(each.getKey(), source, runtime.engine());
+    }
+  }
+
+  /** Creates the volume of a file system unless it exists, and returns its name. */
+  static String provide(String id, FileSource source, Engine engine)
+      throws StartFailed, InterruptedException {
+    String name = name(id, source);
+    ObjectNode request = JsonMapper.shared().createObjectNode().put("Name", name);
+    ObjectNode options = request.putObject("DriverOpts");
+    if (source.server() == null) {
+      options.put("type", "none").put("o", "bind").put("device", source.path());
+    } else {
+      options
+          .put("type", "nfs")
+          .put(
+              "o",
+              "addr="
+                  + source.server()
+                  + (source.options().isEmpty() ? "" : "," + source.options()))
+          .put("device", ":" + source.path());
+    }
+    try {
+      // Docker answers with a volume that exists, whatever its options are.
+      if (!engine.post("/volumes/create", request).path("Options").equals(options)) {
+        throw StartFailed.here("the Docker volume %s is not %s; remove it".formatted(name, source));
+      }
+    } catch (Engine.Refused refused) {
+      throw StartFailed.here(
+          "the volume %s cannot be created: %s".formatted(name, refused.getMessage()));
+    }
+    return name;
+  }
+
+  /** Another source gives another name, because Docker cannot change a volume. */
+  private static String name(String id, @Nullable FileSource source) {
+    return source == null ? "efs-" + id : "ordinal-%s-%s".formatted(id, source.fingerprint());
+  }
+
   private static void create(String name, DockerVolume settings, Engine engine)
       throws StartFailed, Engine.Refused, InterruptedException {
     if (engine.inspect("/volumes/" + Engine.escape(name)).isPresent()) {
@@ -135,9 +187,10 @@ record DockerVolumes(PayloadMessage.OfTask task) {
   }
 
   /** The path or name of a volume that outlives the task. */
-  private static Optional<String> lasting(OfVolume volume) {
+  private Optional<String> lasting(OfVolume volume) {
     if (volume.efsVolumeConfiguration() != null) {
-      return Optional.of("efs-" + volume.efsVolumeConfiguration().fileSystemId());
+      String id = volume.efsVolumeConfiguration().fileSystemId();
+      return Optional.of(name(id, task.provisions().fileSystems().get(id)));
     }
     if (volume.dockerVolumeConfiguration() != null) {
       boolean isShared = volume.dockerVolumeConfiguration().isShared();

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds and runs programs of this machine, independently of the agent's own variables. */
@@ -46,10 +48,33 @@ final class HostPrograms {
    * @throws IOException with that output, if the command fails or is not installed
    */
   static String run(List<String> command) throws IOException, InterruptedException {
+    return outputOf(installed(command).start());
+  }
+
+  /** The same with an input. The command is killed when its time is over. */
+  static String run(List<String> command, String input, Duration limit)
+      throws IOException, InterruptedException {
+    Process process = installed(command).redirectInput(ProcessBuilder.Redirect.PIPE).start();
+    var _ =
+        process
+            .onExit()
+            .orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS)
+            .exceptionally(_ -> process.destroyForcibly());
+    try (var pipe = process.getOutputStream()) {
+      pipe.write(input.getBytes(StandardCharsets.UTF_8));
+    } catch (IOException endedEarly) {
+      throw new IOException(outputOf(process), endedEarly);
+    }
+    return outputOf(process);
+  }
+
+  private static ProcessBuilder installed(List<String> command) throws IOException {
     String name = command.getFirst();
     String program = find(name).orElseThrow(() -> new IOException(name + " is not installed"));
-    Process process =
-        builder(Stream.concat(Stream.of(program), command.stream().skip(1)).toList()).start();
+    return builder(Stream.concat(Stream.of(program), command.stream().skip(1)).toList());
+  }
+
+  private static String outputOf(Process process) throws IOException, InterruptedException {
     try (var output = process.getInputStream()) {
       String said = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
       if (process.waitFor() != 0) {

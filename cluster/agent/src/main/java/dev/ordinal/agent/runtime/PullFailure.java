@@ -35,4 +35,9 @@ record PullFailure(String cause, @Nullable MachineFault fault) {
     }
     return new PullFailure(cause, OF_SILENCE.matcher(words).find() ? MachineFault.REGISTRY : null);
   }
+
+  /** Whether the disk was full. */
+  boolean lacksSpace() {
+    return fault == MachineFault.MISMATCH && !cause.contains("read-only file system");
+  }
 }

@@ -141,13 +141,32 @@ final class PulledImages {
         engine.delete("/images/" + Engine.escape(name));
       }
     }
-    String path = "/images/" + Engine.escape(id);
-    if (engine.inspect(path + "/json").filter(it -> it.path("RepoTags").isEmpty()).isPresent()) {
-      engine.delete(path);
+    if (isUntagged(id)) {
+      engine.delete("/images/" + Engine.escape(id));
+    }
+    // On a full disk, Docker drops the tag and keeps the image.
+    if (isStillOwn(id)) {
+      return;
     }
     names.removeAll(id);
     unusedSince.remove(id);
     save();
+  }
+
+  private boolean isStillOwn(String id) throws InterruptedException {
+    for (String name : names.get(id)) {
+      if (!name.contains("@") && engine.imageId(name).equals(Optional.of(id))) {
+        return true;
+      }
+    }
+    return isUntagged(id);
+  }
+
+  private boolean isUntagged(String id) throws InterruptedException {
+    return engine
+        .inspect("/images/" + Engine.escape(id) + "/json")
+        .filter(image -> image.path("RepoTags").isEmpty())
+        .isPresent();
   }
 
   private Set<String> ids(String path, String field) throws InterruptedException {

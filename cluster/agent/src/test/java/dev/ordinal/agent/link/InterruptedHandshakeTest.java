@@ -62,7 +62,7 @@ class InterruptedHandshakeTest {
             new ManagerSocket(
                 calls,
                 ManagerSocket.uri(address.toString(), "default", "one", "first"),
-                new ManagerSocket.Handlers(_ -> {}, _ -> {}, _ -> {}, _ -> {}),
+                new ManagerSocket.Handlers(_ -> {}, _ -> {}, _ -> {}, _ -> {}, _ -> {}),
                 Map.of()))) {
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
     }

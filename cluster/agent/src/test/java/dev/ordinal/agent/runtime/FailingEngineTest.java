@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import org.junit.jupiter.api.AfterEach;
@@ -33,10 +34,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Images and checks, against an engine that has three images and can pull none. */
 class FailingEngineTest {
+  private static final String NO_SPACE = "{'message': 'write: no space left on device'}";
+
   private final Set<String> present = new ConcurrentSkipListSet<>(List.of("a", "b", "used"));
   @TempDir private Path folder;
   private HttpServer server;
   private Engine engine;
+  private volatile boolean isFull;
   private volatile String versions = "{'MinAPIVersion': '1.12', 'ApiVersion': '1.41'}";
 
   @BeforeEach
@@ -52,6 +56,10 @@ class FailingEngineTest {
         "/v1.41/images/",
         call -> {
           String id = call.getRequestURI().getPath().split("/", -1)[3];
+          if (isFull && call.getRequestMethod().equals("DELETE")) {
+            answer(call, 500, NO_SPACE);
+            return;
+          }
           boolean isThere =
               call.getRequestMethod().equals("DELETE") ? present.remove(id) : present.contains(id);
           answer(call, isThere ? 200 : 404, "{'Id': '%s'}".formatted(id));
@@ -139,5 +147,43 @@ class FailingEngineTest {
     images().sweep(Instant.EPOCH);
     images().sweep(Instant.EPOCH.plus(PulledImages.UNUSED_MAX));
     assertThat(present).containsExactly("used");
+  }
+
+  @Test
+  void anImageThatAFullDiskKeepsIsRemovedLater() throws Exception {
+    isFull = true;
+    images().reclaim(() -> true);
+    isFull = false;
+    images().reclaim(() -> true);
+
+    assertThat(present).containsExactly("used");
+  }
+
+  @Test
+  void aPullThatLacksSpaceRemovesUnusedImagesAndTriesAgain() throws Exception {
+    server.removeContext("/v1.41/images/create");
+    server.createContext(
+        "/v1.41/images/create", call -> answer(call, present.contains("a") ? 500 : 200, NO_SPACE));
+
+    assertThat(images().provide("task", running("new"))).isEmpty();
+    assertThat(present).containsExactly("used");
+  }
+
+  @Test
+  void anImageWithoutADigestRunsAlthoughItsDeploymentHasOne() throws Exception {
+    Optional<String> digest = Optional.of("sha256:1");
+
+    assertThat(images().provide("task", running("a"), digest).orElseThrow())
+        .contains("digest cannot be pulled");
+    assertThat(images().choose("a", digest)).isEqualTo("a");
+    present.add("a@sha256:1");
+    assertThat(images().choose("a:tag", digest)).isEqualTo("a@sha256:1");
+  }
+
+  private static PayloadMessage.OfContainer running(String image) {
+    return SamplePayloads.task(
+            "id", "{}", SamplePayloads.container("{'image': '%s'}".formatted(image)))
+        .containers()
+        .getFirst();
   }
 }

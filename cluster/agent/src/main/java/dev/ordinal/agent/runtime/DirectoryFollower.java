@@ -1,0 +1,138 @@
+package dev.ordinal.agent.runtime;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.agent.network.DirectoryFile;
+import dev.ordinal.agent.network.MachineNetwork;
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Mailbox;
+import dev.ordinal.manager.network.Directory;
+import dev.ordinal.manager.network.MachineReport;
+import dev.ordinal.manager.network.Provisions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Holds the agent's copy of its cluster's directory. Its thread keeps the machine's network, checks
+ * the file systems, and reports on both. It goes on without a manager.
+ */
+public final class DirectoryFollower implements AutoCloseable {
+  /** The time between two looks for damage, such as a flushed firewall. */
+  private static final Duration AUDIT_PAUSE = Duration.ofSeconds(3);
+
+  /** Changes and starts within this time share a pass. */
+  private static final Duration GATHERING = Duration.ofMillis(100);
+
+  /** The store can lose a report, so that is sent again. */
+  private static final Duration REPEAT = Duration.ofSeconds(30);
+
+  private static final Duration START_PATIENCE = Duration.ofSeconds(40);
+
+  private final Mailbox<Boolean> wakes = new Mailbox<>(Host.system(), 1);
+  private final Path folder;
+  private final MachineNetwork network;
+  private final MountChecks mounts;
+
+  /** Starts of tasks, which wait for the end of the next audit. */
+  private final Mailbox<CountDownLatch> starts = new Mailbox<>(Host.system(), Integer.MAX_VALUE);
+
+  /** Empty: it is not known yet, so the machine stays as it is. */
+  private volatile Optional<Directory> directory = Optional.empty();
+
+  private volatile Optional<Thread> thread = Optional.empty();
+  private Consumer<MachineReport> manager = _ -> {};
+  private volatile Optional<MachineReport> report = Optional.empty();
+  private long sentNanos;
+
+  DirectoryFollower(DockerRuntime runtime, Path folder) {
+    this.folder = folder;
+    this.network = new MachineNetwork(new DockerNetworkHost(runtime), folder);
+    this.mounts = new MountChecks(runtime, () -> wakes.offer(true));
+  }
+
+  /** Starts with the last agent's copy. {@code instance} returns the ARN, once there is one. */
+  public void start(Supplier<Optional<String>> instance) {
+    directory = new DirectoryFile(folder).read();
+    thread = Optional.of(Thread.ofPlatform().daemon().name("directory").start(() -> run(instance)));
+  }
+
+  /** Takes a message of the manager. */
+  public synchronized void take(Directory.Update update) {
+    directory = Optional.of(directory.orElse(Directory.EMPTY).after(update));
+    wakes.offer(true);
+  }
+
+  /** Reports to a new connection. The first report asks the manager for the directory. */
+  public synchronized void sendTo(Consumer<MachineReport> connection) {
+    manager = connection;
+    report.ifPresent(connection);
+  }
+
+  private void run(Supplier<Optional<String>> instance) {
+    long auditNanos = System.nanoTime();
+    try (network) {
+      while (true) {
+        List<CountDownLatch> waiting = starts.drain();
+        boolean audits = !waiting.isEmpty() || System.nanoTime() - auditNanos >= 0;
+        if (audits) {
+          auditNanos = System.nanoTime() + AUDIT_PAUSE.toNanos();
+        }
+        Directory known = directory.orElse(null);
+        if (known != null) {
+          mounts.advance(known.settings().features().fileSystems());
+          network.keep(known, instance.get().map(ContainerSettings::id).orElse(""), audits);
+        }
+        note(network.report(mounts.passed(), mounts.failed()));
+        waiting.forEach(CountDownLatch::countDown);
+        Thread.sleep(GATHERING);
+        Boolean _ = wakes.poll(Duration.ofNanos(Math.max(1, auditNanos - System.nanoTime())));
+      }
+    } catch (InterruptedException closed) {
+      // The agent ends.
+    }
+  }
+
+  private synchronized void note(MachineReport newest) {
+    if (!report.equals(Optional.of(newest)) || System.nanoTime() - sentNanos > REPEAT.toNanos()) {
+      report = Optional.of(newest);
+      sentNanos = System.nanoTime();
+      manager.accept(newest);
+    }
+  }
+
+  /** Waits until an audit has found the network ready for a task, if that uses it. */
+  void awaitNetwork(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
+    long endNanos = System.nanoTime() + START_PATIENCE.toNanos();
+    while (task.resolver() != null) {
+      CountDownLatch audited = new CountDownLatch(1);
+      starts.offer(audited);
+      wakes.offer(true);
+      if (!audited.await(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        throw ContainerRuntime.StartFailed.here(
+            "the instance lacks the cluster's network: "
+                + report.map(MachineReport::problem).orElse("it was not set up in time"));
+      } else if (network.serves(task)) {
+        return;
+      }
+      Thread.sleep(Duration.ofSeconds(1));
+    }
+  }
+
+  /** Takes the machine of a stopped agent out of its network. */
+  public void leaveNetwork() throws IOException, InterruptedException {
+    network.leave();
+  }
+
+  /** Waits for its thread, so that the next agent of this process finds the ports free. */
+  @Override
+  public void close() {
+    thread.ifPresent(Thread::interrupt);
+    thread.ifPresent(Uninterruptibles::joinUninterruptibly);
+  }
+}
