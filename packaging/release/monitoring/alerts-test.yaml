@@ -79,6 +79,8 @@ tests:
       - {series: 'ordinal_tasks_container_restarts_total{cluster="bad",service="web"}', values: 0+1x40}
       - {series: 'ordinal_tasks_container_restarts_total{cluster="good",service="web"}', values: 9+0x40}
       - {series: 'ordinal_instance_impaired{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_instance_broken_path{cluster="bad",container_instance="a",peer="b",cause="silent"}', values: 1+0x40}
+      - {series: 'ordinal_instance_without_network{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_quarantines{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_disconnected{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_unknown_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
@@ -87,7 +89,7 @@ tests:
       - expr: count by (cluster) (ALERTS{alertstate="firing"})
         eval_time: 35m
         exp_samples:
-          - {labels: '{cluster="bad"}', value: 11}
+          - {labels: '{cluster="bad"}', value: 13}
   - name: nodes
     interval: 5m
     input_series:

@@ -168,6 +168,20 @@ groups:
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} cannot run tasks."
           manual: ../containers/instance-health.md
+      - alert: OrdinalNetworkPathBroken
+        expr: max by (cluster, container_instance, peer, cause) (ordinal_instance_broken_path) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The path from instance {{ $labels.container_instance }} of {{ $labels.cluster }} to {{ $labels.peer }} is broken: {{ $labels.cause }}."
+          manual: ../containers/network.md
+      - alert: OrdinalInstanceWithoutNetwork
+        expr: max by (cluster, container_instance) (ordinal_instance_without_network) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} lacks the cluster's network."
+          manual: ../containers/network.md
       - alert: OrdinalInstanceQuarantined
         expr: max by (cluster, container_instance) (max_over_time(ordinal_instance_quarantines[5m])) > 0
         for: 6m

@@ -26,9 +26,9 @@ class GangIT {
       talk="echo $own/$AWS_BATCH_JOB_ATTEMPT; read other; echo \\$other >heard"
       for i in $(busybox seq 300); do
         if [ $AWS_BATCH_JOB_NODE_INDEX = 0 ]; then
-          busybox nc -l -p 29500 -e sh -c "$talk"
+          busybox nc -l -p $ORDINAL_MAIN_PORT -e sh -c "$talk"
         else
-          busybox nc $ORDINAL_MAIN_ADDRESS 29500 -e sh -c "$talk"
+          busybox nc $ORDINAL_MAIN_ADDRESS $ORDINAL_MAIN_PORT -e sh -c "$talk"
         fi
         [ -s heard ] && break
         sleep 1
@@ -54,10 +54,10 @@ class GangIT {
           AS_ANN
               + "ordinal batch submit pair --image busybox --gang --count 2 --cpu 1024"
               + " -- sh -c \"$(cat exchange)\"");
-      awaitExchange(laptop, 1);
+      awaitExchange(laptop, 1, inDocker);
       server.asAdmin(
           "ordinal batch submit urgent --image busybox --cpu 1024 --precedence 350 -- true");
-      awaitExchange(laptop, 2);
+      awaitExchange(laptop, 2, inDocker);
 
       laptop.run(AS_ANN + "timeout 300 ordinal batch wait pair");
     }
@@ -69,7 +69,7 @@ class GangIT {
     String join = MachinesIT.command(server.run(MachinesIT.INIT), "worker");
     for (Computer worker : List.of(lan.add("w1"), lan.add("w2"))) {
       if (inDocker) {
-        worker.startDocker();
+        worker.startDockerWithFirewall();
       }
       worker.run(
           join + " -- --cpu 1024 --memory 1024 --stop-timeout 1" + (inDocker ? Lan.IN_DOCKER : ""));
@@ -83,11 +83,13 @@ class GangIT {
     return server;
   }
 
-  private static void awaitExchange(Computer laptop, int attempt) {
+  private static void awaitExchange(Computer laptop, int attempt, boolean inDocker) {
+    String one = inDocker ? "10.200.8." + (attempt + 1) : "10.0.0.2";
+    String other = inDocker ? "10.200.9." + (attempt + 1) : "10.0.0.3";
     eventually(() ->
         assertThat(laptop.run(AS_ANN + "ordinal cluster logs pair"))
             .contains(
-                "10.0.0.2 of 2 heard 10.0.0.3/" + attempt,
-                "10.0.0.3 of 2 heard 10.0.0.2/" + attempt));
+                one + " of 2 heard " + other + "/" + attempt,
+                other + " of 2 heard " + one + "/" + attempt));
   }
 }

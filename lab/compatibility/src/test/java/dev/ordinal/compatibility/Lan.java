@@ -186,6 +186,17 @@ final class Lan implements AutoCloseable {
 
     /** Starts an engine of its own, with the image busybox, whose files stay in /run/image. */
     void startDocker() throws IOException, InterruptedException {
+      startDocker(false);
+    }
+
+    /** The same with Docker's usual rules. It drops forwarded packets if it turns forwarding on. */
+    void startDockerWithFirewall() throws IOException, InterruptedException {
+      run("echo 0 >/proc/sys/net/ipv4/ip_forward");
+      startDocker(true);
+      run("iptables -S | grep -x -e '-P FORWARD DROP'");
+    }
+
+    private void startDocker(boolean hasFirewall) throws IOException, InterruptedException {
       assumeTrue(
           "required".equals(System.getenv("ORDINAL_DOCKER")),
           "skipped: needs dockerd and a static busybox; see CONTRIBUTING.md");
@@ -193,13 +204,14 @@ final class Lan implements AutoCloseable {
           """
           echo {} >/run/daemon.json
           dockerd --config-file /run/daemon.json --data-root /run/docker-data \\
-            --iptables=false --ip6tables=false >/run/dockerd.log 2>&1 &
+            --iptables=%s --ip6tables=false >/run/dockerd.log 2>&1 &
           mkdir -p /run/image/bin; cp /bin/busybox /run/image/bin
           chroot /run/image /bin/busybox --install -s /bin
           timeout 120 sh -c 'until docker version; do sleep 1; done' &>/dev/null ||
             cat /run/dockerd.log
           tar -C /run/image -c . | docker import - busybox
-          """);
+          """
+              .formatted(hasFirewall));
     }
 
     String asAdmin(String script) throws IOException, InterruptedException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.compatibility.Lan.Computer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -140,6 +141,37 @@ class ProgramsIT {
   void daskComputesOnTasks() throws Exception {
     assertThat(onANode(activate("DASK_ENV") + python("with_dask.py")))
         .contains("result: [0, 1, 4, 9, 16]");
+  }
+
+  /**
+   * The image is empty but for the libraries, and mounts the environment. A machine fits one Dask
+   * worker.
+   */
+  @Test
+  @Tag("long")
+  void daskComputesInDockerOnTwoWorkers() throws Exception {
+    String dask = activate("DASK_ENV");
+    try (Lan lan = new Lan(folder)) {
+      Computer server = lan.add("s1");
+      String join = MachinesIT.command(server.run(MachinesIT.INIT), "worker");
+      List<Computer> workers = List.of(lan.add("w1"), lan.add("w2"));
+      for (Computer worker : workers) {
+        worker.startDockerWithFirewall();
+        worker.run(
+            dask
+                + """
+                libc=$(dirname "$(ldd /bin/sh | grep -o '/.*/libc.so')")
+                cp -L --parents -t /run/image $(ldd /bin/sh | grep -o '/[^ ]*') \\
+                  $libc/lib{m,dl,rt,util,pthread}.so.?
+                mkdir /run/image/tmp
+                tar -C /run/image -c . | docker import - daskdev/dask
+                """);
+        worker.run(join + " -- --memory 1500" + Lan.IN_DOCKER);
+      }
+
+      assertThat(workers.getFirst().run(dask + ". s1/admin/env; " + python("with_dask.py")))
+          .contains("result: [0, 1, 4, 9, 16]", "subnets: 2");
+    }
   }
 
   private String onANode(String script) throws Exception {

@@ -59,6 +59,7 @@ final class Cloud implements AutoCloseable {
                 secretKey),
             Optional.of(loopback(bloxPort)));
     this.calls = new ManagerClient(http, List.of(URI.create(endpoint())));
+    programs.networkNewStore();
     var _ = calls.call("CreateCluster", Map.of("clusterName", CLUSTER));
   }
 

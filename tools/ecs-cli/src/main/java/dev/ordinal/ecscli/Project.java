@@ -6,6 +6,7 @@ import dev.ordinal.ecscli.compose.ComposeTask;
 import dev.ordinal.ecscli.compose.Definition;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ContainerDefinition;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.placement.NoEffect;
 import java.io.PrintWriter;
 import java.util.List;
@@ -60,8 +61,7 @@ record Project(
         newest.isPresent()
                 && MAPPER.treeToValue(newest.get(), Definition.class).equals(task.definition())
             ? newest.get()
-            : api.call("RegisterTaskDefinition", MAPPER.valueToTree(task.definition()))
-                .path("taskDefinition");
+            : register(task.definition());
     String definition = TaskTable.name(used, "taskDefinitionArn");
     out.printf("Using ECS task definition TaskDefinition=%s%n", definition);
     Map<String, Object> request = new TreeMap<>(task.runParameters());
@@ -72,6 +72,40 @@ record Project(
             .map(ContainerDefinition::name)
             .toList();
     return new Registered(definition, request, essential);
+  }
+
+  private JsonNode register(Definition definition) throws InterruptedException {
+    JsonNode answer = api.call("RegisterTaskDefinition", MAPPER.valueToTree(definition));
+    answer
+        .path("ordinalWarnings")
+        .forEach(each -> err.println(Printable.line("warning: " + each.asString())));
+    return answer.path("taskDefinition");
+  }
+
+  /** Warns that {@code count} tasks are as many copies of every service, a database too. */
+  void warnOfCopies(int count, String definition) throws InterruptedException {
+    if (count < 2) {
+      return;
+    }
+    JsonNode described;
+    try {
+      described = api.call("DescribeTaskDefinition", Map.of("taskDefinition", definition));
+    } catch (EcsException unreadable) {
+      return; // Scaling needs no right on the family.
+    }
+    List<String> names =
+        described
+            .at("/taskDefinition/containerDefinitions")
+            .valueStream()
+            .map(each -> each.path("name").asString())
+            .toList();
+    if (names.size() > 1) {
+      err.println(
+          Printable.line(
+              ("warning: each of the %d tasks has its own %s, and they share no data. Run a"
+                      + " database as a service of its own; see docs/containers/network.md")
+                  .formatted(count, String.join(", ", names))));
+    }
   }
 
   private Optional<JsonNode> newest(String family) throws InterruptedException {

@@ -111,6 +111,7 @@ record ProjectService(Project project, Duration patience) {
 
   void scale(int count, Map<String, Object> deployment) throws InterruptedException {
     JsonNode present = required();
+    project.warnOfCopies(count, present.path("taskDefinition").asString());
     update(count, deployment);
     settle(eventIds(present));
   }

@@ -94,7 +94,9 @@ record ProjectTasks(Project project) {
     if (count < running.size()) {
       stop(running.subList(count, running.size()));
     } else if (count > running.size()) {
-      run(project.register(), count - running.size());
+      Project.Registered registered = project.register();
+      project.warnOfCopies(count, registered.definition());
+      run(registered, count - running.size());
     } else {
       project.out().printf("Tasks are already running countOfRunningTasks=%d%n", count);
     }

@@ -9,6 +9,7 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
 import dev.ordinal.node.backup.BackupDuty;
 import dev.ordinal.node.folder.Endpoints;
@@ -210,6 +211,7 @@ final class ServerDuties implements AutoCloseable {
 
   private void finishJoining(Machine own) throws InterruptedException {
     if (own.replica() == Machines.FOUNDER) {
+      FeatureRows.networkNewStore(server.client());
       server.instances().createCluster(own.cluster());
     }
     server.machines().markJoined(own);

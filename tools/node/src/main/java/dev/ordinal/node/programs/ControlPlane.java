@@ -6,6 +6,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.Console;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.history.ArchiveMigration;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.dns.DnsServer;
@@ -74,6 +75,11 @@ public final class ControlPlane implements AutoCloseable {
 
   private void stopConsole() {
     Optional.ofNullable(console.getAndSet(null)).ifPresent(Console::close);
+  }
+
+  /** Gives the clusters of a new store a network. */
+  public void networkNewStore() {
+    FeatureRows.networkNewStore(store.client());
   }
 
   public int managerPort() {

@@ -130,8 +130,8 @@ final class NodeAgent implements AutoCloseable {
       }
       return Map.of(Traffic.ADDRESS, address);
     } catch (UnknownHostException unresolved) {
-      // A machine that is cut off has no resolver, and its agent must still stop tasks.
-      if (known.isEmpty() || !AgentOptions.hasTasksToFence(data)) {
+      // A machine that is cut off has no resolver, and its agent may still have work.
+      if (known.isEmpty() || !AgentOptions.isNeededAlone(data)) {
         throw unresolved;
       }
       return Map.of(Traffic.ADDRESS, known);

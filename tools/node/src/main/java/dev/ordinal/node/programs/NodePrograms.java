@@ -81,9 +81,9 @@ public final class NodePrograms implements AutoCloseable {
    * removed.
    */
   public boolean start() throws IOException, InterruptedException {
-    // A server waits for a majority below, and its agent may have to stop tasks meanwhile.
+    // A server waits for a majority below, and its agent may have work meanwhile.
     Optional<NodeAgent> early =
-        settings.agent() && AgentOptions.hasTasksToFence(folder.agent())
+        settings.agent() && AgentOptions.isNeededAlone(folder.agent())
             ? Optional.of(startAgent())
             : Optional.empty();
     if (!enrolment.awaitMember()) {

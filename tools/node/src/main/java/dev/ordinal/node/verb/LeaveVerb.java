@@ -67,6 +67,7 @@ public final class LeaveVerb implements Callable<Integer> {
           AgentOptions options = AgentOptions.parse(folder.settings().agentOptions());
           if (options.usesDocker()) {
             options.evictTasks(folder.agent());
+            options.leaveNetwork(folder.agent());
           }
           return true;
         });
@@ -76,7 +77,7 @@ public final class LeaveVerb implements Callable<Integer> {
     } catch (ExecutionException | TimeoutException failure) {
       eviction.cancel(true);
       System.err.printf(
-          "warning: containers of tasks may be left, see 'docker ps --all': %s%n",
+          "warning: containers or their network may be left, see 'docker ps --all': %s%n",
           Objects.requireNonNullElse(failure.getMessage(), "the engine does not answer"));
     }
   }
