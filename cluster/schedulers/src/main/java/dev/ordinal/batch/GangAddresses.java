@@ -29,7 +29,7 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
     }
     String cluster = job.job().request().cluster();
     boolean isInNetwork =
-        allowsNetwork(seen, job.shape().definition())
+        allowsNetwork(seen, job.task().definition())
             && places.values().stream()
                 .allMatch(id ->
                     seen.instance(cluster, id)

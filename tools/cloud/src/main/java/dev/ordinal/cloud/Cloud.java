@@ -2,6 +2,7 @@ package dev.ordinal.cloud;
 
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.DirectoryFollower;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
@@ -13,6 +14,7 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.node.programs.ControlPlane;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -37,6 +39,7 @@ final class Cloud implements AutoCloseable {
   private final HttpClient http = HttpTls.client();
   private final ManagerClient calls;
   private final List<Agent> agents = new ArrayList<>();
+  private final List<DirectoryFollower> networks = new ArrayList<>();
 
   /**
    * Begins without instances. Port 0 is any free one.
@@ -81,6 +84,7 @@ final class Cloud implements AutoCloseable {
             ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get(), folder)
             : new ProcessRuntime(folder, PATIENCE);
     agents.add(new Agent(calls, machine, runtime, Optional.of(folder.resolve("instance"))));
+    runtime.directory().ifPresent(networks::add);
     agents.getLast().start();
   }
 
@@ -120,7 +124,18 @@ final class Cloud implements AutoCloseable {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       agents.forEach(agent -> threads.execute(agent::close));
     }
+    networks.forEach(Cloud::leave);
     programs.close();
     http.shutdownNow();
+  }
+
+  private static void leave(DirectoryFollower network) {
+    try {
+      network.leaveNetwork();
+    } catch (IOException inUse) {
+      System.err.println("the cluster's network stays on this machine: " + inUse.getMessage());
+    } catch (InterruptedException hurried) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

@@ -8,6 +8,7 @@ import dev.ordinal.manager.network.Cidr;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -15,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -25,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Reads the network of the machine, and changes what differs from a plan. */
 final class Kernel {
   private static final Logger LOG = LoggerFactory.getLogger(Kernel.class);
+  private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}");
   private static final String IPTABLES = "iptables";
 
   private final NetworkHost host;
@@ -49,16 +52,39 @@ final class Kernel {
       return Optional.of(
           "its agent must run as root, on a kernel with nftables: " + refused.getMessage());
     }
-    // A wider route, such as the default, does not show that these addresses are in use.
-    return routes()
-        .filter(route ->
-            !isOwn(route) && !List.of(Overlay.BRIDGE, Overlay.TUNNEL).contains(text(route, "dev")))
-        .flatMap(route -> Cidr.parse(text(route, "dst")).stream())
-        .filter(range::contains)
+    List<JsonNode> routes = routes().toList();
+    List<JsonNode> foreign =
+        routes.stream()
+            .filter(route ->
+                !isOwn(route)
+                    && !List.of(Overlay.BRIDGE, Overlay.TUNNEL).contains(text(route, "dev")))
+            .toList();
+    List<String> peers = new ArrayList<>(Upstream.configured());
+    foreign.forEach(route -> peers.add(text(route, "gateway")));
+    // Once the machine has joined, its connections may be those with tasks.
+    if (foreign.size() == routes.size() && host.isInstalled("ss")) {
+      ADDRESS
+          .matcher(run("ss -Htn state established", ""))
+          .results()
+          .forEach(each -> peers.add(each.group()));
+    }
+
+    return Stream.concat(
+            foreign.stream()
+                .flatMap(route -> usedPart(route, range).stream())
+                .map(used -> "it has a route to " + used),
+            peers.stream().filter(range::contains).map(peer -> "it talks to " + peer))
         .findFirst()
-        .map(used ->
-            "it has a route to %s; choose other addresses with 'ordinal cluster network --range'"
-                .formatted(used));
+        .map(use -> use + "; choose other addresses with 'ordinal cluster network --range'");
+  }
+
+  /**
+   * A wider route through a gateway, such as the default, does not show that addresses are in use.
+   */
+  private static Optional<Cidr> usedPart(JsonNode route, Cidr range) {
+    boolean isOfInterface = text(route, "protocol").equals("kernel");
+    return Cidr.parse(text(route, "dst"))
+        .filter(target -> isOfInterface ? range.overlaps(target) : range.contains(target));
   }
 
   /** Returns the MTU of the interface that has this address. */

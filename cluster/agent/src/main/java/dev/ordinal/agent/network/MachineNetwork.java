@@ -105,10 +105,12 @@ public final class MachineNetwork implements AutoCloseable {
     joined = null;
   }
 
-  /** Whether a task with these provisions can start now. */
+  /**
+   * Whether a task with these provisions can start now. One without an address needs only names.
+   */
   public boolean serves(Provisions task) {
     Membership present = membership;
-    return problem == null && present != null && present.serves(task);
+    return (problem == null || task.address() == null) && present != null && present.serves(task);
   }
 
   /** Returns the machine's report, with what others know about its mounts. */

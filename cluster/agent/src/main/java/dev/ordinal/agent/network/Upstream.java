@@ -62,7 +62,7 @@ final class Upstream {
         .findFirst();
   }
 
-  private static List<String> configured() {
+  static List<String> configured() {
     List<String> ofDocker;
     try {
       ofDocker =

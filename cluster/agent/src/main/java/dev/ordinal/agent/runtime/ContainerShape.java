@@ -126,6 +126,10 @@ record ContainerShape(
     String resolver = task.provisions().resolver();
     if (resolver != null && host.path("Dns").isEmpty()) {
       host.putArray("Dns").add(resolver);
+      if (host.path("DnsSearch").isEmpty()) {
+        // A search domain of the machine must not lead a short name to another host.
+        host.putArray("DnsOptions").add("ndots:0");
+      }
     }
   }
 

@@ -91,7 +91,9 @@ final class DockerImages {
               && (when == ImagePull.NEVER
                   || digest(image, image) == null
                   || (missing.fault() == null
-                      && pull(ImageNames.tagged(image), container).isPresent()));
+                      && pull(ImageNames.tagged(image), container)
+                          .filter(failure -> failure.fault() == null)
+                          .isPresent()));
       if (!isLocal) {
         throw missing;
       }

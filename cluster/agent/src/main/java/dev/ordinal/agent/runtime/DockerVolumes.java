@@ -40,12 +40,25 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     for (MountPoint mount : container.mountPoints()) {
       String source = folders.getOrDefault(mount.sourceVolume(), source(volume(mount)));
       host.withArrayProperty("Binds")
-          .add(source + ":" + mount.containerPath() + mode(mount.readOnly()));
+          .add(
+              source
+                  + ":"
+                  + mount.containerPath()
+                  + mode(mount.readOnly())
+                  + (isWholeFileSystem(volume(mount)) ? ",nocopy" : ""));
     }
     for (VolumeFrom from : container.volumesFrom()) {
       host.withArrayProperty("VolumesFrom")
           .add(ContainerShape.name(task, from.sourceContainer()) + mode(from.readOnly()));
     }
+  }
+
+  /** Docker would fill such a volume from the image while it is empty. */
+  private boolean isWholeFileSystem(OfVolume volume) {
+    EfsVolume efs = volume.efsVolumeConfiguration();
+    return efs != null
+        && folder(volume).isEmpty()
+        && task.provisions().fileSystems().containsKey(efs.fileSystemId());
   }
 
   private static String mode(@Nullable Boolean readOnly) {

@@ -96,11 +96,10 @@ final class MountChecks {
       // That is what a mount point looks like when its mount has failed.
       boolean isBare =
           files.findAny().isEmpty()
-              && Files.getFileStore(folder).equals(Files.getFileStore(Path.of("/")));
+              && Files.getFileStore(folder).equals(Files.getFileStore(folder.resolve("..")));
       return isBare
           ? Optional.of(
-              "%s is an empty folder of the root file system; mount it, or put a file into it"
-                  .formatted(folder))
+              "%s is empty and no mount point; mount it, or put a file into it".formatted(folder))
           : Optional.empty();
     } catch (IOException | UncheckedIOException unreadable) {
       return Optional.of("%s is not a folder that the agent can read; mount it".formatted(folder));

@@ -38,6 +38,6 @@ record PullFailure(String cause, @Nullable MachineFault fault) {
 
   /** Whether the disk was full. */
   boolean lacksSpace() {
-    return fault == MachineFault.MISMATCH && !cause.contains("read-only file system");
+    return MachineFault.MISMATCH.equals(fault) && !cause.contains("read-only file system");
   }
 }

@@ -118,11 +118,17 @@ record DirectoryEntries(Catalog seen, String cluster) {
                         task.instanceId(),
                         reached,
                         target != null && target.isRegistered(),
-                        discovery(revision),
+                        lacksAddress(task, network) ? List.of() : discovery(revision),
                         ports.routes(features.connect()))));
       }
     }
     return all;
+  }
+
+  /** Callers of such an awsvpc task would reach whatever has its port on the machine. */
+  private boolean lacksAddress(Task task, ClusterNetwork network) {
+    return network.addressOf(task).isEmpty()
+        && seen.definition(task.taskDefinitionArn()).filter(TaskDefinition::isAwsvpc).isPresent();
   }
 
   private Optional<Target> atInstance(Task task) {

@@ -5,6 +5,7 @@ import dev.ordinal.manager.network.Cidr;
 import dev.ordinal.manager.network.ClusterNetwork;
 import dev.ordinal.manager.network.Listed;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -172,6 +173,9 @@ public record Firewall(Overlay overlay, List<String> bridges, Optional<String> f
         }
       }
     }
+    // Each load restarts the turns of all aliases, so they must not always begin at one task.
+    int shift = backends.hashCode();
+    backends.values().forEach(targets -> Collections.rotate(targets, shift));
     return backends;
   }
 
@@ -204,6 +208,7 @@ public record Firewall(Overlay overlay, List<String> bridges, Optional<String> f
                 "-A " + FORWARD + " -i " + Overlay.BRIDGE,
                 "-A " + FORWARD + " -o " + Overlay.BRIDGE + known + ",DNAT",
                 "-I INPUT -d " + overlay.network().resolvers() + known + ",DNAT",
+                "-I INPUT -m conntrack --ctstate DNAT --ctorigdst " + overlay.network().virtual(),
                 "-I INPUT -i " + Overlay.TUNNEL + " -p udp --dport " + ClusterNetwork.PROBE_PORT));
     bridges.forEach(device -> rules.add(first + " -i " + device + " -o " + Overlay.BRIDGE));
     return changes(present, rules);

@@ -109,8 +109,18 @@ public final class NameIndex {
             namespace.isEmpty()
                     && services.size() == 1
                     && endpoints.containsKey(services.getFirst())
-                ? Optional.of(ofService(name, true).getFirst())
+                ? Optional.of(
+                    ofService(name, true).getFirst().stream()
+                        .filter(NameIndex::keepsItsPorts)
+                        .toList())
                 : Optional.empty());
+  }
+
+  /** The caller of a bare name uses the container's port, which on the machine may be another's. */
+  private static boolean keepsItsPorts(Target target) {
+    return target.ports().entrySet().stream()
+        .allMatch(port ->
+            !port.getKey().matches("\\d+") || port.getKey().equals(port.getValue().toString()));
   }
 
   /** An SRV record names a task by its ID, before the name that was asked for. */

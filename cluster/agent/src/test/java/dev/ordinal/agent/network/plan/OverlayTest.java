@@ -12,9 +12,11 @@ import dev.ordinal.manager.network.PathFault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,7 +122,7 @@ class OverlayTest {
         member("c", "1.1.1.1 }", 10));
 
     assertThat(firewall().script())
-        .contains("{ 0 : 10.200.8.2 . 5432, 1 : 10.200.9.2 . 5432 }")
+        .contains("mod 2 map", ": 10.200.8.2 . 5432", ": 10.200.9.2 . 5432")
         .doesNotContain("1.1.1.1");
   }
 
@@ -142,6 +144,15 @@ class OverlayTest {
     }
     assertThat(find(PLAIN, "ip-10-0-0-2")).isEmpty();
     assertThat(new NameIndex(directory, overlay()).ofService("db", false).getFirst()).hasSize(2);
+  }
+
+  @Test
+  void aBareNameLeavesOutATaskWhosePortHasAnotherNumberOnItsMachine() {
+    Target mapped =
+        new Target("b", "10.0.0.3", 32_768, null, new TreeMap<>(Map.of("5432", 32_768)));
+    put(new Listed.Endpoint("db", "b", mapped, true, List.of(), List.of()));
+
+    assertThat(find(PLAIN, "db")).hasValue(List.of("10.200.8.2"));
   }
 
   @Test
