@@ -18,17 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An application of several services runs on Docker workers that have Docker's firewall rules. */
 @Tag("application")
 class ApplicationIT {
-  /** A second tunnel and Docker network, with no rule of the agent's for them. */
-  private static final String BY_HAND =
-      """
-      ip link add plain type vxlan id 9 dstport 4789 remote 10.0.0.%2$d dev eth0
-      ip address add 10.99.0.%1$d/24 dev plain; ip link set plain up
-      ip route add 10.99.%2$d.0/24 via 10.99.0.%2$d
-      docker network create --subnet 10.99.%1$d.0/24 -o com.docker.network.driver.mtu=1450 \\
-        -o com.docker.network.bridge.enable_ip_masquerade=false plain
-      iptables -I DOCKER-USER -i plain -j ACCEPT
-      docker run -d --name plain --cpu-shares 1024 --network plain iperf iperf3 -s
-      """;
 
   @TempDir private Path folder;
 
@@ -100,7 +89,16 @@ class ApplicationIT {
       awaitOneWebOnEach(shop);
       shop.askAt(shop.workers);
       shop.assertNoneFailed("the return of the worker");
+    }
+  }
 
+  @Test
+  @Tag("long")
+  void theAgentRepairsItsMachineAndLeavesNothingBehind() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Shop shop = new Shop(lan, folder);
+      Computer first = shop.worker(false);
+      Computer second = shop.worker(true);
       shop.askAt(List.of(first));
       second.run(
           "ip address flush dev eth0; ip address add 10.0.0.77/24 dev"
@@ -163,7 +161,7 @@ class ApplicationIT {
       for (Computer worker : workers) {
         Shop.prepare(worker);
         worker.run(join + " --" + Lan.IN_DOCKER);
-        worker.run(BY_HAND.formatted(2 + workers.indexOf(worker), 3 - workers.indexOf(worker)));
+        worker.run(tunnelByHand(2 + workers.indexOf(worker), 3 - workers.indexOf(worker)));
       }
       server.asAdmin(
           """
@@ -190,6 +188,23 @@ class ApplicationIT {
       System.out.println("RESULT throughput against a plain tunnel: " + ratios);
       assertThat(ratios.get(ratios.size() / 2)).isGreaterThan(0.9);
     }
+  }
+
+  /**
+   * Returns the commands for a second tunnel and Docker network, with no rule of the agent's for
+   * them.
+   */
+  private static String tunnelByHand(int own, int peer) {
+    return """
+    ip link add plain type vxlan id 9 dstport 4789 remote 10.0.0.%2$d dev eth0
+    ip address add 10.99.0.%1$d/24 dev plain; ip link set plain up
+    ip route add 10.99.%2$d.0/24 via 10.99.0.%2$d
+    docker network create --subnet 10.99.%1$d.0/24 -o com.docker.network.driver.mtu=1450 \\
+      -o com.docker.network.bridge.enable_ip_masquerade=false plain
+    iptables -I DOCKER-USER -i plain -j ACCEPT
+    docker run -d --name plain --cpu-shares 1024 --network plain iperf iperf3 -s
+    """
+        .formatted(own, peer);
   }
 
   private static double megabits(Computer worker, String container, String address)

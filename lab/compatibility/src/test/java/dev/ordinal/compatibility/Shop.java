@@ -69,7 +69,10 @@ final class Shop {
             .replace("/mnt/", "/run/");
     for (Tutorial.Step step : Tutorial.of(page).steps()) {
       if (step instanceof Tutorial.Type(String command, Transcript shown)) {
-        assertThat(shown.match(type(command))).as(command).isPresent();
+        // A verb can miss its deadline on a busy machine, and these are safe to repeat.
+        String typed =
+            command.startsWith("ordinal") ? "%1$s 2>/dev/null || %1$s".formatted(command) : command;
+        assertThat(shown.match(type(typed))).as(command).isPresent();
       }
     }
   }

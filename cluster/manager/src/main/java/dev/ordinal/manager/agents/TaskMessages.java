@@ -86,7 +86,7 @@ record TaskMessages(
       try {
         ContainerValues own =
             ContainerValues.withSecrets(container, Payloads.overrides(task, container), secrets);
-        ofGang.forEach(own.environment()::putIfAbsent);
+        ofGang.forEach((name, value) -> own.environment().putIfAbsent(name, value));
         values.put(
             container, Capabilities.logsIn(instance) ? own.withLogin(container, secrets) : own);
       } catch (UnusableSecretException unusable) {

@@ -95,8 +95,8 @@ public record Scenario(long seed, List<Step> steps) {
             .run();
     throw new AssertionError(
         ("seed %d fails with %s%n%d steps are enough:%n%s%n%s%nRepeat it with: mvn verify"
-             + " -Pintegration -pl cluster/testkit -am -Dit.test=ReferenceSweepIT -Dsweep.seeds=1"
-             + " -Dsweep.first=%1$d")
+                + " -Pintegration -pl cluster/testkit -am -Dit.test=ReferenceSweepIT"
+                + " -Dsweep.seeds=1 -Dsweep.first=%1$d")
             .formatted(
                 seed,
                 result.failure,

@@ -389,13 +389,13 @@ class DirectoryIT {
   })
   void twoGangsOnOneMachineMeetAtTwoPlaces(String variable, String mode, String place) {
     ScriptedAgent agent = join(1);
-    String submit = "submit %s --image any --gang --count 2 --env %s --manager http://127.0.0.1:%d";
+
     try (BatchScheduler _ = BatchScheduler.on(store, manager.realm())) {
       for (String job : List.of("one", "two")) {
-        assertThat(
-                BatchMain.commandLine()
-                    .execute(submit.formatted(job, variable, manager.port()).split(" ", -1)))
-            .isZero();
+        String submit =
+            "submit %s --image any --gang --count 2 --env %s --manager http://127.0.0.1:%d"
+                .formatted(job, variable, manager.port());
+        assertThat(BatchMain.commandLine().execute(submit.split(" ", -1))).isZero();
       }
       await().until(() -> agent.tasks.size() == 4);
     }
