@@ -26,6 +26,7 @@ class ScenarioTest {
               "batch (explain|schedules)",
               "cluster (audit|dry-run|explain|schedulers|shares|usage)",
               // They change the settings or labels of a resource.
+              "cluster (file-system|network)",
               "(Put|Delete)(AccountSetting.*|Attributes)",
               "(Create|Update|Delete|PutCluster)CapacityProviders?",
               "UpdateCluster(Settings)?|UpdateContainerAgent|"

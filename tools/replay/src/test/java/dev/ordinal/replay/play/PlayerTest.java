@@ -103,12 +103,15 @@ class PlayerTest {
     }
   }
 
+  /** Waiting work keeps its order, so only tasks that arrive together race for free room. */
   @Test
   void rivalsConflictAndTheSeedRepeatsIt() {
     Trace trace =
         trace(
             List.of(ONLY),
-            IntStream.range(0, 10).mapToObj(_ -> task(0, 0, 10)).toArray(TraceTask[]::new));
+            IntStream.range(0, 40)
+                .mapToObj(index -> task(0, index / 2 * 30L, 10))
+                .toArray(TraceTask[]::new));
     List<Contender> rivals =
         List.of(Contender.shipped("first-fit", trace), Contender.shipped("best-fit", trace));
     Player player = new Player(trace, SharingSettings.NONE, 1, _ -> {});
