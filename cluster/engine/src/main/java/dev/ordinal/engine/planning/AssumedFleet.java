@@ -280,6 +280,11 @@ public final class AssumedFleet implements Rivals.Launches {
   }
 
   @Override
+  public boolean haveUsed(Reservation reservation, String instance) {
+    return reservations.on(instance).stream().noneMatch(each -> each.id().equals(reservation.id()));
+  }
+
+  @Override
   public Instance addedTo(Instance before) {
     Instance instance = before;
     for (Launch launch : assumed.getOrDefault(before.id(), List.of())) {

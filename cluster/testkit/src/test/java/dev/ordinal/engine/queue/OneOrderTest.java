@@ -168,6 +168,28 @@ class OneOrderTest {
     assertThat(running("modest")).hasSize(2);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void theRoomBesideAReservationThatStartsGoesToTheHigherPrecedence(Kind middle) {
+    cluster.addInstances(1, 3 * CORE, 1 << 16);
+    cluster.define("work", CORE, 16);
+    cluster.define("whole", 3 * CORE, 16);
+    cluster.define("double", 2 * CORE, 16);
+    cluster.jobs().submit("filler", JobSpec.of("whole", 1).withShare("filler"));
+    pass(1);
+    cluster.jobs().submit("high", JobSpec.of("double", 1).withShare("high").withPrecedence(900));
+    pass(62);
+    ask(Kind.JOB, "low", 0, 1);
+    ask(middle, "middle", 500, 1);
+    policies.values().forEach(each -> each.delayMirror(Duration.ofSeconds(3)));
+
+    free(1);
+    pass(8);
+
+    assertThat(running("high")).hasSize(1);
+    assertThat(running("middle")).hasSize(1);
+  }
+
   @Test
   void theHigherPrecedenceGoesFirstAtACeiling() {
     fill(1, 4);

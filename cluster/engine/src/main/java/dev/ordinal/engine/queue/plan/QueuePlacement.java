@@ -3,6 +3,7 @@ package dev.ordinal.engine.queue.plan;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -102,6 +103,12 @@ final class QueuePlacement implements Rivals.Launches {
   @Override
   public Resources ofShare(String share) {
     return byShare.getOrDefault(share, Resources.NONE);
+  }
+
+  @Override
+  public boolean haveUsed(Reservation reservation, String instance) {
+    return placed.get(instance).stream()
+        .anyMatch(each -> each.work().owner().equals(reservation.owner()));
   }
 
   @Override

@@ -51,11 +51,19 @@ public final class Rivals {
           public Resources ofShare(String share) {
             return Resources.NONE;
           }
+
+          @Override
+          public boolean haveUsed(Reservation reservation, String instance) {
+            return false;
+          }
         };
 
     Instance addedTo(Instance instance);
 
     Resources ofShare(String share);
+
+    /** Returns whether a launch has taken the place of this reservation on the instance. */
+    boolean haveUsed(Reservation reservation, String instance);
   }
 
   /** Holds the work of a rival, and the IDs of the instances that may have room for it. */
@@ -242,7 +250,8 @@ public final class Rivals {
               each.waits()
                   && (each.owner().equals(work.owner())
                       || work.entitlement().outranks(each.entitlement()));
-      return instance(id).map(each -> respected.leftFor(each, isOpen));
+      Predicate<Reservation> isUsed = each -> launches.haveUsed(each, id);
+      return instance(id).map(each -> respected.leftFor(each, isOpen.or(isUsed)));
     }
 
     private Optional<Instance> instance(String id) {

@@ -120,6 +120,7 @@ final class StartOrder {
   /** Only work that does not fit keeps room idle, and without preemption not from a higher rank. */
   private boolean mayBeKeptOut(Work work) {
     return !replacingUntil.isEmpty()
+        || awaitsVictim()
         || model
             .open()
             .anyMatch(other ->
@@ -128,6 +129,12 @@ final class StartOrder {
                     && (model.settings.preempts
                         || (overdue.contains(other)
                             && other.terms.precedence() >= work.terms.precedence())));
+  }
+
+  /** Work that has preempted keeps its room until its victims have ended. */
+  private boolean awaitsVictim() {
+    return model.settings.preempts
+        && model.attempts.values().stream().anyMatch(Attempt::isToldToStop);
   }
 
   private void compare(Work started, Work passed, Map<String, Double> loads) {
