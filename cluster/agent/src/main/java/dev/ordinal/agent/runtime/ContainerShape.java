@@ -126,8 +126,10 @@ record ContainerShape(
     String resolver = task.provisions().resolver();
     if (resolver != null && host.path("Dns").isEmpty()) {
       host.putArray("Dns").add(resolver);
-      if (host.path("DnsSearch").isEmpty()) {
-        // A search domain of the machine must not lead a short name to another host.
+      // A search domain of the machine must not lead a short name to another host. In a named
+      // network Docker sets this option itself, and forwards no short name if we set it.
+      if (host.path("DnsSearch").isEmpty()
+          && host.path("NetworkMode").asString("").matches("|default|bridge|host")) {
         host.putArray("DnsOptions").add("ndots:0");
       }
     }
