@@ -13,6 +13,7 @@ import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -39,10 +40,15 @@ public final class JobReconciler implements Reconciler {
   /** By cluster. */
   private final Map<String, QueueRunner> queues = new HashMap<>();
 
-  /** Uses the store and the clock of {@code engine}. */
+  /** Uses the store and the clock of {@code engine}, with a tolerance of five seconds. */
   public JobReconciler(Engine engine) {
+    this(engine, Duration.ofSeconds(5));
+  }
+
+  /** Follows the store's time if the engine's clock differs by more than {@code tolerance}. */
+  public JobReconciler(Engine engine, Duration tolerance) {
     this.engine = engine;
-    this.clock = new StoreClock(engine.store(), engine.clock());
+    this.clock = new StoreClock(engine.store(), engine.clock(), tolerance);
     this.schedules = new ScheduleRunner(engine.store(), clock);
   }
 

@@ -23,29 +23,28 @@ final class StoreClock implements InstantSource {
   /** The row that is written to learn the store's time. */
   private static final Shelf<Long> PROBE = new Shelf<>("job-clock", Long.class);
 
-  /** The largest difference between two clocks that still agree. */
-  private static final Duration TOLERANCE = Duration.ofSeconds(5);
-
   /** The time between two checks while the clocks disagree. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
   private final ClusterStore store;
   private final InstantSource own;
+  private final Duration tolerance;
   private Duration lead = Duration.ZERO;
   private Instant checkedAt = Instant.EPOCH;
   private long checkedNanos;
   private Instant lastReading = Instant.EPOCH;
 
-  StoreClock(ClusterStore store, InstantSource own) {
+  StoreClock(ClusterStore store, InstantSource own, Duration tolerance) {
     this.store = store;
     this.own = own;
+    this.tolerance = tolerance;
   }
 
   /** Returns the time. A clock that was right at its last check is trusted, unless it goes back. */
   @Override
   public Instant instant() {
     Instant now = own.instant();
-    boolean hasGoneBack = now.isBefore(lastReading.minus(TOLERANCE));
+    boolean hasGoneBack = now.isBefore(lastReading.minus(tolerance));
     lastReading = now;
     return lead.isZero() && !checkedAt.equals(Instant.EPOCH) && !hasGoneBack ? now : checked();
   }
@@ -63,7 +62,7 @@ final class StoreClock implements InstantSource {
     Instant now = own.instant();
     Duration passed = Duration.ofNanos(nanos - checkedNanos);
     boolean hasJumped =
-        Duration.between(checkedAt.plus(passed), now).abs().compareTo(TOLERANCE) > 0;
+        Duration.between(checkedAt.plus(passed), now).abs().compareTo(tolerance) > 0;
     if (hasJumped || (!lead.isZero() && passed.compareTo(PAUSE) > 0)) {
       lead = leadOf(now);
       checkedAt = now;
@@ -75,7 +74,7 @@ final class StoreClock implements InstantSource {
   /** Returns how far {@code now} is ahead of the store's time; negative if it is behind. */
   private Duration leadOf(Instant now) {
     Predicate<Instant> differs =
-        time -> time.isBefore(now.minus(TOLERANCE)) || time.isAfter(own.instant().plus(TOLERANCE));
+        time -> time.isBefore(now.minus(tolerance)) || time.isAfter(own.instant().plus(tolerance));
     Optional<Instant> other =
         lastCommit().filter(differs).flatMap(_ -> storeTime()).filter(differs);
     other.ifPresent(time ->

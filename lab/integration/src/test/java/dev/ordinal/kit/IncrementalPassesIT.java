@@ -21,6 +21,7 @@ import dev.ordinal.services.ServiceScheduler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -80,7 +81,7 @@ class IncrementalPassesIT {
         settle(queues, store);
         full.forEach(each -> passOverEverything(each, store));
 
-        assertThat(taken(store))
+        assertThat(decisions(queues, store))
             .as(() ->
                 "-Dseeds=%d-%1$d: a full pass did more after%n%s".formatted(seed, world.log()))
             .isEmpty();
@@ -95,7 +96,7 @@ class IncrementalPassesIT {
       now = now.plus(Duration.ofDays(2));
       settle(queues, store);
       full.forEach(each -> passOverEverything(each, store));
-      assertThat(taken(store)).as("after protections have expired").isEmpty();
+      assertThat(decisions(queues, store)).as("after protections have expired").isEmpty();
       assertThat(store.latest().all(Job.SHELF))
           .noneMatch(job -> job.end() != null && job.end().at().millis() <= before.millis());
     }
@@ -132,7 +133,7 @@ class IncrementalPassesIT {
     return List.of(
         new ServiceReconciler(engine, new ServiceScheduler.Pace(HEALTHY_AFTER, Duration.ZERO)),
         new DaemonReconciler(engine, HEALTHY_AFTER),
-        new JobReconciler(engine));
+        new JobReconciler(engine, ChronoUnit.CENTURIES.getDuration()));
   }
 
   private WorkQueue queue(Reconciler reconciler, ClusterStore store) {
@@ -178,6 +179,20 @@ class IncrementalPassesIT {
     for (Name item : reconciler.all(store.latest())) {
       var _ = reconciler.reconcile(store.latest(), item, Shares.ALL);
     }
+  }
+
+  /**
+   * Returns what the full passes have decided on the state that the others knew. The head of a
+   * queue is written in the background, and may rightly change what follows it.
+   */
+  private List<Touched> decisions(List<WorkQueue> queues, ClusterStore store) {
+    List<Touched> taken = taken(store);
+    queues.forEach(queue -> queue.add(taken));
+    return taken.stream().takeWhile(change -> !writesHead(change)).toList();
+  }
+
+  private static boolean writesHead(Touched change) {
+    return change.others().stream().anyMatch(key -> key.text().startsWith("ecs/queue-heads/"));
   }
 
   private List<Touched> taken(ClusterStore store) {

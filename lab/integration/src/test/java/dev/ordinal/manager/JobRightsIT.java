@@ -139,6 +139,8 @@ class JobRightsIT {
     assertThat(run(owner, "batch submit", "j", "--image=i")).contains("--write-family image-");
     assertThat(run(owner, "batch queue", "--weight=s=9")).contains("--write ecs/");
     assertThat(run(owner, "cluster quota", "s", "--remove")).contains("--write ecs/");
+    assertThat(run(owner, "cluster network", "on")).contains("--write ecs/");
+    assertThat(run(owner, "cluster file-system", "fs-1", "--path=/mnt")).contains("--write ecs/");
   }
 
   private String run(Rights rights, String verb, String... words) {
@@ -167,7 +169,7 @@ class JobRightsIT {
               .contains("owner may not ");
           if (!verb.matches(
               ".* (list|explain|wait|queue|schedule(r?)s|audit|dry-run"
-                  + "|history|limits|preemption|quota)")) {
+                  + "|history|limits|preemption|quota|network|file-system)")) {
             assertThat(run(READER, verb, arguments(verb))).contains("reader may not ");
           }
         });

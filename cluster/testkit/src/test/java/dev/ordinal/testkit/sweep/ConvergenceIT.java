@@ -8,6 +8,7 @@ import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -100,17 +101,23 @@ class ConvergenceIT {
     cluster.eventually(
         "APART",
         SeededRun.RECOVERY_MAX,
-        _ ->
-            assertThat(cluster.instances())
-                .extracting(SimulatedInstance::id)
-                .doesNotHaveDuplicates());
+        _ -> assertThat(instanceIds(cluster)).doesNotHaveDuplicates());
     SeededRun.registerAgain(cluster);
+  }
+
+  /** An agent has no ID while it registers again. */
+  private static List<String> instanceIds(SimulatedCluster cluster) {
+    try {
+      return cluster.instances().stream().map(SimulatedInstance::id).toList();
+    } catch (NoSuchElementException missing) {
+      throw new AssertionError("an agent has not registered yet", missing);
+    }
   }
 
   /** An operator stops the unknown tasks, and removes the instances that have no machine. */
   private static void repair(SimulatedCluster cluster, Catalog seen) {
     SimulatedBackup.stopUnknownTasks(cluster);
-    List<String> real = cluster.instances().stream().map(SimulatedInstance::id).toList();
+    List<String> real = instanceIds(cluster);
     seen.fleet(cluster.name()).instances().stream()
         .filter(each -> !real.contains(each.id()))
         .forEach(each -> SeededRun.deregister(cluster, each.id()));
