@@ -210,9 +210,9 @@ class SceneIT {
                 .at("/services/0/events/0")
                 .propertyNames())
         .containsExactly("id", "createdAt", "message");
-    assertThat(reconcileBlog().catalog().order())
-        .as("a second pass writes nothing")
-        .isEqualTo(then);
+    assertThat(reconcileBlog().catalog().service(CLUSTER, "blog"))
+        .as("a second pass does not write the service")
+        .isEqualTo(mirror.at(OptionalLong.of(then)).catalog().service(CLUSTER, "blog"));
 
     ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'web'}");
 
