@@ -211,7 +211,7 @@ class SceneIT {
                 .propertyNames())
         .containsExactly("id", "createdAt", "message");
     assertThat(reconcileBlog().catalog().service(CLUSTER, "blog"))
-        .as("a second pass does not write the service")
+        .as("a second pass does not change the service")
         .isEqualTo(mirror.at(OptionalLong.of(then)).catalog().service(CLUSTER, "blog"));
 
     ecs.call("UpdateService", "{'service': 'blog', 'taskDefinition': 'web'}");
