@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,13 +115,18 @@ class LockTest {
   @EnumSource
   void anInterruptWhileItIsTakenLeavesNothingBehind(Way way) {
     Thread waiter = Thread.currentThread();
-    store.follow(
-        Script.first((journal, transaction, answers) -> {
+    Script.Step commitAndInterrupt =
+        (journal, transaction, answers) -> {
           boolean unused = Script.commitAndDrop().act(journal, transaction, answers);
           waiter.interrupt();
           return false;
-        }));
+        };
+    // A retry gets no answer yet. It could win the lock before the waiter sees the interrupt.
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    store.follow(
+        (replica, transaction) -> isFirst.getAndSet(false) ? commitAndInterrupt : Script.drop());
     assertThatThrownBy(() -> way.take(client, lease)).isInstanceOf(InterruptedException.class);
+    store.follow(Script.answerAll());
     assertThat(journal.puts()).contains("printer");
     await().until(() -> journal.value("printer").isEmpty());
   }
