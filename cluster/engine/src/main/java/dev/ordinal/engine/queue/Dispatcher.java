@@ -170,9 +170,9 @@ public final class Dispatcher {
     return hasChanged;
   }
 
-  /** Returns null if a request would change nothing. */
+  /** Returns null if the work makes no request now. */
   private @Nullable PreemptionOptions usefulOptions(Turn turn, ReservationRule rule) {
-    if (!turn.needsRoom()) {
+    if (!turn.needsRoom() || rule.yieldsToRival(turn)) {
       return null;
     }
 

@@ -190,6 +190,22 @@ class OneOrderTest {
     assertThat(running("middle")).hasSize(1);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void ofTwoThatCanPassAReservationTheHigherPrecedenceDoes(Kind middle) {
+    fill(1, 2);
+    ask(Kind.JOB, "low", 0, 1);
+    pass(62);
+    ask(middle, "middle", 500, 1);
+    ask(Kind.WISH, "high", 900, 1);
+    Objects.requireNonNull(policies.get("high")).delayMirror(Duration.ofSeconds(3));
+
+    free(1);
+    pass(8);
+
+    assertThat(running("high")).hasSize(1);
+  }
+
   @Test
   void theHigherPrecedenceGoesFirstAtACeiling() {
     fill(1, 4);

@@ -9,6 +9,7 @@ import dev.ordinal.scheduler.chain.Instance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +26,7 @@ public final class ReservationRule {
 
   private final ClusterView view;
   private final QueueSpec queue;
+  private final Rivals rivals;
 
   /** Holds the work that has reserved, by {@link #limitOf}. */
   private final ListMultimap<String, WaitingWork> reserved = ArrayListMultimap.create();
@@ -41,11 +43,24 @@ public final class ReservationRule {
   public ReservationRule(ClusterView view, QueueSpec queue) {
     this.view = view;
     this.queue = queue;
+    this.rivals = new Rivals(view);
   }
 
   /** Returns the share at whose ceiling the work waits, or {@link #CAPACITY}. */
   private static String limitOf(Turn turn) {
     return turn.shortage() == Turn.Shortage.QUOTA ? turn.work().share() : CAPACITY;
+  }
+
+  /**
+   * Returns whether the work leaves a lower rank's reservation to a rival, which comes first and is
+   * about to pass it.
+   */
+  public boolean yieldsToRival(Turn turn) {
+    WaitingWork work = turn.work();
+    return view.reservations().waitingBelow(work.entitlement()).findAny().isPresent()
+        && Optional.ofNullable(rivals.startsBefore(work, Rivals.Launches.NONE))
+            .map(rivals::waitFor)
+            .isPresent();
   }
 
   /** Returns what the work of the next turn may do to get room. */
@@ -91,7 +106,7 @@ public final class ReservationRule {
   /** A rival counts only if waiting can give it room. */
   private boolean rivalGoesFirst(WaitingWork work) {
 
-    return new Rivals(view)
+    return rivals
         .aheadOf(work)
         .filter(each -> goesFirst(each, work) && view.refusal(each, Resources.NONE).isEmpty())
         .filter(each -> needsInstancesOf(each, work))
