@@ -226,7 +226,10 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   private int end(
       Catalog before, List<JobState> jobs, Cancellation cancellation, Predicate<Slice> qualifies) {
     JobRows.prefetch(
-        before, jobs.stream().flatMap(each -> each.job().waitsFor().stream()).map(Dependency::job));
+        before,
+        jobs.stream()
+            .flatMap(each -> each.job().request().optionsOrNone().dependencies().stream())
+            .map(Dependency::job));
     return store.change(draft -> {
       JobRows.prefetch(draft, jobs.stream().map(each -> each.job().name()));
       return draft.changeSome(
@@ -244,7 +247,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     Moment now = now();
     // A dependency may have failed first, although no scheduler has noticed that.
     Slice first =
-        stored.job().waitsFor().isEmpty()
+        stored.job().request().optionsOrNone().dependencies().isEmpty()
             ? stored
             : Dependencies.reviewed(before, JobState.of(stored.job()), stored, now);
     return new EndReview(JobState.of(first.job()))

@@ -151,6 +151,18 @@ class RunsIT {
   }
 
   @Test
+  void aRerunThatFailedFirstDecidesAlsoWithoutAScheduler() {
+    submit("a", request());
+    exit("a", 0);
+    scheduler.stop();
+    submit("b", after("a"));
+    rerun("a");
+    jobs.cancel("a");
+    pass(1);
+    assertThat(jobs.cancel("b").status()).isEqualTo(Status.FAILED);
+  }
+
+  @Test
   void anArrayFailsByIndexWhileItStillWaitsForAWholeJob() {
     submit("gate", request());
     submit(
