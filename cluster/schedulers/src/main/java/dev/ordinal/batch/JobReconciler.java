@@ -11,6 +11,7 @@ import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class JobReconciler implements Reconciler {
 
   /** Uses the store and the clock of {@code engine}, with a tolerance of five seconds. */
   public JobReconciler(Engine engine) {
-    this(engine, Duration.ofSeconds(5));
+    this(engine, StoreClock.TOLERANCE);
   }
 
   /** Follows the store's time if the engine's clock differs by more than {@code tolerance}. */

@@ -22,6 +22,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;

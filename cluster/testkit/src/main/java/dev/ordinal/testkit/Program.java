@@ -1,6 +1,7 @@
 package dev.ordinal.testkit;
 
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.common.Internal;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
 import dev.ordinal.testkit.store.SimulatedStore;
@@ -69,6 +70,12 @@ public abstract class Program {
     loop.fault(duration, process::thaw);
     loop.announce(this + " is frozen", duration);
     process.freeze();
+  }
+
+  /** Lets its wall clock be ahead by this much, until it restarts. */
+  @Internal
+  public final void setClockError(Duration error) {
+    process.setClockError(error);
   }
 
   /** Loses all messages between it and the store. */

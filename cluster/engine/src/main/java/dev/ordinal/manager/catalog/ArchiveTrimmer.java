@@ -20,6 +20,11 @@ import java.util.stream.Stream;
 public record ArchiveTrimmer(Clusters store) {
   private static final int BUNDLES_IN_STEP = 64;
 
+  /** Returns whether {@link #expire} would delete anything. */
+  public boolean hasExpired(Bundle.Kind kind, Moment moment) {
+    return store.client().snapshot().scan(kind.before(moment.millis()), 1).findAny().isPresent();
+  }
+
   /** Deletes what ended before {@code moment}, and returns the number of its records. */
   public int expire(Bundle.Kind kind, Moment moment) {
     if (Archive.size(store.latest(), ArchiveKeys.BYTES) == 0) {

@@ -4,9 +4,11 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The proofs that tasks of users' schedulers have run. A receipt is an empty row in the archive. It
@@ -23,13 +25,22 @@ public final class Receipts {
     return Key.of(Keys.path("receipts", cluster, task));
   }
 
-  /** Returns the tasks that need a receipt when they leave the task table. */
-  static List<EndedTask> due(Catalog seen, List<EndedTask> tasks) {
-    long cutoff = OutcomeRetention.of(seen).cutoff(seen.documents().now()).millis();
-    return tasks.stream()
-        .filter(
-            task -> task.group().startsWith(Entitlement.KIT_GROUP) && task.endMillis() >= cutoff)
-        .toList();
+  /** Returns which of these tasks need a receipt when they leave the task table. */
+  static Predicate<EndedTask> due(Clusters store, List<EndedTask> tasks) {
+    Predicate<EndedTask> isWished = task -> task.group().startsWith(Entitlement.KIT_GROUP);
+    if (tasks.stream().noneMatch(isWished)) {
+      return isWished;
+    }
+    Catalog seen = store.latest();
+    OutcomeRetention retention = OutcomeRetention.of(seen);
+    Predicate<EndedTask> seemsKept = endedSince(retention.cutoff(seen.documents().now()));
+    return tasks.stream().filter(isWished).allMatch(seemsKept)
+        ? isWished
+        : isWished.and(endedSince(retention.cutoff(new StoreClock(store).verified())));
+  }
+
+  private static Predicate<EndedTask> endedSince(Moment cutoff) {
+    return task -> task.endMillis() >= cutoff.millis();
   }
 
   /** Writes the receipts of tasks, the last to end last, as a bundle with this name. */

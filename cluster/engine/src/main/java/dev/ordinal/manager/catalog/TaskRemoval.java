@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,8 @@ public record TaskRemoval(DirectStore store) {
   }
 
   private void remove(List<EndedTask> tasks, Mode mode) {
+    Predicate<EndedTask> needsReceipt =
+        mode == Mode.DELETE_UNCOUNTED ? _ -> false : Receipts.due(store, tasks);
     Map<String, List<EndedTask>> byCluster =
         tasks.stream()
             .sorted(Comparator.comparingLong(EndedTask::endMillis))
@@ -73,7 +76,7 @@ public record TaskRemoval(DirectStore store) {
     for (List<EndedTask> all : byCluster.values()) {
       for (int done = 0; done < all.size(); ) {
         List<EndedTask> some = all.subList(done, Math.min(all.size(), done + TASKS_MAX));
-        done += store.change(draft -> removeFirst(draft, some, mode));
+        done += store.change(draft -> removeFirst(draft, some, mode, needsReceipt));
       }
     }
   }
@@ -81,7 +84,8 @@ public record TaskRemoval(DirectStore store) {
   /**
    * Returns how many of the tasks it has dealt with. It skips those that are gone or have changed.
    */
-  private static int removeFirst(Draft draft, List<EndedTask> tasks, Mode mode) {
+  private static int removeFirst(
+      Draft draft, List<EndedTask> tasks, Mode mode, Predicate<EndedTask> needsReceipt) {
     Map<Key, Row> stored =
         draft
             .view()
@@ -118,8 +122,7 @@ public record TaskRemoval(DirectStore store) {
     if (mode != Mode.DELETE_UNCOUNTED) {
       UsageRows.add(draft, tasks.getFirst().cluster(), usage);
     }
-    List<EndedTask> receipts =
-        mode == Mode.DELETE_UNCOUNTED ? List.of() : Receipts.due(draft, removed);
+    List<EndedTask> receipts = removed.stream().filter(needsReceipt).toList();
     boolean archives = mode == Mode.ARCHIVE && !removed.isEmpty();
     if (archives || !receipts.isEmpty()) {
       Bundle.createCounters(

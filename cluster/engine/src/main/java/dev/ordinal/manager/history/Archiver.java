@@ -10,6 +10,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.OutcomeRetention;
+import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.TaskRemoval;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Moment;
@@ -26,9 +27,11 @@ public final class Archiver {
   private static final int TASKS_MIN = 100;
 
   private final ClusterStore store;
+  private final StoreClock clock;
 
   public Archiver(ClusterStore store) {
     this.store = store;
+    this.clock = new StoreClock(store);
   }
 
   /** Trims and archives. It trims first, because a full store takes nothing new. */
@@ -53,9 +56,11 @@ public final class Archiver {
   private void trim(Moment now, long bytesMax) {
     ArchiveTrimmer trimmer = new ArchiveTrimmer(store);
     trimmer.resetIfEmpty();
-    Moment cutoff = OutcomeRetention.of(store.latest()).cutoff(now);
+    OutcomeRetention retention = OutcomeRetention.of(store.latest());
     for (Bundle.Kind kind : EnumSet.complementOf(EnumSet.of(Bundle.Kind.TASKS))) {
-      int _ = trimmer.expire(kind, cutoff);
+      if (trimmer.hasExpired(kind, retention.cutoff(now))) {
+        int _ = trimmer.expire(kind, retention.cutoff(clock.verified()));
+      }
     }
     EarlyDeletion.shrink(store, bytesMax);
   }

@@ -34,6 +34,7 @@ public final class SimulatedProcess implements Host, Executor {
 
   private final List<Timer> heldBack = new ArrayList<>();
   private final List<Runnable> killListeners = new ArrayList<>();
+  private Duration clockError = Duration.ZERO;
   private int freezes;
   private boolean isAlive = true;
 
@@ -132,7 +133,12 @@ public final class SimulatedProcess implements Host, Executor {
 
   @Override
   public InstantSource clock() {
-    return loop::now;
+    return () -> loop.now().plus(clockError);
+  }
+
+  /** Lets its wall clock be ahead by this much. */
+  public void setClockError(Duration error) {
+    clockError = error;
   }
 
   @Override

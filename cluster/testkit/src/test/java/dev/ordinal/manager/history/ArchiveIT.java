@@ -191,6 +191,24 @@ class ArchiveIT {
     assertThat(cluster.catalog().schedulers()).allMatch(each -> each.conflicts().isEmpty());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aManagerWithAFastClockLetsNoWishRunAgain(boolean isArchived) {
+    Policy policy = _ -> List.of(Wish.run("step", "short", ANYWHERE));
+    SimulatedScheduler scheduler = cluster.schedule("mine", policy);
+    cluster.advance(Duration.ofSeconds(10));
+    if (isArchived) {
+      archiveAll();
+    }
+    cluster.managers().getFirst().setClockError(Duration.ofDays(30));
+    cluster.advance(Duration.ofSeconds(70));
+    cluster.managers().getFirst().restart();
+    scheduler.restart();
+    cluster.advance(Duration.ofSeconds(30));
+    assertThat(cluster.tasks()).isEmpty();
+    assertThat(usage().attempts()).isOne();
+  }
+
   @Test
   void aSchedulerThatWasAwayFindsTheEndsInTheArchive() {
     cluster.jobs().submit("pair", JobSpec.gang("short", 2));

@@ -1,8 +1,6 @@
-package dev.ordinal.batch;
+package dev.ordinal.manager.catalog;
 
-import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.Shelf;
-import dev.ordinal.manager.catalog.StoreErrors;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
@@ -14,10 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The clock of a job scheduler, corrected to the time of the store's leader. So its wrong clock
- * cannot run schedules, miss deadlines or expire jobs. For one thread.
+ * The clock of a program, corrected to the time of the store's leader. So its wrong clock cannot
+ * run schedules, miss deadlines or expire outcomes. For one thread.
  */
-final class StoreClock implements InstantSource {
+@Internal
+public final class StoreClock implements InstantSource {
+  /** A clock that is off by no more than this counts as right. */
+  public static final Duration TOLERANCE = Duration.ofSeconds(5);
+
   private static final Logger LOG = LoggerFactory.getLogger(StoreClock.class);
 
   /** The row that is written to learn the store's time. */
@@ -26,7 +28,7 @@ final class StoreClock implements InstantSource {
   /** The time between two checks while the clocks disagree. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  private final ClusterStore store;
+  private final Clusters store;
   private final InstantSource own;
   private final Duration tolerance;
   private Duration lead = Duration.ZERO;
@@ -34,7 +36,12 @@ final class StoreClock implements InstantSource {
   private long checkedNanos;
   private Instant lastReading = Instant.EPOCH;
 
-  StoreClock(ClusterStore store, InstantSource own, Duration tolerance) {
+  /** Corrects the clock of the store's client. */
+  public StoreClock(Clusters store) {
+    this(store, store.client().host().clock(), TOLERANCE);
+  }
+
+  public StoreClock(Clusters store, InstantSource own, Duration tolerance) {
     this.store = store;
     this.own = own;
     this.tolerance = tolerance;
@@ -52,13 +59,18 @@ final class StoreClock implements InstantSource {
   /**
    * Returns the time. If something {@code isDue} by then, a jump of the clock is ruled out first.
    */
-  Moment now(Predicate<Moment> isDue) {
+  public Moment now(Predicate<Moment> isDue) {
     Moment now = new Moment(millis());
-    return isDue.test(now) ? new Moment(checked().toEpochMilli()) : now;
+    return isDue.test(now) ? verified() : now;
+  }
+
+  /** Returns the time, after it has ruled out a jump of the clock. That may take a commit. */
+  public Moment verified() {
+    return new Moment(checked().toEpochMilli());
   }
 
   private Instant checked() {
-    long nanos = store.host().nanoTime();
+    long nanos = store.client().host().nanoTime();
     Instant now = own.instant();
     Duration passed = Duration.ofNanos(nanos - checkedNanos);
     boolean hasJumped =
@@ -81,14 +93,18 @@ final class StoreClock implements InstantSource {
         LOG.atWarn()
             .addKeyValue("here", now)
             .addKeyValue("store", time)
-            .log("this clock differs from the store's; jobs follow the store"));
+            .log("this clock differs from the store's; jobs and their history follow the store"));
     return other.map(time -> Duration.between(time, own.instant())).orElse(Duration.ZERO);
   }
 
   /** Returns the present time of the store, which takes a commit. A full store does not tell. */
   private Optional<Instant> storeTime() {
     try {
-      store.update(draft -> draft.put(PROBE, "probe", own.millis()));
+      boolean _ =
+          store.change(draft -> {
+            draft.put(PROBE, "probe", own.millis());
+            return true;
+          });
       return lastCommit();
     } catch (EcsException failure) {
       if (!StoreErrors.isFull(failure)) {
