@@ -29,6 +29,9 @@ record Operating(World world, Product product, Reference model, Reference.Settin
   /** No step takes longer, except one that skips time. */
   private static final long STEP_MILLIS_MAX = 900_000;
 
+  /** A new manager stops no task at its limit for so long. Skipped time does not count. */
+  private static final Duration MANAGER_GRACE = Duration.ofSeconds(11);
+
   Operating(World world) {
     this(world, world.product, world.model, world.settings);
   }
@@ -48,9 +51,18 @@ record Operating(World world, Product product, Reference model, Reference.Settin
       pass(seconds);
     } else {
       product.log("%d s are skipped".formatted(seconds));
-      world.cluster.skipTo(world.cluster.now().plusSeconds(seconds));
+      skipTo(world.cluster.now().plusSeconds(seconds));
       pass(5);
     }
+  }
+
+  private void skipTo(Instant then) {
+    boolean hasLimits =
+        model.attempts.values().stream().anyMatch(each -> each.work.terms.limitSeconds() > 0);
+    if (hasLimits && world.cluster.loop().world().nanoTime() < MANAGER_GRACE.toNanos()) {
+      pass(MANAGER_GRACE.toSeconds());
+    }
+    world.cluster.skipTo(then);
   }
 
   void skipTime() {
@@ -62,7 +74,7 @@ record Operating(World world, Product product, Reference model, Reference.Settin
         world.cluster.now().plus(Duration.ofMinutes(world.oneOf(List.of(6, 6, 70, 1_500))));
     dropWishesBefore(then.toEpochMilli());
     product.log("time passes until " + then);
-    world.cluster.skipTo(then);
+    skipTo(then);
     boolean mayExpire = then.toEpochMilli() - EventLoop.START.toEpochMilli() > settings.retention;
     pass(mayExpire ? 65 : 6);
     world.look();
@@ -260,7 +272,8 @@ record Operating(World world, Product product, Reference model, Reference.Settin
       SimulatedInstance dead = world.machines.removeFirst();
       world.disturb(5);
       dead.powerOff();
-      product.deregister(dead);
+      // A late fault can lose the answer, and the repeated call finds no instance.
+      product.deregister(dead).asExpected(world.hadRandomFaults ? Known.MAYBE : Known.YES);
       world.addMachine(Objects.requireNonNull(settings.coresByMachine.remove(dead.name())));
     }
   }

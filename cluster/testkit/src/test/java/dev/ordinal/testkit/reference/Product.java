@@ -126,13 +126,12 @@ final class Product {
   }
 
   /** The judge of the simulated cluster must hear of this call. */
-  void deregister(SimulatedInstance machine) {
+  Answer deregister(SimulatedInstance machine) {
     String name = "DeregisterContainerInstance";
-    call(
-            name,
-            "'containerInstance':'%s','force':true".formatted(machine.id()),
-            (body, _) -> cluster.call(name, body).toString())
-        .accepted();
+    return call(
+        name,
+        "'containerInstance':'%s','force':true".formatted(machine.id()),
+        (body, _) -> cluster.call(name, body).toString());
   }
 
   Answer batch(String operation, String fields) {
