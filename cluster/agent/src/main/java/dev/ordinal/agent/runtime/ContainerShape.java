@@ -126,10 +126,12 @@ record ContainerShape(
     String resolver = task.provisions().resolver();
     if (resolver != null && host.path("Dns").isEmpty()) {
       host.putArray("Dns").add(resolver);
-      // A search domain of the machine must not lead a short name to another host. In a named
-      // network Docker sets this option itself, and forwards no short name if we set it.
-      if (host.path("DnsSearch").isEmpty()
-          && host.path("NetworkMode").asString("").matches("|default|bridge|host")) {
+      if (!host.path("NetworkMode").asString("").matches("|default|bridge|host")) {
+        // In a named network, Docker forwards no short name if anybody else sets ndots. Any option
+        // displaces those of the machine, and this one is the default.
+        host.putArray("DnsOptions").add("attempts:2");
+      } else if (host.path("DnsSearch").isEmpty()) {
+        // A search domain of the machine must not lead a short name to another host.
         host.putArray("DnsOptions").add("ndots:0");
       }
     }

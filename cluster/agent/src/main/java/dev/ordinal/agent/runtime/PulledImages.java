@@ -162,10 +162,12 @@ final class PulledImages {
     return isUntagged(id);
   }
 
+  /** The image store of containerd lists digests among the tags. */
   private boolean isUntagged(String id) throws InterruptedException {
     return engine
         .inspect("/images/" + Engine.escape(id) + "/json")
-        .filter(image -> image.path("RepoTags").isEmpty())
+        .filter(image ->
+            image.path("RepoTags").valueStream().allMatch(tag -> tag.asString().contains("@")))
         .isPresent();
   }
 

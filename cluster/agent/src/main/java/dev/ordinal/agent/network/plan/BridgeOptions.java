@@ -19,8 +19,7 @@ public final class BridgeOptions {
    * <p>Docker 28 drops packets for containers that arrive on another device. In the nftables mode
    * of Docker 29, no foreign rule can admit them either. The gateway mode {@code nat-unprotected}
    * removes both filters, and the {@link Firewall} takes their place. Docker 27 refuses that mode.
-   * A network from before 28 names the tunnel as trusted instead, which counts after an upgrade to
-   * 28.2 or later. See "Port publishing and mapping" and "Docker with nftables" in Docker's manual.
+   * See "Port publishing and mapping" and "Docker with nftables" in Docker's manual.
    */
   public static SortedMap<String, String> of(String engineVersion, int mtu) {
     SortedMap<String, String> options = new TreeMap<>();
@@ -28,9 +27,7 @@ public final class BridgeOptions {
     options.put(PREFIX + "driver.mtu", Integer.toString(mtu));
     // Docker's masquerade would hide the caller's address from other tasks.
     options.put(PREFIX + "bridge.enable_ip_masquerade", "false");
-    if (engineVersion.matches("(1?\\d|2[0-7])\\..*")) {
-      options.put(PREFIX + "bridge.trusted_host_interfaces", Overlay.TUNNEL + ":docker0");
-    } else {
+    if (!engineVersion.matches("(1?\\d|2[0-7])\\..*")) {
       options.put(GATEWAY_MODE, "nat-unprotected");
     }
     return options;
