@@ -2,6 +2,7 @@ package dev.ordinal.workload;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -91,7 +92,9 @@ public final class Workloads {
           services
               .owner(task.group())
               .filter(service -> service.isOfNewest(task))
-              .map(service -> ServiceDemand.of(service, definition).rules());
+              .map(service ->
+                  ServiceDemand.of(service, definition)
+                      .rulesWith(FeatureRows.of(seen, service, task.startedBy())));
       case GANG, DAEMON -> Optional.empty();
     };
   }

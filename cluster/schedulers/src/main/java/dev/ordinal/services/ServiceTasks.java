@@ -11,6 +11,7 @@ import dev.ordinal.engine.work.Where;
 import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.Deployment;
@@ -213,7 +214,8 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
     return TaskTemplate.of(
             service.clusterName(),
             definition,
-            ServiceDemand.of(service, definition).rules(),
+            ServiceDemand.of(service, definition)
+                .rulesWith(FeatureRows.of(seen, service, deployment)),
             deployment)
         .with(options)
         .with(ServiceRecords.entitlement(seen, service));

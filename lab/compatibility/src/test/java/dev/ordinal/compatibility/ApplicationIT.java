@@ -62,13 +62,13 @@ class ApplicationIT {
     try (Lan lan = new Lan(folder)) {
       Shop shop = new Shop(lan, folder);
       shop.type("tofu plan -detailed-exitcode");
-      Computer first = shop.worker(true);
-      Computer second = shop.worker(false);
+      Computer first = shop.worker(false);
+      Computer second = shop.worker(true);
       shop.askAt(List.of(first));
 
       setState(shop, second, "DRAINING");
       eventually(() -> assertThat(Shop.containers(second, "")).isEmpty());
-      shop.assertNoneFailed("a drain");
+      shop.assertNoneFailed("a drain of the database's worker");
       second.run("docker network prune -f");
       setState(shop, second, "ACTIVE");
       awaitOneWebOnEach(shop);
@@ -162,7 +162,11 @@ class ApplicationIT {
       for (Computer worker : workers) {
         Shop.prepare(worker);
         worker.run(join + " --" + Lan.IN_DOCKER);
-        worker.run(tunnelByHand(2 + workers.indexOf(worker), 3 - workers.indexOf(worker)));
+      }
+      List<Computer> plain = List.of(lan.add("p1"), lan.add("p2"));
+      for (Computer machine : plain) {
+        Shop.prepare(machine);
+        machine.run(tunnelByHand(4 + plain.indexOf(machine), 5 - plain.indexOf(machine)));
       }
       server.asAdmin(
           """
@@ -183,7 +187,7 @@ class ApplicationIT {
       for (int round = 0; round < 15; round++) {
         ratios.add(
             megabits(workers.getFirst(), tasks.getFirst(), address)
-                / megabits(workers.getFirst(), "plain", "10.99.3.2"));
+                / megabits(plain.getFirst(), "plain", "10.99.5.2"));
       }
       Collections.sort(ratios);
       System.out.println("RESULT throughput against a plain tunnel: " + ratios);
@@ -191,10 +195,7 @@ class ApplicationIT {
     }
   }
 
-  /**
-   * Returns the commands for a second tunnel and Docker network, with no rule of the agent's for
-   * them.
-   */
+  /** Returns the commands for a tunnel and a Docker network on a machine without an agent. */
   private static String tunnelByHand(int own, int peer) {
     return """
     ip link add plain type vxlan id 9 dstport 4789 remote 10.0.0.%2$d dev eth0

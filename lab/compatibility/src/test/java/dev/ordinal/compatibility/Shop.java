@@ -46,9 +46,7 @@ final class Shop {
   /** Follows the tutorial. */
   Shop(Lan lan, Path folder) throws Exception {
     LabScript.requireFolder("TOFU_PLUGINS", "ORDINAL_TERRAFORM");
-    for (String program : List.of("redis-cli", "iperf3")) {
-      Program.require(program, "ORDINAL_PROGRAMS");
-    }
+
     this.server = lan.add("s1");
     this.workers = List.of(lan.add("w1"), lan.add("w2"));
     this.client = lan.add("client");
@@ -79,6 +77,15 @@ final class Shop {
 
   /** Gives a machine that was switched on its engine, images and file system. */
   static void prepare(Computer worker) throws Exception {
+    for (String program : List.of("redis-cli", "iperf3")) {
+      Program.require(program, "ORDINAL_PROGRAMS");
+    }
+    // With this option of the machine, Docker would forward no short name.
+    worker.run(
+        """
+        echo options ndots:2 >/run/resolv.conf; echo nameserver 10.0.0.1 >>/run/resolv.conf
+        [ ! -e /etc/resolv.conf ] || mount --bind /run/resolv.conf /etc/resolv.conf
+        """);
     worker.startDockerWithFirewall();
     worker.run(ProgramsIT.programs() + IMAGES);
   }
@@ -112,7 +119,9 @@ final class Shop {
         mkdir asking 2>/dev/null || exit 0
         for i in $(seq 20000); do
           sleep 0.2
-          for at in $(cat fronts); do curl -fs -m 20 $at || echo "%1$s at $at, $(date +%%T)"; done
+          for at in $(cat fronts); do
+            curl -fs -m 120 $at | grep . || echo "%1$s at $at, $(date +%%T)"
+          done
         done >>answers 2>/dev/null &
         """
             .formatted(

@@ -89,6 +89,11 @@ record DirectoryEntries(Catalog seen, String cluster) {
             List.of(new Listed.Names(service.serviceName(), discovery(managed.revision()))));
     Map<String, Target> targets = new HashMap<>();
     seen.targets(service).forEach(target -> targets.put(target.task(), target));
+    // Without a successor, a draining task serves until it stops. The service would be down
+    // otherwise.
+    boolean needsDraining =
+        (service.isDaemon() || service.desiredCount() > 0)
+            && targets.values().stream().noneMatch(Target::isRegistered);
     Set<String> lost = ServiceRecords.lostInstances(seen, service);
     for (Task task : seen.liveTasks(cluster, service.group())) {
       Target target = targets.get(task.id());
@@ -117,7 +122,7 @@ record DirectoryEntries(Catalog seen, String cluster) {
                         service.serviceName(),
                         task.instanceId(),
                         reached,
-                        target != null && target.isRegistered(),
+                        target != null && (target.isRegistered() || needsDraining),
                         lacksAddress(task, network) ? List.of() : discovery(revision),
                         ports.routes(features.connect()))));
       }

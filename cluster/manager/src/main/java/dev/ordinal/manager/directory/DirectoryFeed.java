@@ -32,6 +32,9 @@ final class DirectoryFeed {
   /** Changes within this time share a message. */
   private static final Duration GATHERING = Duration.ofMillis(100);
 
+  private static final Duration GATHERING_MAX = Duration.ofSeconds(1);
+  private static final int PAUSE_PER_PASS = 4;
+
   /** Time alone frees numbers that rest, and a failed pass is repeated. */
   private static final Duration UPKEEP_PAUSE = Duration.ofSeconds(10);
 
@@ -46,6 +49,9 @@ final class DirectoryFeed {
   private final Map<Directories.Subscriber, Boolean> subscribers = new LinkedHashMap<>();
 
   private Directory directory = Directory.EMPTY;
+
+  /** The message with the whole directory. It is encoded when an agent first needs it. */
+  private Supplier<String> whole = encoder(Directory.EMPTY);
 
   DirectoryFeed(ClusterStore store, String cluster) {
     this.store = store;
@@ -89,11 +95,18 @@ final class DirectoryFeed {
           upkeepNanos = host.nanoTime();
           outdate(Listed.OF_CLUSTER);
         }
-        host.sleep(pass() ? GATHERING : UPKEEP_PAUSE);
+        long began = host.nanoTime();
+        host.sleep(pass() ? gathering(host.nanoTime() - began) : UPKEEP_PAUSE);
       }
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** A long pass earns a longer pause, so that many joining machines share each pass. */
+  private static Duration gathering(long passNanos) {
+    return Duration.ofNanos(
+        Math.clamp(PAUSE_PER_PASS * passNanos, GATHERING.toNanos(), GATHERING_MAX.toNanos()));
   }
 
   private boolean pass() {
@@ -145,18 +158,25 @@ final class DirectoryFeed {
   }
 
   private synchronized void send(Directory.Update changes, boolean hasClusterChanged) {
-    directory = directory.after(changes);
+    if (!changes.isEmpty()) {
+      directory = directory.after(changes);
+      whole = encoder(directory);
+    }
     String some = frame(changes);
-    Supplier<String> all = Suppliers.memoize(() -> frame(directory.whole()));
+
     subscribers.forEach((agent, isCurrent) -> {
       if (!isCurrent || !changes.isEmpty()) {
-        agent.link().accept(isCurrent ? some : all.get());
+        agent.link().accept(isCurrent ? some : whole.get());
       }
       if (hasClusterChanged) {
         agent.retry().run();
       }
     });
     subscribers.replaceAll((_, _) -> true);
+  }
+
+  private static Supplier<String> encoder(Directory directory) {
+    return Suppliers.memoize(() -> frame(directory.whole()));
   }
 
   private static String frame(Directory.Update update) {

@@ -57,6 +57,7 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     ClusterNetwork network =
         "none".equals(definition.networkMode()) ? null : leases.network(task).orElse(null);
     if (network == null) {
+      refuseOutsideNetwork(seen, features);
       return new Provisions(null, null, null, fileSystems, digests);
     }
     String address = definition.isAwsvpc() ? leases.address(task, network).orElse(null) : null;
@@ -66,6 +67,19 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
         address == null || network.publishesAll() ? null : balancedPorts(seen, service),
         fileSystems,
         digests);
+  }
+
+  /** A task can be placed before its machine fails to join. It must not start outside. */
+  private void refuseOutsideNetwork(Catalog seen, DeploymentFeatures features) throws Withheld {
+    boolean isOutside =
+        FeatureRows.of(seen, task.clusterName()).openNetwork().isPresent()
+            && seen.registered(task.clusterName(), task.instanceId())
+                .filter(each -> Provided.isLacking(each, Provided.NETWORK))
+                .isPresent();
+    if (isOutside && !task.isRunning() && (definition.isAwsvpc() || features.connect() != null)) {
+      throw Withheld.because(
+          "the instance lacks the cluster's network; see 'ordinal cluster network'");
+    }
   }
 
   private String resolver(Catalog seen, ClusterNetwork network, @Nullable ServiceConnect connect)

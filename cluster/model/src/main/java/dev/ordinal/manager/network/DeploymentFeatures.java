@@ -1,6 +1,7 @@
 package dev.ordinal.manager.network;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
@@ -63,6 +64,7 @@ public record DeploymentFeatures(
       if (isWanted && !container.image().contains("@") && !all.containsKey(container.name())) {
         tasks.stream()
             .filter(task -> digest(task, container.name()).isPresent())
+            .filter(task -> !usesCache(task, container.name()))
             .min(
                 Comparator.comparingLong(
                     task -> Objects.requireNonNullElse(task.progress().startedAt(), now).millis()))
@@ -84,6 +86,14 @@ public record DeploymentFeatures(
             digest(task, pin.getKey())
                 .filter(own -> !own.equals(pin.getValue().digest()))
                 .isPresent());
+  }
+
+  /** Returns whether the pull has failed. The image may then be that of an earlier release. */
+  private static boolean usesCache(Task task, String container) {
+    return task.progress().containers().stream()
+        .filter(each -> each.name().equals(container))
+        .flatMap(each -> Stream.ofNullable(each.reason()))
+        .anyMatch(reason -> reason.startsWith(Container.CACHED_IMAGE));
   }
 
   private static Optional<String> digest(Task task, String container) {

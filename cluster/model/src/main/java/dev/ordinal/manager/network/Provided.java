@@ -33,6 +33,16 @@ public final class Provided {
     return instance.attributes().contains(attribute(attribute, true));
   }
 
+  /** Returns whether the cluster has this feature, and the instance cannot provide it. */
+  public static boolean isLacking(ContainerInstance instance, String attribute) {
+    return instance.attributes().contains(attribute(attribute, false));
+  }
+
+  /** Returns the constraint that keeps tasks off the instances that lack this feature. */
+  public static String constraint(String attribute) {
+    return "attribute:%1$s !exists or attribute:%1$s == %2$s".formatted(attribute, READY);
+  }
+
   /** Returns the IDs of the file systems that a definition names. */
   public static Stream<String> fileSystemsOf(TaskDefinition definition) {
     return definition.volumes().stream()
@@ -69,7 +79,7 @@ public final class Provided {
             .map(Attribute::name)
             .filter(name -> name.equals(NETWORK) || name.startsWith(FILE_SYSTEM))
             .toList();
-    return former.isEmpty() && marks.isEmpty()
+    return former.size() == marks.size() && instance.attributes().containsAll(marks)
         ? instance
         : instance.withoutAttributes(former).withAttributes(marks);
   }

@@ -5,10 +5,13 @@ import static java.util.stream.Collectors.toCollection;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.DeploymentFeatures;
+import dev.ordinal.manager.network.Provided;
 import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import dev.ordinal.scheduler.chain.Strategy;
+import dev.ordinal.scheduler.query.InstanceQuery;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,9 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
           new Strategy.SpreadOverAttribute("ecs.availability-zone"),
           new Strategy.SpareGpus(),
           new Strategy.SpreadOverInstances());
+
+  private static final InstanceQuery IN_NETWORK =
+      InstanceQuery.parse(Provided.constraint(Provided.NETWORK));
 
   public ServiceDemand {
     earlier = List.copyOf(earlier);
@@ -91,6 +97,17 @@ public record ServiceDemand(Need need, Rules rules, List<Need> earlier) {
         .filter(each -> rules.queries().stream().allMatch(query -> query.matches(each)))
         .map(Instance::id)
         .collect(toCollection(TreeSet::new));
+  }
+
+  /** Returns the rules for new tasks. Those of Service Connect need the cluster's network. */
+  public Rules rulesWith(DeploymentFeatures features) {
+    return features.connect() == null
+        ? rules
+        : new Rules(
+            rules.group(),
+            Stream.concat(rules.queries().stream(), Stream.of(IN_NETWORK)).toList(),
+            rules.distinctInstance(),
+            rules.strategies());
   }
 
   private boolean canRunAny(Instance instance) {

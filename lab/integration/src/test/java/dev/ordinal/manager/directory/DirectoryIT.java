@@ -13,6 +13,7 @@ import dev.ordinal.manager.catalog.PoolRow;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.network.Cidr;
@@ -46,6 +47,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What two managers and a scheduler give to the agents of a cluster with a network. */
@@ -108,13 +111,17 @@ class DirectoryIT {
   }
 
   private JsonNode define(String ofContainer, String ofTask) {
+    return define("awsvpc", ofContainer, ofTask);
+  }
+
+  private JsonNode define(String mode, String ofContainer, String ofTask) {
     return ecs.call(
         "RegisterTaskDefinition",
         """
-        {%s 'family': 'web', 'networkMode': 'awsvpc', 'containerDefinitions': [{%s 'name': 'c',
+        {%s 'family': 'web', 'networkMode': '%s', 'containerDefinitions': [{%s 'name': 'c',
           'image': 'web', 'memory': 8, 'portMappings': [{'name': 'http', 'containerPort': 8080}]}]}
         """
-            .formatted(ofTask, ofContainer));
+            .formatted(ofTask, mode, ofContainer));
   }
 
   private static String service(String name, int count, String more) {
@@ -155,6 +162,11 @@ class DirectoryIT {
   }
 
   private void set(PayloadMessage.OfTask task, TaskStatus status, String digest) {
+    set(task, status, digest, null);
+  }
+
+  private void set(
+      PayloadMessage.OfTask task, TaskStatus status, String digest, @Nullable String reason) {
     Container.Observed observed =
         new Container.Observed(
             "id",
@@ -165,7 +177,7 @@ class DirectoryIT {
         new TaskReport(
             status,
             null,
-            List.of(new TaskReport.OfContainer("c", status, null, null, List.of(), observed)));
+            List.of(new TaskReport.OfContainer("c", status, null, reason, List.of(), observed)));
     ecs.call(
         ReportBatch.OPERATION,
         Times.SECONDS
@@ -285,6 +297,55 @@ class DirectoryIT {
     set(task(agent, 2), TaskStatus.RUNNING, ONE);
     assertThat(task(agent, 3).arn()).isEqualTo(stray.arn());
     assertThat(task(agent, 3).desiredStatus()).isEqualTo(TaskStatus.STOPPED);
+  }
+
+  @Test
+  void aCachedImageDoesNotBecomeThatOfTheDeployment() {
+    ScriptedAgent agent = join(1);
+    ecs.call("CreateService", service("web", 2, ""));
+    set(task(agent, 0), TaskStatus.RUNNING, "sha256:" + "2".repeat(64), Container.CACHED_IMAGE);
+    set(task(agent, 1), TaskStatus.RUNNING, ONE);
+    assertThat(task(agent, 2).provisions().digests()).containsValue(ONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"awsvpc", "bridge"})
+  void aTaskWithServiceConnectAvoidsAMachineOutsideTheNetwork(String mode) {
+    ScriptedAgent inside = join(1);
+    ScriptedAgent outside = new ScriptedAgent(ecs, 2);
+    outside.connect(http, manager.port());
+    outside.report(new MachineReport(null, "no root", new TreeMap<>(), List.of(), new TreeMap<>()));
+    await()
+        .until(() ->
+            Provided.isLacking(
+                store.current().instance("default", outside.id()).orElseThrow(), Provided.NETWORK));
+    define(mode, "", "");
+    ecs.call("CreateService", service("web", 2, CONNECT));
+    assertThat(task(inside, 1).provisions().resolver()).isNotNull();
+    assertThat(store.current().tasks("default", "service:web"))
+        .extracting(Task::instanceId)
+        .containsOnly(inside.id());
+  }
+
+  @Test
+  void aTaskThatWasPlacedEarlyDoesNotStartOutsideTheNetwork() {
+    ScriptedAgent outside = new ScriptedAgent(ecs, 2);
+    outside.connect(http, manager.port());
+    String arn =
+        await()
+            .until(
+                () ->
+                    ecs.call("RunTask", "{'taskDefinition': 'web'}")
+                        .at("/tasks/0/taskArn")
+                        .asString(""),
+                found -> !found.isEmpty());
+    join(1);
+    outside.report(new MachineReport(null, "no root", new TreeMap<>(), List.of(), new TreeMap<>()));
+    await()
+        .untilAsserted(() ->
+            assertThat(ecs.call("DescribeTasks", "{'tasks': ['%s']}".formatted(arn)).toString())
+                .contains("lacks the cluster's network"));
+    assertThat(outside.tasks).noneMatch(each -> each.desiredStatus() == TaskStatus.RUNNING);
   }
 
   @Test
