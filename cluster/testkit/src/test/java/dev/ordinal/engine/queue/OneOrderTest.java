@@ -207,6 +207,20 @@ class OneOrderTest {
   }
 
   @Test
+  void aGangPassesAReservationRightAfterItHasFoundNoRoom() {
+    fill(1, 2);
+    cluster.jobs().submit("low", JobSpec.gang("work", 2).withShare("low").withPrecedence(0));
+    pass(62);
+    free(1);
+    cluster.jobs().submit("high", JobSpec.gang("work", 2).withShare("high").withPrecedence(900));
+    cluster.advance(Duration.ofMillis(100));
+
+    free(1);
+
+    assertThat(running("high")).hasSize(2);
+  }
+
+  @Test
   void theHigherPrecedenceGoesFirstAtACeiling() {
     fill(1, 4);
     cluster.shares().setQuota("filler", new Amounts(0, 0, 0), new Amounts(4 * CORE, 1 << 20, 0));

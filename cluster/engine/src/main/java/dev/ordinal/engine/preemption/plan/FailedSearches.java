@@ -16,6 +16,12 @@ public final class FailedSearches {
   /** Searches of many instances are remembered longer, or they would take all of the time. */
   private static final int INSTANCES_PER_MILLI = 200;
 
+  /**
+   * A search for room to pass is repeated until all have taken this long, because a lower rank
+   * takes the room that it misses.
+   */
+  private static final long PASS_MILLIS = 25;
+
   private final Set<Search> failed = new HashSet<>();
   private long sinceMillis;
   private long searchedInstances;
@@ -30,6 +36,9 @@ public final class FailedSearches {
       failed.clear();
       searchedInstances = 0;
       sinceMillis = now.millis();
+    }
+    if (mode == SearchSpace.Mode.PASS && searchedInstances < PASS_MILLIS * INSTANCES_PER_MILLI) {
+      return false;
     }
     return failed.contains(new Search(pending, mode))
         || failed.contains(new Search(pending.anonymous(), mode));
