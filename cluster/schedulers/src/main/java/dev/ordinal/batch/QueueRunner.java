@@ -94,9 +94,9 @@ final class QueueRunner {
       dispatcher.publish(QueueHead.EMPTY);
       return Revisit.SOON;
     }
-    Moment now = clock.now(time -> index.agenda().hasLate(time) || !expired(time).isEmpty());
+    Moment now = clock.now(index.agenda()::hasLate);
     boolean hasReviewed = review(now);
-    boolean hasDeleted = expire(now) || archive(now);
+    boolean hasDeleted = expire() || archive(now);
     boolean hasStarted = !index.agenda().hasLate(now) && plan();
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
   }
@@ -120,7 +120,8 @@ final class QueueRunner {
   }
 
   /** Returns whether there were old jobs to delete. */
-  private boolean expire(Moment now) {
+  private boolean expire() {
+    Moment now = clock.now(time -> !expired(time).isEmpty());
     return remove(expired(now), (jobs, old) -> jobs.forget(old, Jobs.Progress.NONE));
   }
 

@@ -179,6 +179,14 @@ class RunsIT {
   }
 
   @Test
+  void anOutcomeStaysAfterTheClockOfItsSchedulerHasJumpedAhead() {
+    submit("a", request());
+    scheduler.setClockError(Duration.ofDays(30));
+    exit("a", 0);
+    assertThat(status("a")).isEqualTo(Status.SUCCEEDED);
+  }
+
+  @Test
   void aDeadlineHoldsAfterTheClockOfItsSchedulerHasGoneBack() {
     scheduler.stop();
     Instant jump = cluster.now().plusSeconds(5);
