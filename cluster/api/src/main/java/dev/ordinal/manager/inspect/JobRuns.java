@@ -17,7 +17,8 @@ import tools.jackson.databind.JsonNode;
  */
 public interface JobRuns {
   /** The provider; empty if the job scheduler is not on the class path. */
-  Optional<JobRuns> PROVIDER = ServiceLoader.load(JobRuns.class).findFirst();
+  Optional<JobRuns> PROVIDER =
+      ServiceLoader.load(JobRuns.class, JobRuns.class.getClassLoader()).findFirst();
 
   /**
    * Returns a test for the tasks of the stored run of a job; empty if the cluster has no such job.

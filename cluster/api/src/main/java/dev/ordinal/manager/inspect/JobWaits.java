@@ -10,7 +10,8 @@ import java.util.ServiceLoader;
 /** Tells why a job waits. The job scheduler provides it, through {@link ServiceLoader}. */
 public interface JobWaits {
   /** Empty if the job scheduler is not on the class path. */
-  Optional<JobWaits> PROVIDER = ServiceLoader.load(JobWaits.class).findFirst();
+  Optional<JobWaits> PROVIDER =
+      ServiceLoader.load(JobWaits.class, JobWaits.class.getClassLoader()).findFirst();
 
   /** The number of jobs in all clusters, including those that have ended. */
   long count(Catalog catalog);
