@@ -82,7 +82,8 @@ final class FileSystemVerb extends StoreVerb {
               Printable.line(
                   removes
                       ? "removed " + named
-                      : "new tasks find %s at %s".formatted(named, source())));
+                      : "new tasks find %s at %s, on the instances that have it"
+                          .formatted(named, source())));
     } else {
       print(new MachineFindings(store.latest(), cluster));
     }

@@ -223,7 +223,8 @@ class ApplicationIT {
     try (Lan lan = new Lan(folder)) {
       Computer laptop = lan.add("laptop");
       laptop.startDockerWithFirewall();
-      laptop.run("ordinal cloud up%s >cloud.log 2>&1 &".formatted(Lan.IN_DOCKER));
+      laptop.run(
+          "ordinal cloud up%s >cloud.log 2>&1 & echo $! >cloud.pid".formatted(Lan.IN_DOCKER));
       eventually(() -> laptop.run("grep ready: cloud.log"));
       String aws =
           "export AWS_ENDPOINT_URL=http://127.0.0.1:7500 AWS_DEFAULT_REGION=us-east-1"
@@ -259,6 +260,14 @@ class ApplicationIT {
       laptop.run("ordinal cluster network off --addresses 127.0.0.1:7411");
       eventually(
           () -> assertThat(laptop.run("ip link; nft list ruleset")).doesNotContain("ordinal"));
+      assertItsEndRemovesTheNetwork(laptop);
     }
+  }
+
+  private static void assertItsEndRemovesTheNetwork(Computer laptop) throws Exception {
+    laptop.run("ordinal cluster network on --addresses 127.0.0.1:7411");
+    eventually(() -> assertThat(laptop.run("ip link")).contains("ordinal-br"));
+    laptop.run("kill $(cat cloud.pid)");
+    eventually(() -> assertThat(laptop.run("ip link; nft list ruleset")).doesNotContain("ordinal"));
   }
 }

@@ -133,7 +133,10 @@ final class Cloud implements AutoCloseable {
     try {
       network.leaveNetwork();
     } catch (IOException inUse) {
-      System.err.println("the cluster's network stays on this machine: " + inUse.getMessage());
+      System.err.printf(
+          "the cluster's network stays on this machine: %s%n"
+              + "Containers go on running. To remove both, stop all tasks before 'cloud up' ends.%n",
+          inUse.getMessage());
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
     }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.network;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.agent.network.plan.Overlay;
 import dev.ordinal.agent.network.plan.PathTally;
 import dev.ordinal.manager.network.Cidr;
@@ -45,6 +46,7 @@ final class Probes implements AutoCloseable {
   private static final int PINGED_MAX = 3;
 
   private final DatagramSocket socket;
+  private final Thread receiver;
   private final Cidr range;
   private final PathTally tally = new PathTally();
   private final Map<Long, CountDownLatch> awaited = new ConcurrentHashMap<>();
@@ -53,7 +55,7 @@ final class Probes implements AutoCloseable {
   Probes(Cidr range) throws IOException {
     this.range = range;
     this.socket = lock();
-    Thread.ofVirtual().name("probe answers").start(this::receive);
+    this.receiver = Thread.ofVirtual().name("probe answers").start(this::receive);
   }
 
   /** Takes the port, or throws. */
@@ -148,8 +150,10 @@ final class Probes implements AutoCloseable {
     }
   }
 
+  /** Frees the port. The socket keeps it until its receiver has woken up. */
   @Override
   public void close() {
     socket.close();
+    Uninterruptibles.joinUninterruptibly(receiver);
   }
 }

@@ -67,7 +67,7 @@ public record ClusterFeatures(
   public static String warning(String id) {
     return ("The file system %s has no source, so each instance has its own volume,"
             + " which starts empty."
-            + " Share it with 'ordinal cluster file-system %1$s'.")
+            + " Share it with 'ordinal cluster file-system %1$s --nfs SERVER:/PATH'.")
         .formatted(id);
   }
 }
