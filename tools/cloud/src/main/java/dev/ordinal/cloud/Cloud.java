@@ -2,7 +2,6 @@ package dev.ordinal.cloud;
 
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ContainerRuntime;
-import dev.ordinal.agent.runtime.DirectoryFollower;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.agent.runtime.ProcessRuntime;
@@ -39,7 +38,9 @@ final class Cloud implements AutoCloseable {
   private final HttpClient http = HttpTls.client();
   private final ManagerClient calls;
   private final List<Agent> agents = new ArrayList<>();
-  private final List<DirectoryFollower> networks = new ArrayList<>();
+
+  /** Holds the folders of the agents that use Docker. */
+  private final List<Path> dockerFolders = new ArrayList<>();
 
   /**
    * Begins without instances. Port 0 is any free one.
@@ -84,7 +85,7 @@ final class Cloud implements AutoCloseable {
             ? new DockerRuntime(Optional.empty(), PATIENCE, docker.get(), folder)
             : new ProcessRuntime(folder, PATIENCE);
     agents.add(new Agent(calls, machine, runtime, Optional.of(folder.resolve("instance"))));
-    runtime.directory().ifPresent(networks::add);
+    docker.ifPresent(_ -> dockerFolders.add(folder));
     agents.getLast().start();
   }
 
@@ -124,18 +125,20 @@ final class Cloud implements AutoCloseable {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       agents.forEach(agent -> threads.execute(agent::close));
     }
-    networks.forEach(Cloud::leave);
+    dockerFolders.forEach(Cloud::leaveNetwork);
     programs.close();
     http.shutdownNow();
   }
 
-  private static void leave(DirectoryFollower network) {
-    try {
-      network.leaveNetwork();
+  /** Opens a runtime of its own, because the agent has closed its connection to the engine. */
+  private static void leaveNetwork(Path folder) {
+    try (DockerRuntime runtime =
+        new DockerRuntime(Optional.empty(), PATIENCE, ImagePull.NEVER, folder)) {
+      runtime.directory().orElseThrow().leaveNetwork();
     } catch (IOException inUse) {
       System.err.printf(
           "the cluster's network stays on this machine: %s%n"
-              + "Containers go on running. To remove both, stop all tasks before 'cloud up' ends.%n",
+              + "To remove it, stop all tasks before 'cloud up' ends.%n",
           inUse.getMessage());
     } catch (InterruptedException hurried) {
       Thread.currentThread().interrupt();
