@@ -76,6 +76,12 @@ record Operating(World world, Product product, Reference model, Reference.Settin
     product.log("time passes until " + then);
     skipTo(then);
     boolean mayExpire = then.toEpochMilli() - EventLoop.START.toEpochMilli() > settings.retention;
+    if (mayExpire) {
+      world
+          .cluster
+          .loop()
+          .markActive(); // Skipping more idle time would pass over the managers' timers.
+    }
     pass(mayExpire ? 65 : 6);
     world.look();
     model.requireExpiry(then.toEpochMilli());

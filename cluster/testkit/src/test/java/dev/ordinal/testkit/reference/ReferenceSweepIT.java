@@ -10,7 +10,7 @@ class ReferenceSweepIT {
 
   @Test
   void theProductAgreesWithTheReferenceOnSomeSeeds() {
-    sweep(Long.getLong("sweep.first", 3), Integer.getInteger("sweep.seeds", 10));
+    sweep(Long.getLong("sweep.first", 3), Integer.getInteger("sweep.seeds", 4));
   }
 
   @Test

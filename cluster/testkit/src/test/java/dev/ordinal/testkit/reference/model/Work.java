@@ -113,6 +113,8 @@ public final class Work {
   public void retry() {
     for (Part part : parts) {
       part.succeeded = part.succeeded.and(Known.of(terms.form() != Form.GANG));
+      // A success does not count if the end of the job has overtaken its report.
+      part.succeeded = part.succeeded.and(Known.between(true, !hasLateReports));
       part.dropped = Known.NO;
       part.sureFailures = 0;
       part.possibleFailures = 0;
