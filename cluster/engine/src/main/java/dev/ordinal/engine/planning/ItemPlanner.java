@@ -147,7 +147,7 @@ public final class ItemPlanner {
     }
     Rivals rivals = assumed.rivals(now);
     WaitingWork work = rivals.exist() ? asWaitingWork(item) : null;
-    RivalStarts ahead = work == null ? null : rivals.startsBefore(work, assumed);
+    RivalStarts ahead = work == null ? null : rivals.startsBeforeInAnyOrder(work, assumed);
     Plan plan = place(attempt, ahead == null ? room.fleet() : ahead.leftOf(room.fleet()), assumed);
     if (ahead == null || !(plan.end() instanceof ItemResult.Blocked(_, _, NoPlace why))) {
       return plan;

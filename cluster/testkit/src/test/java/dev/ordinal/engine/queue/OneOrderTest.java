@@ -332,6 +332,26 @@ class OneOrderTest {
   }
 
   @Test
+  void aPolicyDoesNotLeaveOthersTheRoomThatItsOwnHigherWishTakes() {
+    fill(1, 2);
+    wish(
+        "own",
+        Wish.run("low", "work", ANY).withPrecedence(100),
+        Wish.run("high", "work", ANY).withPrecedence(900));
+    SimulatedScheduler middle =
+        cluster.schedule(
+            "middle", (Catalog _) -> List.of(Wish.run("w", "work", ANY).withPrecedence(500)));
+    pass(1);
+
+    middle.delayMirror(Duration.ofSeconds(2));
+    cluster.addInstances(1, 2 * CORE, 1 << 16);
+    pass(5);
+
+    assertThat(running("own")).map(task -> task.entitlement().precedence()).containsExactly(900);
+    assertThat(running("middle")).hasSize(1);
+  }
+
+  @Test
   void aRequestThatMayNotWaitGetsOnlyWhatHigherWorkLeaves() {
     fill(1, 2);
     ask(Kind.WISH, "high", 900, 1);

@@ -94,19 +94,41 @@ public final class Rivals {
    * Returns what rivals take before the next start of this work; null: nothing that it could use.
    */
   public @Nullable RivalStarts startsBefore(WaitingWork own, Launches launches) {
-    if (!exist()) {
+    List<Rival> rivals = competitors(own, launches);
+    return rivals.isEmpty() ? null : new Trial(launches).runUntil(own, rivals, List.of());
+  }
+
+  /**
+   * Does the same for a scheduler that may start this work before its own work of a higher rank.
+   * That work would take the room which was left to rivals, so it is left room too.
+   */
+  public @Nullable RivalStarts startsBeforeInAnyOrder(WaitingWork own, Launches launches) {
+    List<Rival> rivals = competitors(own, launches);
+    if (rivals.isEmpty()) {
       return null;
     }
 
-    List<Rival> rivals =
-        schedulers(own)
+    List<Rival> passing =
+        view.heads().schedulers().stream()
+            .filter(own::isOrderedBy)
+            .flatMap(name -> startable.computeIfAbsent(name, this::startable).stream())
+            .filter(each -> each.work.entitlement().outranks(own.entitlement()))
+            .toList();
+    return new Trial(launches).runUntil(own, rivals, passing);
+  }
+
+  private List<Rival> competitors(WaitingWork own, Launches launches) {
+    if (!exist()) {
+      return List.of();
+    }
+
+    return schedulers(own)
             .filter(name -> !view.heads().of(name).isOutrankedBy(own.entitlement()))
             .flatMap(name -> startable.computeIfAbsent(name, this::startable).stream())
             .filter(each ->
                 !own.isPeerOf(each.work) && !own.entitlement().outranks(each.work.entitlement()))
             .filter(each -> competes(each, own, launches))
             .toList();
-    return rivals.isEmpty() ? null : new Trial(launches).runUntil(own, rivals);
   }
 
   /** Returns whether both want the same instance, or cannot both stay below their ceiling. */
@@ -165,7 +187,21 @@ public final class Rivals {
       this.launches = launches;
     }
 
-    @Nullable RivalStarts runUntil(WaitingWork own, List<Rival> rivals) {
+    /** The {@code passing} work of the same scheduler counts only if a rival starts. */
+    @Nullable RivalStarts runUntil(WaitingWork own, List<Rival> rivals, List<Rival> passing) {
+      List<WaitingWork> started = startAhead(own, rivals);
+      if (started.isEmpty()) {
+        return null;
+      }
+
+      var _ = startAhead(own, passing);
+      boolean takesAll =
+          slots.size() >= TASKS_MAX || view.refusal(own, planned(own.share())).isPresent();
+      return new RivalStarts(started, slots, takesAll);
+    }
+
+    /** Places the rivals while they come before this work, and returns those that found room. */
+    private List<WaitingWork> startAhead(WaitingWork own, List<Rival> rivals) {
       QueueOrder order = new QueueOrder(view, this::planned);
       List<Rival> open = new ArrayList<>(rivals);
       Multiset<WaitingWork> started = LinkedHashMultiset.create();
@@ -183,11 +219,7 @@ public final class Rivals {
           open.removeIf(each -> each.work.equals(next.work));
         }
       }
-
-      boolean takesAll = !open.isEmpty() || view.refusal(own, planned(own.share())).isPresent();
-      return slots.isEmpty()
-          ? null
-          : new RivalStarts(List.copyOf(started.elementSet()), slots, takesAll);
+      return List.copyOf(started.elementSet());
     }
 
     private Resources planned(String share) {
