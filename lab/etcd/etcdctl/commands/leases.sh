@@ -36,7 +36,7 @@ ctl put held/d 1 --lease "$first"
 ctl lease grant 9000000001
 
 # Expiry
-grant brief 2
+grant brief 6
 ctl put brief 1 --lease "$brief"
 watched DELETE brief --rev "$(revision)"
 ctl get brief -w json

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RenewalIT {
   private static final Duration DAY = Duration.ofDays(1);
-  private static final Duration SHORT = Duration.ofSeconds(8);
+  private static final Duration SHORT = Duration.ofSeconds(20);
   private static final CertificateSubject ALICE = new CertificateSubject.Client("alice");
   private static final Key KEY = Key.of("k");
   private static final Transaction PUT = Transaction.blind().put(KEY, Value.of("v")).build();

@@ -60,7 +60,7 @@ class ConditionalClientIT {
   @BeforeAll
   void start(@TempDir Path folder) {
     cluster = TestCluster.start(folder, REPLICAS);
-    client = OrdinalClient.connect(cluster.addresses());
+    client = Store.connect(cluster.addresses());
     await().until(() -> evaluate(Step.when()).outcome().isCommitted());
   }
 

@@ -27,8 +27,14 @@ final class Conversation {
 
   private Conversation() {}
 
+  @SuppressWarnings("deprecation") // The builder of release 0.1.0 has only connect().
   public static void main(String[] addresses) throws Exception {
-    try (OrdinalClient client = OrdinalClient.connect(List.of(addresses));
+    Duration patience = Duration.ofMinutes(2);
+    try (OrdinalClient client =
+            OrdinalClient.builder(List.of(addresses))
+                .commitTimeout(patience)
+                .readTimeout(patience)
+                .connect();
         Mirror mirror = client.mirror(List.of(Key.of("talk/")))) {
       OrderId written = write(client);
       Mirror.View view = mirror.awaitOrder(written).get(1, TimeUnit.MINUTES);

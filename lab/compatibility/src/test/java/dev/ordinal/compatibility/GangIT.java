@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The tasks of a gang find each other across machines. Its user has only a profile. */
 @Tag("machines")
 @Tag("long")
+@Tag("alone")
 class GangIT {
   /** The laptop cannot reach the store, and the profile has no right there. */
   private static final String AS_ANN = ". ann/env; ";

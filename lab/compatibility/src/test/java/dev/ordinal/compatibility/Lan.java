@@ -16,6 +16,9 @@ import java.util.Optional;
 /**
  * Machines with the built archive, on a bridge that leads nowhere else. Each has its own namespaces
  * for network, processes and host name. They end with this JVM at the latest.
+ *
+ * <p>A test with nodes needs the tag {@code alone}. Each node runs in its own session, and Linux
+ * divides the processors by session, so nodes starve the commands of all tests beside them.
  */
 final class Lan implements AutoCloseable {
   /** The options of an agent after {@link Computer#startDocker}. */

@@ -18,8 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Machines become a secure cluster with one command each. */
 @Tag("machines")
+@Tag("alone")
 class MachinesIT {
-  private static final String SMALL = " --replica memory=512m --timeout 2m";
+  private static final String SMALL = " --replica memory=512m --timeout 5m";
   static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;
   private static final String JOIN = "ordinal node join 10.0.0.1 --token ";
 

@@ -37,11 +37,14 @@ class MavenProjectsIT {
   private static final String PROGRAM =
       """
       import dev.ordinal.client.*;
+      import java.time.Duration;
       import java.util.List;
 
       class Hello {
         public static void main(String[] addresses) {
-          try (OrdinalClient client = OrdinalClient.connect(List.of(addresses))) {
+          Duration patience = Duration.ofMinutes(2);
+          try (OrdinalClient client = OrdinalClient.builder(List.of(addresses))
+              .commitTimeout(patience).readTimeout(patience).build()) {
             Key key = Key.of("greeting");
             client.commit(Transaction.blind().put(key, Value.of("hello")).build()).orThrow();
             System.out.println("the store says " + client.snapshot().get(key).get().value().text());

@@ -129,7 +129,7 @@ class MixedVersionsIT {
     Launcher old = Release.named("460413be").launcher();
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, NODES);
     try (LocalCluster cluster = LocalCluster.start(old, layout, false);
-        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+        OrdinalClient client = Store.connect(cluster.addresses())) {
       cluster.restart(1, Store.launcher());
       cluster.restart(2, Store.launcher());
       assertThatAllAgreeUnder(1, cluster, client);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster's profile and its backup in S3 use the same variables of AWS. */
 @Tag("backup")
 @EnabledOnOs(OS.LINUX)
+@Tag("alone")
 class NodeBackupS3IT {
   private static final String SET =
       "./ordinal node backup set s3://" + SeaweedFs.BUCKET + "/cluster";

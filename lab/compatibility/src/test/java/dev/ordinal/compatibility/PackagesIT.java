@@ -1,6 +1,7 @@
 package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.client.Key;
@@ -40,11 +41,11 @@ class PackagesIT {
     Launcher launcher =
         new Launcher(List.of("env", "-i", "PATH=/usr/bin:/bin", link.toString()), List.of());
     try (LocalCluster cluster = LocalCluster.start(launcher, layout, false)) {
-      String address = cluster.addresses().getFirst();
-      Program.run(0, Program.of(folder, link.toString(), "put", "a", "1", "--addresses", address));
+      String store = "--addresses=" + cluster.addresses().getFirst();
+      Program.run(0, Program.of(folder, link.toString(), "put", "a", "1", store, "--timeout=120"));
       assertThat(
               Program.run(
-                  0, Program.of(folder, link.toString(), "get", "a", "--addresses", address)))
+                  0, Program.of(folder, link.toString(), "get", "a", store, "--timeout=120")))
           .contains("a", "1");
     }
   }
@@ -57,7 +58,7 @@ class PackagesIT {
     ProcessBuilder ready = Program.of(folder, ordinal, "ready", "--config", "1.conf");
     try (LocalCluster cluster =
             LocalCluster.start(new Launcher(List.of(ordinal), List.of()), layout, false);
-        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+        OrdinalClient client = Store.connect(cluster.addresses())) {
       byte[] bytes = new byte[1 << 20];
       new Random(1).nextBytes(bytes);
       for (int round = 0; round < 20; round++) {
@@ -71,7 +72,9 @@ class PackagesIT {
           folder.resolve("1.conf"),
           "dir=%s\nnode=1\nlisten-metrics=%s"
               .formatted(cluster.directory(1), cluster.metricsAddress(1)));
-      assertThat(Program.run(0, ready)).isEqualTo("ready; node 1 leads\n");
+      await()
+          .untilAsserted(
+              () -> assertThat(Program.run(0, ready)).isEqualTo("ready; node 1 leads\n"));
     }
     assertThat(Program.run(1, ready)).startsWith("no answer from ");
   }

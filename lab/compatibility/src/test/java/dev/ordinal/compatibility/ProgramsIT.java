@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.compatibility.Lan.Computer;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Unmodified outside programs use a node with TLS and access rules; see lab/programs. */
 @Tag("programs")
+@Tag("alone")
 class ProgramsIT {
   private static final String ENVIRONMENT = "PROGRAMS_ENV";
   private static final String REQUIRED = "ORDINAL_PROGRAMS";
@@ -201,8 +203,13 @@ class ProgramsIT {
   }
 
   private static Set<String> awaitTwoTasks(Computer server) throws Exception {
-    eventually(() -> assertThat(answers(server)).hasSize(2));
-    return answers(server);
+    Set<String> last = new HashSet<>();
+    eventually(() -> {
+      last.clear();
+      last.addAll(answers(server));
+      assertThat(last).hasSize(2);
+    });
+    return last;
   }
 
   private static Set<String> answers(Computer server) throws Exception {

@@ -86,7 +86,7 @@ class PythonExampleIT {
     Program.run(0, Program.of(folder, EXAMPLE.resolve("generate").toString()));
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3);
     try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false);
-        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+        OrdinalClient client = Store.connect(cluster.addresses())) {
       Program.run(0, python(cluster, "placer.py", "fill", "--nodes=" + NODES, "--tasks=" + TASKS));
       Process losing = start(python(cluster, "losing.py", "place", "a"));
       int leader = Integer.parseInt(losing.inputReader().readLine());

@@ -46,7 +46,7 @@ class ReleasedBackupIT {
   private List<String> restoredRows(long order) {
     Path data = folder.resolve("restored-" + order);
     try (TestCluster store = TestCluster.startOn(data, 1, made -> restore(order, data, made));
-        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+        OrdinalClient client = Store.connect(store.addresses())) {
       return Past.rows(client, client.snapshot().order().value()).stream()
           .map(Past::withoutOrder)
           .toList();

@@ -53,7 +53,7 @@ class ReleasedJobsIT {
     try (LocalCluster store =
             LocalCluster.start(
                 Store.launcher(), LocalCluster.Layout.onFreePorts(folder, 1), false);
-        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+        OrdinalClient client = Store.connect(store.addresses())) {
       Manager.Settings settings =
           new Manager.Settings(
               store.addresses(),

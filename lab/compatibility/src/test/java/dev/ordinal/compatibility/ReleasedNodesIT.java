@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build starts the nodes that releases set up, as {@link PastNodes} recorded them. */
 @Tag("upgrade")
+@Tag("alone")
 class ReleasedNodesIT {
   private static final String WITH_PASSPHRASE = "--passphrase-file " + PastNodes.PASSPHRASE;
 
@@ -70,12 +71,12 @@ class ReleasedNodesIT {
     server.asAdmin("aws ecs update-service --service web --desired-count 2 --query service.status");
 
     PastNodes.awaitTasks(2, worker);
-    assertThat(server.asAdmin("ordinal get user/greeting")).contains("hello");
+    assertThat(server.asAdmin("ordinal get user/greeting --timeout 120")).contains("hello");
     assertThat(server.run("ordinal node list")).contains(server.address(), worker.address());
   }
 
   private static void assertBackupGoesOn(Computer server) throws Exception {
-    server.asAdmin("ordinal put user/upgraded yes");
+    server.asAdmin("ordinal put user/upgraded yes --timeout 120");
     String export =
         "ordinal export user/ --from %s/*[0-9]* --key-file $ORDINAL_NODE_DIR/keys/backup.key"
             .formatted(PastNodes.BACKUP);

@@ -55,7 +55,7 @@ final class RollingUpgrade {
     List<String> written = Files.readAllLines(folder.resolve(Past.ROWS));
     long last = Past.orderOf(written.getLast());
     try (LocalCluster cluster = Past.open(release.launcher(), folder);
-        OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+        OrdinalClient client = Store.connect(cluster.addresses())) {
       for (int node = 1; node <= cluster.replicas().size(); node++) {
         restart(cluster, client, node, Store.launcher());
       }
@@ -98,7 +98,7 @@ final class RollingUpgrade {
     }
     try (TestCluster restored =
             TestCluster.startOn(folder.resolve("restored"), 1, made -> restore(saved, made));
-        OrdinalClient client = OrdinalClient.connect(restored.addresses())) {
+        OrdinalClient client = Store.connect(restored.addresses())) {
       assertThat(Past.rows(client, saved.end() + Restore.ORDER_MARGIN))
           .map(Past::withoutOrder)
           .isEqualTo(rows.map(Past::withoutOrder).toList());

@@ -1,6 +1,7 @@
 package dev.ordinal.compatibility;
 
 import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.server.ServerMain;
@@ -14,6 +15,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,12 @@ final class Store implements AutoCloseable {
   static Store start(Path folder) throws InterruptedException {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
     return new Store(LocalCluster.start(launcher(), layout, false));
+  }
+
+  /** Returns a client that waits as long as a new replica on a busy machine may need. */
+  static OrdinalClient connect(List<String> addresses) {
+    Duration patience = Duration.ofMinutes(1);
+    return OrdinalClient.builder(addresses).commitTimeout(patience).readTimeout(patience).build();
   }
 
   static Launcher launcher() {

@@ -327,6 +327,7 @@ class BatchApiIT {
 
   @Test
   void jobsThatCannotFitSaySoAndAFilterGivesTheNewestFirst() {
+    awaitStatus(submit(_ -> {}), JobStatus.SUCCEEDED); // The instance has registered then.
     List<String> ids =
         Stream.generate(() ->
                 submit(asked ->

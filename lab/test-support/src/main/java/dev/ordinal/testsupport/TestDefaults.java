@@ -19,7 +19,7 @@ public final class TestDefaults implements LauncherSessionListener {
   /** Sets the defaults. A program that a test starts calls this itself. */
   public static void apply() {
     // Only a failing test waits this long, so the limit can suit a slow and busy machine.
-    Awaitility.setDefaultTimeout(Duration.ofMinutes(1));
+    Awaitility.setDefaultTimeout(Duration.ofMinutes(3));
     Awaitility.setDefaultPollDelay(Duration.ZERO);
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
     // Every program does this at its start, which tests bypass. The rules of letter case stay.

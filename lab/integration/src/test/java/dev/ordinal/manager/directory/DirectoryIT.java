@@ -214,8 +214,10 @@ class DirectoryIT {
             .mapToObj(number -> new ScriptedAgent(ecs, number))
             .toList();
     assertThat(others.stream().map(this::subnet)).doesNotHaveDuplicates();
-    String last = subnet(others.getLast()).toString();
-    await().until(() -> host.changes.stream().anyMatch(each -> each.contains(last)));
+    for (ScriptedAgent agent : others) {
+      String subnet = subnet(agent).toString();
+      await().until(() -> host.changes.stream().anyMatch(each -> each.contains(subnet)));
+    }
     for (ScriptedAgent agent : others) {
       agent.connect(http, second.port());
       agent.report(MachineReport.NONE);
