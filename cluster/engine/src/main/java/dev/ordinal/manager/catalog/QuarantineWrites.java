@@ -43,28 +43,31 @@ public final class QuarantineWrites {
           before.instanceId(),
           known ->
               Quarantines.after(
-                  known, before.with(after), () -> peers(seen, before), draft.documents().now()));
+                  known,
+                  before.with(after),
+                  () -> peers(seen, before, known),
+                  draft.documents().now()));
       return true;
     }
     return false;
   }
 
-  /** Returns none while many instances fail, because their earlier starts prove nothing then. */
-  private static Stream<Task> peers(Catalog seen, Task task) {
+  /** While many instances fail, only starts after this one's failure prove anything. */
+  private static Stream<Task> peers(Catalog seen, Task task, List<Quarantine> known) {
     String cluster = task.clusterName();
     List<InstanceState> all = seen.instanceStates(cluster);
     long failing =
         all.stream()
             .filter(each ->
-                !each.id().equals(task.instanceId()) && !each.instance().quarantines().isEmpty())
+                !each.id().equals(task.instanceId())
+                    && each.instance().quarantines().stream().anyMatch(own -> own.gpu() == null))
             .count();
-    if (failing > Math.ceilDiv(all.size(), OUTAGE_DIVISOR)) {
-      return Stream.empty();
-    }
+    boolean mayBeOutage = failing > Math.ceilDiv(all.size(), OUTAGE_DIVISOR);
     return Stream.concat(
             seen.liveTasksFrom(cluster, task.group(), "").limit(PEERS_MAX),
             seen.tasks(cluster).limit(PEERS_MAX).map(Versioned::value))
-        .filter(other -> !other.instanceId().equals(task.instanceId()));
+        .filter(other -> !other.instanceId().equals(task.instanceId()))
+        .filter(other -> !mayBeOutage || !Quarantines.startedBeforeSuspicion(other, known));
   }
 
   /** Changes the quarantines of an instance, if it is registered. */

@@ -72,6 +72,15 @@ public final class Quarantines {
     return List.copyOf(all);
   }
 
+  /** Returns whether a task had started before an instance with these quarantines came to fail. */
+  public static boolean startedBeforeSuspicion(Task task, List<Quarantine> known) {
+    Moment started = task.progress().startedAt();
+    return started != null
+        && known.stream()
+            .filter(each -> each.gpu() == null && each.phase() == Phase.SUSPECTED)
+            .noneMatch(each -> later(started, SUSPICION).millis() >= each.until().millis());
+  }
+
   /** A task that was placed before the quarantine began does not end it. */
   private static boolean isClearedBy(Quarantine quarantine, Task started) {
     return quarantine.phase() != Phase.OUT_OF_USE

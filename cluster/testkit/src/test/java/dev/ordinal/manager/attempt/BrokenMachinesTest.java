@@ -210,6 +210,19 @@ class BrokenMachinesTest {
   }
 
   @Test
+  void machinesThatLoseTheRegistryTogetherDoNotShieldEachOther() {
+    cluster.addInstances(6, 1_024, 1_000);
+    broken.failPulls(LONG);
+    cluster.addInstances(2, 1_024, 1_000).forEach(each -> each.failPulls(LONG));
+    cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofSeconds(2)));
+    jobs.submit("many", JobSpec.array("work", 100));
+
+    cluster.advanceUntil(_ -> isOutOfUse(), Duration.ofSeconds(20));
+
+    assertThat(quarantines(healthy)).isEmpty();
+  }
+
+  @Test
   void startsThatFailTogetherAllCount() {
     healthy.drain();
     broken.failStarts(LONG);
