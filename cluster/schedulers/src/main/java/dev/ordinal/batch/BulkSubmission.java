@@ -25,11 +25,13 @@ final class BulkSubmission {
   private final Jobs jobs;
   private final JobAdmission admission;
   private final boolean reruns;
+  private final Set<String> names;
+  private final Dependants dependants;
 
   /** The ended jobs of other shares whose names the file takes. */
-  private final List<String> displaced = new ArrayList<>();
+  private final List<Job> displaced = new ArrayList<>();
 
-  /** The names in the file that no stored job has. */
+  /** The names in the file that get a new identity. */
   private final Set<String> newNames = new HashSet<>();
 
   private final List<Job> fresh = new ArrayList<>();
@@ -41,9 +43,12 @@ final class BulkSubmission {
    * @param reruns whether a job replaces an ended one of its name
    */
   BulkSubmission(Jobs jobs, SequencedMap<String, JobRequest> requests, boolean reruns) {
-    Catalog seen = Archive.including(jobs.store().current());
+    Catalog live = jobs.store().current();
+    Catalog seen = Archive.including(live);
     this.jobs = jobs;
     this.reruns = reruns;
+    this.names = requests.keySet();
+    this.dependants = new Dependants(live);
     this.admission = new JobAdmission(seen, jobs.rights());
     Map<String, Job> stored = new HashMap<>();
     for (List<String> some : Iterables.partition(requests.keySet(), READ_AT_ONCE)) {
@@ -64,6 +69,7 @@ final class BulkSubmission {
     });
     if (reruns) {
       requireOrder();
+      displaced.forEach(job -> dependants.requireNoneRuns(live, job, Integer.MAX_VALUE));
       new Reruns(jobs.store().latest(), fresh).check();
     }
   }
@@ -85,7 +91,8 @@ final class BulkSubmission {
     } else if (known.request().share().equals(asked.request().share())) {
       fresh.add(admission.check(Reruns.of(known, asked)).job());
     } else {
-      displaced.add(known.name());
+      displaced.add(known);
+      newNames.add(known.name());
       fresh.add(admission.check(asked).job());
     }
   }
@@ -95,8 +102,8 @@ final class BulkSubmission {
     for (Job.Id dependency : known.dependsOn()) {
       if (!known.isOver() && newNames.contains(dependency.name())) {
         throw EcsException.client(
-            "Its dependency %s was deleted, and would run again beside it. Wait for it, or cancel"
-                + " it.",
+            "Its dependency %s was deleted or changes its share, and would run again beside it."
+                + " Wait for it, or cancel it.",
             dependency.name());
       }
     }
@@ -107,7 +114,9 @@ final class BulkSubmission {
     JobRequest request =
         admission.check(asked.withFirstSubmittedAt(known.id().firstSubmittedAt())).job().request();
     if (!known.request().equals(known.trimmed() ? request.withoutDetails() : request)) {
-      throw EcsException.client("A different job has this name already.");
+      throw EcsException.client(
+          "A different job has this name already.%s",
+          known.request().cluster().equals(request.cluster()) ? "" : " It is in another cluster.");
     }
   }
 
@@ -139,7 +148,10 @@ final class BulkSubmission {
   /** Makes way for the {@link #fresh} jobs, and returns them. */
   List<Job> prepare() {
     admission.registerImages(jobs.store());
-    jobs.forget(displaced.stream().map(jobs::job).toList(), Jobs.Progress.NONE);
+    if (reruns) {
+      ended.forEach(each -> dependants.recordFailure(jobs, each.job(), names));
+    }
+    jobs.forget(displaced.stream().map(Job::name).map(jobs::job).toList(), Jobs.Progress.NONE);
     return fresh;
   }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,30 +84,43 @@ final class Dependencies {
             .map(each ->
                 JobRows.head(Archive.including(live), each.job())
                     .filter(other -> other.request().cluster().equals(job.request().cluster()))
-                    .filter(other -> job.waitsFor().contains(each) || other.hasSucceeded())
+                    .filter(other -> isMeant(job, each, other))
                     .map(Job::id)
                     .orElseGet(() -> new Job.Id(each.job(), new Moment(0))))
             .distinct()
             .toList());
   }
 
+  /** A job that is younger than its dependant can only be a rerun, which keeps its share. */
+  private static boolean isMeant(Job dependant, Dependency dependency, Job other) {
+    return other.id().firstSubmittedAt().millis() <= dependant.submittedAt().millis()
+        || (other.request().share().equals(dependant.request().share())
+            && (dependant.waitsFor().contains(dependency) || other.hasSucceeded()));
+  }
+
   /**
    * Pins the dependencies of a job. It writes the pins of ended jobs again, which refuses a
    * concurrent {@link #sweep}.
    *
-   * @param live is read outside the transaction, so that their progress causes no conflict
+   * @param isUnfinished spares the read of such a job, so that its progress causes no conflict
    */
-  static void pin(Draft draft, Catalog live, Job dependant) {
+  static void pin(Draft draft, Job dependant, Predicate<Job.Id> isUnfinished) {
     for (Job.Id id : dependant.dependsOn()) {
       Optional<Pin> known = draft.on(PINS, row(id));
       if (known.isEmpty()) {
         Optional<Job> archived =
-            stored(live, id).isPresent() ? Optional.empty() : stored(Archive.including(live), id);
+            isUnfinished.test(id) || stored(draft, id).isPresent()
+                ? Optional.empty()
+                : stored(Archive.including(draft), id);
         draft.put(PINS, row(id), new Pin(archived.map(Job::withoutDetails).orElse(null)));
-      } else if (known.get().ended() != null) {
+      } else if (known.get().ended() != null && !isUnfinished.test(id)) {
         draft.put(PINS, row(id), known.get());
       }
     }
+  }
+
+  static boolean isUnfinished(Catalog live, Job.Id id) {
+    return stored(live, id).filter(job -> !job.isOver()).isPresent();
   }
 
   /** Keeps the outcome of a job that leaves memory, if it is pinned. */

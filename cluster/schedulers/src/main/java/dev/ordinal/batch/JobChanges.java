@@ -16,6 +16,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -26,18 +27,21 @@ public record JobChanges(Jobs jobs) {
   /** Runs again the tasks of an ended job that have not succeeded, and returns their number. */
   public int retry(String name) {
     jobs.requireRoom(1);
+    Catalog seen = jobs.store().current();
+    new Dependants(seen).recordFailure(jobs, writable(seen, name).job(), Set.of());
+
     return DirectStore.beside(jobs.store())
         .change(draft -> {
           JobState state = writable(draft, name);
           Job job = Dependencies.identified(draft, state.job());
           requireRetryable(draft, state);
-          requireDependencies(draft, job);
+          requireDependencies(draft, job, state);
           Schedules.requireNoOverlap(draft, List.of(job));
           JobAdmission.requireUse(
               jobs.rights(), job.request(), draft.usableDefinition(job.request().taskDefinition()));
           JobArchive.deleteBundles(draft, job);
           Dependencies.dropOutcome(draft, job);
-          Dependencies.pin(draft, draft, job);
+          Dependencies.pin(draft, job, _ -> false);
           Moment now = jobs.now();
           JobRows.putAll(
               draft, state.slices().map(slice -> slice.with(job).reopened(now)).toList());
@@ -80,10 +84,16 @@ public record JobChanges(Jobs jobs) {
         "A task of job %s has not stopped yet; see 'ordinal cluster tasks %1$s'.", job.name());
   }
 
-  private static void requireDependencies(Catalog seen, Job job) {
+  private static void requireDependencies(Catalog seen, Job job, JobState state) {
     for (Dependency dependency : job.request().optionsOrNone().dependencies()) {
       Job other = job.idOf(dependency).flatMap(id -> Dependencies.find(seen, id)).orElse(null);
-      if (!dependency.sameIndex() && other != null && other.isOver() && !other.hasSucceeded()) {
+      if (other != null
+          && other.isOver()
+          && !other.hasSucceeded()
+          && (!dependency.sameIndex()
+              || JobRows.withSlices(seen, other)
+                  .filter(array -> blocksAll(array, state))
+                  .isPresent())) {
         boolean exists =
             JobRows.head(Archive.including(seen), other.name())
                 .map(Job::id)
@@ -97,6 +107,14 @@ public record JobChanges(Jobs jobs) {
                 : "That job is deleted, so submit both again.");
       }
     }
+  }
+
+  /** Returns whether an array lacks the success of every index that its dependant would repeat. */
+  private static boolean blocksAll(JobState array, JobState dependant) {
+    int count = Math.min(array.job().request().count(), dependant.job().request().count());
+    return IntStream.range(0, count)
+        .filter(number -> !dependant.part(number).is(JobTask.State.SUCCEEDED))
+        .noneMatch(number -> array.part(number).is(JobTask.State.SUCCEEDED));
   }
 
   /** Cancels a job unless one of its tasks has an instance. An array loses only the other tasks. */
@@ -177,8 +195,8 @@ public record JobChanges(Jobs jobs) {
             });
   }
 
-  private JobState writable(Draft draft, String name) {
-    JobState state = jobs.known(draft, name);
+  private JobState writable(Catalog seen, String name) {
+    JobState state = jobs.known(seen, name);
     jobs.requireWrite(state);
     return state;
   }

@@ -170,7 +170,7 @@ public final class JobRows {
       draft.put(Job.SHELF, job.name(), job);
     }
     if (!job.dependsOn().equals(before.job().dependsOn())) {
-      Dependencies.pin(draft, draft, job);
+      Dependencies.pin(draft, job, _ -> false);
     }
     if (job.isLarge() && !after.parts().equals(before.parts())) {
       draft.put(Slice.SHELF, row(after.id()), new Slice.Stored(after.parts()));

@@ -1,11 +1,14 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.remote.OneClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import java.io.IOException;
+import java.time.InstantSource;
 
 /** A verb of {@code ordinal batch}. */
 abstract class JobVerb extends OneClusterVerb {
@@ -14,9 +17,9 @@ abstract class JobVerb extends OneClusterVerb {
 
   @Override
   protected final int run(VerbContext context) throws IOException {
-    return run(
-        new Jobs(context.store(), context.store().client().host().clock(), context.rights()),
-        context);
+    OrdinalClient client = context.store().client();
+    InstantSource clock = StoreClock.notBehind(client, client.host().clock());
+    return run(new Jobs(context.store(), clock, context.rights()), context);
   }
 
   final String readableCluster(Jobs jobs) {

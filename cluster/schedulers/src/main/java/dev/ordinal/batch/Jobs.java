@@ -31,10 +31,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Submits, cancels and deletes the jobs in a store, for a caller with these rights. */
 public record Jobs(Clusters store, InstantSource clock, Rights rights) {
@@ -102,8 +104,12 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     Catalog live = store.latest();
     Catalog all = Archive.including(draft);
     List<Job.Id> dependencies = jobs.stream().flatMap(job -> job.dependsOn().stream()).toList();
+    Set<Job.Id> added = jobs.stream().map(Job::id).collect(Collectors.toSet());
+    Predicate<Job.Id> isUnfinished =
+        id -> added.contains(id) || Dependencies.isUnfinished(live, id);
     JobRows.prefetch(all, jobs.stream().map(Job::name));
-    JobRows.prefetch(Archive.including(live), dependencies.stream().map(Job.Id::name));
+    JobRows.prefetch(live, dependencies.stream().map(Job.Id::name));
+    JobRows.prefetch(all, dependencies.stream().filter(isUnfinished.negate()).map(Job.Id::name));
     var _ = draft.view().getAll(dependencies.stream().map(Dependencies::key).toList());
     JobArchive.prefetch(
         draft,
@@ -115,7 +121,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
         jobs,
         (own, job) -> {
           requireActive(own, job.request().cluster());
-          Dependencies.pin(own, live, job);
+          Dependencies.pin(own, job, isUnfinished);
           if (Reruns.isRerun(job)) {
             reruns.replace(own, job);
           } else {

@@ -1,6 +1,5 @@
 package dev.ordinal.batch;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
@@ -16,7 +15,6 @@ import dev.ordinal.manager.model.Moment;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * Replaces ended runs by new ones. A rerun keeps the identity and the schedule of its job, so the
@@ -29,15 +27,13 @@ final class Reruns {
   private final Catalog seen;
   private final List<Job> jobs;
   private final List<Job> reruns;
-
-  /** The names of the jobs that have not ended, by each job that they depend on. */
-  private final Supplier<ListMultimap<Job.Id, String>> dependants =
-      Suppliers.memoize(this::findDependants);
+  private final Dependants dependants;
 
   /** Serves the reruns among these new jobs. */
   Reruns(Catalog seen, List<Job> jobs) {
     this.seen = seen;
     this.jobs = jobs;
+    this.dependants = new Dependants(seen);
     this.reruns = jobs.stream().filter(Reruns::isRerun).toList();
   }
 
@@ -60,17 +56,9 @@ final class Reruns {
     return job.firstSubmittedAt() != null;
   }
 
-  private ListMultimap<Job.Id, String> findDependants() {
-    ListMultimap<Job.Id, String> found = ArrayListMultimap.create();
-    JobRows.heads(seen, "")
-        .filter(job -> !job.isOver())
-        .forEach(job -> job.dependsOn().forEach(id -> found.put(id, job.name())));
-    return found;
-  }
-
   /** Throws {@link EcsException} if a rerun would run beside a job that forbids it. */
   void check() {
-    reruns.forEach(job -> check(seen, job, Integer.MAX_VALUE));
+    reruns.forEach(job -> dependants.requireNoneRuns(seen, job, Integer.MAX_VALUE));
     Schedules.requireNoOverlap(seen, reruns);
     requireNoCycle();
   }
@@ -101,21 +89,9 @@ final class Reruns {
     }
   }
 
-  private void check(Catalog now, Job rerun, int dependantsMax) {
-    for (String name : Iterables.limit(dependants.get().get(rerun.id()), dependantsMax)) {
-      if (JobRows.find(now, name)
-          .filter(other -> !other.job().isOver() && other.present() > 0)
-          .isPresent()) {
-        throw EcsException.client(
-            "Job %s cannot run again while its dependant %s runs. Wait for that, or cancel it.",
-            rerun.name(), name);
-      }
-    }
-  }
-
   /** Stores a rerun in the place of the ended run. The draft has no mirror. */
   void replace(Draft draft, Job rerun) {
-    check(draft, rerun, RECHECKED_MAX);
+    dependants.requireNoneRuns(draft, rerun, RECHECKED_MAX);
     Schedules.requireNoOverlap(draft, List.of(rerun));
     JobRows.head(Archive.including(draft), rerun.name())
         .ifPresent(old -> {

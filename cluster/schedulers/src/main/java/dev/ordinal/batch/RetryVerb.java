@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.VerbContext;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -20,11 +21,18 @@ final class RetryVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
-    for (String name : names) {
-      JobState _ = named(jobs, jobs.store().current(), name);
-      out()
-          .printf(
-              "retrying %s of %s%n", Phrases.count(new JobChanges(jobs).retry(name), "task"), name);
+    for (int index = 0; index < names.size(); index++) {
+      String name = names.get(index);
+      try {
+        JobState _ = named(jobs, jobs.store().current(), name);
+        int tasks = new JobChanges(jobs).retry(name);
+        out().printf("retrying %s of %s%n", Phrases.count(tasks, "task"), name);
+      } catch (EcsException refusal) {
+        if (index + 1 < names.size()) {
+          err().println("not tried: " + Phrases.some(names.subList(index + 1, names.size())));
+        }
+        throw refusal;
+      }
     }
     return 0;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.batch.model.BatchDetails;
 import dev.ordinal.batch.model.Exit;
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobRequestBuilder;
@@ -16,6 +17,7 @@ import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.OutcomeRetention;
+import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.TaskIndex;
 import dev.ordinal.manager.catalog.TaskRemoval;
 import dev.ordinal.manager.history.ArchiveLimit;
@@ -162,6 +164,102 @@ class RunsIT {
     assertThat(jobs.cancel("b").status()).isEqualTo(Status.FAILED);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aDependantFailsAlsoIfItsDependencyRunsAgainBeforeASchedulerLooks(boolean isRetry) {
+    scheduler.stop();
+    submit("a", request());
+    submit("b", after("a"));
+    submit("large", after("a").count(202));
+    jobs.cancel("a");
+
+    if (isRetry) {
+      changes.retry("a");
+    } else {
+      rerun("a");
+    }
+
+    assertThat(List.of(status("b"), status("large"))).containsOnly(Status.FAILED);
+  }
+
+  @Test
+  void aRerunInAnotherShareIsRefusedWhileADependantRuns() {
+    submit("a", request());
+    submit("b", after("a"));
+    exit("a", 0);
+
+    var file = new TreeMap<>(Map.of("a", request().share("other").build()));
+    assertThatThrownBy(() -> new BulkSubmission(jobs, file, true))
+        .hasMessageContaining("its dependant b runs");
+  }
+
+  @Test
+  void aFileDoesNotPinTheArchivedRunThatItReplaces() {
+    submit("a", request());
+    exit("a", 0);
+    jobs.archive(List.of(jobs.job("a")));
+
+    var file = new TreeMap<>(Map.of("a", request().build(), "b", after("a").build()));
+    jobs.submitAll(new BulkSubmission(jobs, file, true).prepare(), Jobs.Progress.NONE);
+    pass(1);
+
+    assertThat(cluster.catalog().all(Dependencies.PINS))
+        .containsExactly(new Dependencies.Pin(null));
+  }
+
+  @Test
+  void aDependencyThatIsStoredByNameMeansNoYoungerJobOfAnotherShare() {
+    submit("a", request());
+    submit("b", after("a"));
+    exit("a", 1);
+    Job byName = jobs.job("b").job().withDependsOn(List.of());
+    cluster.store().update(draft -> draft.put(Job.SHELF, "b", byName));
+    clean("a");
+    submit("a", request().share("other"));
+    exit("a", 0);
+
+    changes.retry("b");
+    pass(2);
+
+    assertThat(status("b")).isEqualTo(Status.FAILED);
+  }
+
+  @Test
+  void anArrayEndsWhateverReasonAUserGivesForAStop() {
+    submit("a", request().count(2).options(JobOptions.NONE.withArray(true)));
+    String task = running("a").getFirst().id();
+    cluster.call("StopTask", Map.of("task", task, "reason", Job.STOPPED_BY_SCHEDULER));
+    pass(25);
+    exit("a", 0);
+    assertThat(status("a")).isEqualTo(Status.FAILED);
+  }
+
+  @Test
+  void aScheduleSaysThatItsReplacedRunDoesNotStop() {
+    schedule("s", Schedule.Overlap.REPLACE, request());
+    pass(65);
+    cluster.instances().getFirst().powerOff();
+    pass(125);
+    assertThat(Schedules.known(cluster.catalog(), "s").log().toString())
+        .contains("had not stopped");
+  }
+
+  @Test
+  void theMainNodeExplainsTheFailureOfAGangByAmazonsRules() {
+    submit("gang", request().options(ofSubmitJob(true)).count(2).gang(true));
+    cluster.exit(running("gang").getLast().id(), 3);
+    pass(2);
+    cluster.call("StopTask", Map.of("task", running("gang").getFirst().id()));
+    pass(25);
+    assertThat(jobs.job("gang").job().outcome().orElseThrow().reason()).startsWith("task 0 ");
+  }
+
+  private static JobOptions ofSubmitJob(boolean hasAmazonRules) {
+    Kept nothing = new Kept(JsonNodeFactory.instance.objectNode());
+    return JobOptions.NONE.withBatch(
+        new BatchDetails("a", List.of(), false, nothing, hasAmazonRules, 0));
+  }
+
   @Test
   void anArrayFailsByIndexWhileItStillWaitsForAWholeJob() {
     submit("gate", request());
@@ -176,6 +274,7 @@ class RunsIT {
     exit("parts", 1);
 
     assertThat(status("next")).isEqualTo(Status.FAILED);
+    assertThatThrownBy(() -> changes.retry("next")).hasMessageContaining("batch retry parts next");
   }
 
   @Test
@@ -361,6 +460,15 @@ class RunsIT {
   }
 
   @Test
+  void aCommandWhoseClockIsBehindDoesNotMakeItsJobLate() {
+    InstantSource behind = () -> cluster.now().minus(Duration.ofHours(1));
+    new Jobs(cluster.store(), StoreClock.notBehind(cluster.store().client(), behind))
+        .submit("a", request().deadlineSeconds(600).build());
+    pass(2);
+    assertThat(status("a")).isEqualTo(Status.RUNNING);
+  }
+
+  @Test
   void aNextTimeThatIsFarAheadIsCorrected() {
     schedule("s", Schedule.Overlap.ALLOW, request());
     Moment far = new Moment(cluster.now().plus(Duration.ofDays(30)).toEpochMilli());
@@ -374,10 +482,7 @@ class RunsIT {
   @ParameterizedTest
   @CsvSource({"true, SUCCEEDED, 1", "false, FAILED, 2"})
   void amazonsRulesHoldOnlyForNewJobs(boolean isNew, Status ofGang, int timeouts) {
-    JobOptions options =
-        JobOptions.NONE.withBatch(
-            new BatchDetails(
-                "a", List.of(), false, new Kept(JsonNodeFactory.instance.objectNode()), isNew, 0));
+    JobOptions options = ofSubmitJob(isNew);
     submit("slow", request().options(options).retries(1).limits(new TaskLimits(1L, null)));
     submit("gang", request().options(options).count(3).gang(true));
     cluster.exit(running("gang").getLast().id(), 1);

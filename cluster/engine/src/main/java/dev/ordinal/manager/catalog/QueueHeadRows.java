@@ -42,7 +42,7 @@ public final class QueueHeadRows implements AutoCloseable {
     records.enterLater(SHELF.in(cluster).key(scheduler), head);
   }
 
-  /** Deletes a row that this program has written. A copy that still has work writes it again. */
+  /** Deletes the row, whichever copy has written it. A copy that still has work writes it again. */
   public void withdraw(String cluster, String scheduler) {
     records.leaveLater(SHELF.in(cluster).key(scheduler));
   }

@@ -1,5 +1,8 @@
 package dev.ordinal.manager.catalog;
 
+import com.google.common.base.Suppliers;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
@@ -8,6 +11,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +49,34 @@ public final class StoreClock implements InstantSource {
     this.store = store;
     this.own = own;
     this.tolerance = tolerance;
+  }
+
+  /**
+   * Returns a clock for a command, which is corrected if it is behind the store's last commit. It
+   * writes nothing, so it cannot tell a clock that is ahead from an idle store.
+   */
+  public static InstantSource notBehind(OrdinalClient client, InstantSource own) {
+    Supplier<Duration> lag = Suppliers.memoize(() -> lagOf(client, own));
+    return () -> {
+      Duration correction = lag.get();
+      return own.instant().plus(correction);
+    };
+  }
+
+  private static Duration lagOf(OrdinalClient client, InstantSource own) {
+    try {
+      return client
+          .timeline()
+          .retained()
+          .latest()
+          .time()
+          .map(time -> Duration.between(own.instant(), time))
+          .filter(lag -> lag.compareTo(TOLERANCE) > 0)
+          .orElse(Duration.ZERO);
+    } catch (OrdinalException _) {
+      // A store of release 0.2.0 has no times. The command's own calls report any other failure.
+      return Duration.ZERO;
+    }
   }
 
   /** Returns the time. A clock that was right at its last check is trusted, unless it goes back. */

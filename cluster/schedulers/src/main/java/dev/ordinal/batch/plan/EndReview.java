@@ -49,7 +49,7 @@ public record EndReview(JobState stored) {
     JobRequest request = whole.job().request();
     int failed = request.optionsOrNone().array() ? whole.count(State.FAILED) : 0;
     if (whole.count(State.SUCCEEDED) + failed < request.count()
-        || whole.parts().anyMatch(EndReview::wasAborted)) {
+        || (!whole.job().isOpen() && whole.parts().anyMatch(EndReview::wasAborted))) {
       return Optional.empty();
     }
     Moment at = lastExit(whole).orElse(now);

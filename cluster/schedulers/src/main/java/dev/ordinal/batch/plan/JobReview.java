@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -207,11 +208,16 @@ public record JobReview(
 
   /**
    * Returns the ends of a gang. Those that the scheduler has stopped come last, because they
-   * explain nothing.
+   * explain nothing. By Amazon's rules, the other nodes count only if they were interrupted.
    */
   private List<AttemptEnd> ends(List<JobTask> gang) {
-    return gang.stream()
-        .flatMap(part -> end(part).stream())
+    boolean mainDecides = state.job().request().optionsOrNone().hasAmazonRules();
+    return IntStream.range(0, gang.size())
+        .boxed()
+        .flatMap(rank ->
+            end(gang.get(rank))
+                .filter(end -> rank == 0 || !mainDecides || end.isInterruption())
+                .stream())
         .sorted(Comparator.comparing(end -> end.description().startsWith(Job.STOPPED_BY_SCHEDULER)))
         .toList();
   }

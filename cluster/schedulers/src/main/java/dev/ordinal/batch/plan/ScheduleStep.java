@@ -32,7 +32,11 @@ public record ScheduleStep(Schedule schedule, Action action) {
     Schedule.Timing timing = before.timing();
     List<Job> busy = runs.stream().filter(run -> !run.isOver()).toList();
     if (!busy.isEmpty() && waits(before, busy, now)) {
-      return new ScheduleStep(before, Action.NONE);
+      return new ScheduleStep(
+          timing.overlap() == Schedule.Overlap.REPLACE
+              ? skipOvertaken(before, busy.getFirst(), now)
+              : before,
+          Action.NONE);
     }
     CronTimes times = before.times();
     Schedule schedule = before;
@@ -52,6 +56,20 @@ public record ScheduleStep(Schedule schedule, Action action) {
       schedule = schedule.skipped(skip.get(), following);
     }
     return new ScheduleStep(schedule, Action.NONE);
+  }
+
+  /** Skips the times that pass while a replaced run does not stop, so that users see why. */
+  private static Schedule skipOvertaken(Schedule before, Job stopping, Moment now) {
+    CronTimes times = before.times();
+    Schedule schedule = before;
+    for (int skips = 0; skips < SKIPS_MAX; skips++) {
+      Moment following = times.after(schedule.next());
+      if (following.millis() > now.millis()) {
+        break;
+      }
+      schedule = schedule.skipped(stopping.name() + " had not stopped", following);
+    }
+    return schedule;
   }
 
   private static boolean isMissed(Schedule schedule, Moment following, Moment now) {

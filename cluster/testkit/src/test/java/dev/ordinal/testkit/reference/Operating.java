@@ -16,6 +16,7 @@ import dev.ordinal.testkit.reference.model.Terms.Kind;
 import dev.ordinal.testkit.reference.model.Work;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -118,6 +119,40 @@ record Operating(World world, Product product, Reference model, Reference.Settin
         .accepted();
     world.disturb(0);
     pass(1);
+  }
+
+  /** Two shares wait with the highest precedence, so only their weights order the next starts. */
+  void letSharesCompete() {
+    if (!model.isCalm() || settings.preempts) {
+      return;
+    }
+
+    setQueue();
+    List<Work> tasks = new ArrayList<>();
+    for (String share : List.of("blue", "red")) {
+      world.rest();
+      tasks.addAll(urgentRequests(share, 5));
+    }
+    for (int exits = 0; exits < 6; exits++) {
+      world.rest();
+      new Changing(world).exit();
+    }
+    world.rest();
+    stop(tasks);
+  }
+
+  private List<Work> urgentRequests(String share, int count) {
+    return new Submitting(world)
+        .waitingRequests(
+            new Terms(Kind.REQUEST, "default", share, 1000, 1, 1, Form.PLAIN, 0, 0, 0, false),
+            count);
+  }
+
+  private void stop(List<Work> requests) {
+    for (Work task : requests.stream().filter(each -> each.outcome == null).toList().reversed()) {
+      product.ecs("StopTask", "'task':'%s'".formatted(task)).accepted();
+      task.cancel(Known.YES);
+    }
   }
 
   void setQuota() {
@@ -296,11 +331,7 @@ record Operating(World world, Product product, Reference model, Reference.Settin
     world.disturb(25);
     product.log(broken + " loses its registry");
     broken.failPulls(Duration.ofSeconds(20));
-    List<Work> tasks =
-        new Submitting(world)
-            .waitingRequests(
-                new Terms(Kind.REQUEST, "default", "red", 1000, 1, 1, Form.PLAIN, 0, 0, 0, false),
-                10);
+    List<Work> tasks = urgentRequests("red", 10);
     pass(20);
     world.look();
     long lost = tasks.stream().filter(each -> each.outcome != null).count();
@@ -309,10 +340,7 @@ record Operating(World world, Product product, Reference model, Reference.Settin
         !startsElsewhere || lost <= 6,
         "one machine fails %d of 10 tasks that another starts",
         lost);
-    for (Work task : tasks.stream().filter(each -> each.outcome == null).toList().reversed()) {
-      product.ecs("StopTask", "'task':'%s'".formatted(task)).accepted();
-      task.cancel(Known.YES);
-    }
+    stop(tasks);
     setState(broken, "ACTIVE");
   }
 }

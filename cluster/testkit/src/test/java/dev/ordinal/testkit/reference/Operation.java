@@ -29,6 +29,7 @@ enum Operation {
   PASS_TIME(8),
   SKIP_TIME(2),
   SET_QUEUE(3),
+  COMPETE(1),
   SET_QUOTA(2),
   ALLOW_PREEMPTION(1),
   SET_LIMITS(1),
@@ -82,6 +83,7 @@ enum Operation {
       case PASS_TIME -> operator.passTime();
       case SKIP_TIME -> operator.skipTime();
       case SET_QUEUE -> operator.setQueue();
+      case COMPETE -> operator.letSharesCompete();
       case SET_QUOTA -> operator.setQuota();
       case ALLOW_PREEMPTION -> operator.allowPreemption();
       case SET_LIMITS -> operator.setLimits();

@@ -193,8 +193,7 @@ record Submitting(World world) {
               .product
               .verb("batch submit-file - --rerun --cluster " + terms.cluster(), Product.json(line))
               .asExpected(
-                  canRun(terms, job.definition)
-                      .and(isSame ? world.model.acceptsRerun(old) : Known.YES))) {
+                  canRun(terms, job.definition).and(world.model.acceptsRerun(old, isSame)))) {
             if (isSame) {
               old.rerunAs(job);
             }
@@ -320,6 +319,7 @@ record Submitting(World world) {
     if (kind == Kind.WISH) {
       world.wishes.add(
           Wish.run(name, "fixed" + terms.cores(), Choice.by(new Strategy.FirstFit())).with(spec));
+      world.cluster.loop().markActive(); // Skipped idle time would not ask the policy.
       world.cluster.advance(Duration.ofMillis(1_100)); // The policy is asked once a second.
     } else {
       world.cluster.submit(kind.scheduler, name, Submission.of("fixed" + terms.cores()).with(spec));

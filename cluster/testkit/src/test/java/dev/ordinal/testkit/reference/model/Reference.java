@@ -290,6 +290,7 @@ public final class Reference {
     return job.dependencies(false)
         .map(each -> each.isLost().not())
         .reduce(Known.of(canRun && job.isLost() == Known.YES), Known::and)
+        .and(job.isBlockedByIndex().not())
         .and(Known.of(siblings(job).findAny().isEmpty()))
         .and(Known.between(true, !settings.hasTinyArchive && now < job.deadline() - REACTION));
   }
@@ -297,12 +298,12 @@ public final class Reference {
   /**
    * An ended job runs again, unless it would run beside a dependant or another run of its schedule.
    */
-  public Known acceptsRerun(Work job) {
+  public Known acceptsRerun(Work job, boolean keepsShare) {
     return open()
         .filter(each -> each.dependsOn(job))
         .map(each ->
             Known.between(each.running.isEmpty(), each.running.isEmpty() && isServed(Kind.JOB)))
-        .reduce(Known.of(siblings(job).findAny().isEmpty()), Known::and);
+        .reduce(Known.of(!keepsShare || siblings(job).findAny().isEmpty()), Known::and);
   }
 
   /**

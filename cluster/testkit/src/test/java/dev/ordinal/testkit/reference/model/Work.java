@@ -111,10 +111,9 @@ public final class Work {
 
   /** The tasks that have not succeeded run again, and a gang as a whole. */
   public void retry() {
-    for (Part part : parts) {
-      part.succeeded = part.succeeded.and(Known.of(terms.form() != Form.GANG));
-      // A success does not count if the end of the job has overtaken its report.
-      part.succeeded = part.succeeded.and(Known.between(true, !hasLateReports));
+    for (int number = 0; number < parts.size(); number++) {
+      Part part = parts.get(number);
+      part.succeeded = countsAsDone(number).and(Known.of(terms.form() != Form.GANG));
       part.dropped = Known.NO;
       part.sureFailures = 0;
       part.possibleFailures = 0;
@@ -154,6 +153,21 @@ public final class Work {
         ? Known.of(outcome != Outcome.SUCCEEDED)
         : Known.between(
             possibleSince.keySet().stream().anyMatch(each -> each != Outcome.SUCCEEDED), false);
+  }
+
+  /** Returns whether a lost array lacks the success of each index that a retry would repeat. */
+  Known isBlockedByIndex() {
+    return dependencies(true)
+        .map(array ->
+            numbers()
+                .map(number -> countsAsDone(number).or(array.countsAsDone(number).not()))
+                .reduce(array.isLost(), Known::and))
+        .reduce(Known.NO, Known::or);
+  }
+
+  /** A success does not count if the end of the job has overtaken its report. */
+  private Known countsAsDone(int number) {
+    return parts.get(number).succeeded.and(Known.between(true, !hasLateReports));
   }
 
   private Known isReleased(int number) {
