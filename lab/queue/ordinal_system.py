@@ -1,4 +1,4 @@
-"""Three replicas of Ordinal, a manager, and `batch run`, with agents that only acknowledge their tasks."""
+"""Three replicas of Ordinal and a manager, with agents that only acknowledge their tasks."""
 
 import itertools
 import json
@@ -23,9 +23,7 @@ AGENTS_PER_FILE = 0.45
 class Ordinal:
     def __init__(self, processes: Processes, first_port: int, schedulers: int, nodes: int) -> None:
         self._processes = processes
-        self._schedulers = schedulers
         self._cluster = ""
-        self._is_scheduling = False
         self._port = first_port + 30
         self._store = "--addresses=" + ",".join(f"127.0.0.1:{first_port + number}" for number in range(3))
         etcd_port = first_port + 20
@@ -38,6 +36,8 @@ class Ordinal:
         for port in ports:
             self._start_manager(port)
         self._agents = itertools.cycle([Agents(port) for port in ports])
+        for number in range(len(ports), schedulers):  # Each manager runs a copy.
+            processes.start(f"scheduler-{number}", "batch", "run", self._store)
 
     def _start_manager(self, port: int) -> None:
         options = [self._store, f"--listen=127.0.0.1:{port}", "--instances-max=100000"]
@@ -68,19 +68,10 @@ class Ordinal:
         container = {"name": "t", "image": "x", "memory": 10}
         self._call("RegisterTaskDefinition", family="pod", containerDefinitions=[container])
         lines = "\n".join(json.dumps(job._asdict() | {"definition": "pod"}) for job in jobs)
-        if self._is_scheduling:
-            self._processes.run("cluster", "pause", "jobs", *self._where())
+        self._processes.run("cluster", "pause", "jobs", *self._where())
         self._processes.run("batch", "submit-file", "-", *self._where(), given=lines)
 
     def schedule(self) -> None:
-        if self._is_scheduling:
-            self._resume()
-            return
-        self._is_scheduling = True
-        for number in range(self._schedulers):
-            self._processes.start(f"scheduler-{number}", "batch", "run", self._store)
-
-    def _resume(self) -> None:
         """The command prints a line after its commit. Jobs are placed while it exits, so this does not wait."""
         command = [str(self._processes.program), "cluster", "resume", "jobs", *self._where()]
         process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)

@@ -39,7 +39,7 @@ def parse_options() -> argparse.Namespace:
         "--limit", type=positive, default=600, metavar="SECONDS", help="stop the last round after this time"
     )
     parser.add_argument(
-        "--schedulers", type=positive, default=1, metavar="N", help="copies of `batch run`, or workers on each server"
+        "--schedulers", type=positive, default=1, metavar="N", help="scheduler copies, or workers on each server"
     )
     parser.add_argument("--rounds", type=positive, default=3, metavar="N", help="the first is cold")
     parser.add_argument("--port", type=positive, default=24000, help=f"the first of {PORTS} free ports on 127.0.0.1")
