@@ -11,7 +11,6 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.TaskDefinition;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -74,9 +73,10 @@ final class Dependants {
     }
 
     Slice before = state.slice(id.index());
-    TaskDefinition definition =
-        draft.definition(state.job().request().taskDefinition()).orElseThrow();
-    JobRows.put(draft, before, JobRows.reviewed(draft, state, definition, before, now));
+    draft
+        .definition(state.job().request().taskDefinition())
+        .map(definition -> JobRows.reviewed(draft, state, definition, before, now))
+        .ifPresent(after -> JobRows.put(draft, before, after));
     return true;
   }
 }

@@ -31,6 +31,7 @@ import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
@@ -252,6 +253,28 @@ class RunsIT {
     cluster.call("StopTask", Map.of("task", running("gang").getFirst().id()));
     pass(25);
     assertThat(jobs.job("gang").job().outcome().orElseThrow().reason()).startsWith("task 0 ");
+  }
+
+  @Test
+  void aGangByAmazonsRulesDoesNotPayForTheDeadMachineOfAChild() {
+    cluster.addInstances(1, 1_024, 1_000);
+    submit(
+        "gang",
+        request()
+            .options(ofSubmitJob(true))
+            .count(2)
+            .gang(true)
+            .settings(TaskSettings.NONE.withCpu(1_024)));
+    List<Task> nodes = running("gang");
+    String dead = nodes.getLast().instanceId();
+    cluster.instances().stream()
+        .filter(each -> each.id().equals(dead))
+        .forEach(SimulatedInstance::powerOff);
+    cluster.exit(nodes.getFirst().id(), 1);
+    pass(2);
+    cluster.call("DeregisterContainerInstance", Map.of("containerInstance", dead, "force", true));
+    pass(5);
+    assertThat(jobs.job("gang").job().isOpen()).isTrue();
   }
 
   private static JobOptions ofSubmitJob(boolean hasAmazonRules) {

@@ -161,6 +161,10 @@ public record JobReview(
     return isFinal ? 0 : state.job().request().retries();
   }
 
+  private static boolean failsAlone(AttemptEnd end) {
+    return isOwnFailure(end) && !end.isInterruption() && !end.hasMachineFault();
+  }
+
   private static boolean isOwnFailure(AttemptEnd end) {
     return !end.isSuccess() && !end.description().startsWith(Job.STOPPED_BY_SCHEDULER);
   }
@@ -208,7 +212,7 @@ public record JobReview(
 
   /**
    * Returns the ends of a gang. Those that the scheduler has stopped come last, because they
-   * explain nothing. By Amazon's rules, the other nodes count only if they were interrupted.
+   * explain nothing. By Amazon's rules, the own failures of other nodes do not count.
    */
   private List<AttemptEnd> ends(List<JobTask> gang) {
     boolean mainDecides = state.job().request().optionsOrNone().hasAmazonRules();
@@ -216,7 +220,7 @@ public record JobReview(
         .boxed()
         .flatMap(rank ->
             end(gang.get(rank))
-                .filter(end -> rank == 0 || !mainDecides || end.isInterruption())
+                .filter(end -> rank == 0 || !mainDecides || !failsAlone(end))
                 .stream())
         .sorted(Comparator.comparing(end -> end.description().startsWith(Job.STOPPED_BY_SCHEDULER)))
         .toList();
