@@ -4,6 +4,7 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.history.UnrecordedEnds;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.testkit.Fault;
 import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.SimulatedScheduler;
@@ -62,6 +63,11 @@ record Operating(World world, Product product, Reference model, Reference.Settin
         model.attempts.values().stream().anyMatch(each -> each.work.terms.limitSeconds() > 0);
     if (hasLimits && world.cluster.loop().world().nanoTime() < MANAGER_GRACE.toNanos()) {
       pass(MANAGER_GRACE.toSeconds());
+    }
+    if (settings.crashed.contains(Kind.SERVICE)
+        && !ReservationRows.in(world.cluster.catalog(), "default").all().stream()
+            .allMatch(Reservation::waits)) {
+      pass(RESERVATION_SECONDS); // Skipped time does not end the lease of a replacement's room.
     }
     world.cluster.skipTo(then);
   }

@@ -127,8 +127,17 @@ final class StartOrder {
                 other.waiting(Known.MAYBE) > 0
                     && !fits(other)
                     && (model.settings.preempts
-                        || (overdue.contains(other)
+                        || (mayHaveReserved(other)
                             && other.terms.precedence() >= work.terms.precedence())));
+  }
+
+  /** Work reserves before the patience is over only to pass the reservation of a lower rank. */
+  private boolean mayHaveReserved(Work work) {
+    return overdue.contains(work)
+        || model
+            .open()
+            .filter(other -> overdue.contains(other) && other.waiting(Known.MAYBE) > 0)
+            .anyMatch(other -> other.terms.precedence() < work.terms.precedence());
   }
 
   /** Work that has preempted keeps its room until its victims have ended. */

@@ -268,7 +268,7 @@ public final class Work {
                   each.hasFailed(number)
                       .and(Known.between(true, each.terms.form() == Form.ARRAY))
                       .or(each.isLost())
-                      .and(each.parts.get(number).succeeded.not()))
+                      .and(each.countsAsDone(number).not()))
               .forEach(isLost ->
                   part.dropped =
                       part.dropped.or(
