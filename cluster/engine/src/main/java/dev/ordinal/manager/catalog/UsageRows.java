@@ -36,7 +36,7 @@ public final class UsageRows {
 
   /** Returns the use of the last {@code days} days. It parses every task that is not archived. */
   public static UsageLedger read(Catalog seen, String cluster, Moment now, int days) {
-    UsageLedger ledger = new UsageLedger(now, days);
+    UsageLedger ledger = UsageLedger.asOf(now, days);
     for (Row row :
         stored(seen, new KeyRange(key(cluster, ledger.first().toString()), key(cluster, "~")))) {
       List<String> parts = Keys.parts(row.key()).reversed();

@@ -20,6 +20,10 @@ public final class UsageLedger {
 
   private final LocalDate first;
   private final Moment now;
+
+  /** No use counts after this time. */
+  private final long horizonMillis;
+
   private final SortedMap<Cell, Usage> sums =
       new TreeMap<>(Comparator.comparing(Cell::day).thenComparing(Cell::share));
 
@@ -28,10 +32,21 @@ public final class UsageLedger {
 
   /** Creates an empty ledger for today and the {@code days - 1} days before it. */
   public UsageLedger(Moment now, int days) {
+    // A wrong clock must not create sums for years to come.
+    this(now, days, now.millis() + DAY_MILLIS);
+  }
+
+  /** Creates one that counts nothing after {@code now}, so a later reading gives the same sums. */
+  public static UsageLedger asOf(Moment now, int days) {
+    return new UsageLedger(now, days, now.millis());
+  }
+
+  private UsageLedger(Moment now, int days, long horizonMillis) {
     if (days < 1 || days > DAYS_MAX) {
       throw EcsException.invalid("Usage is kept for 1 to %d days, not %d.", DAYS_MAX, days);
     }
     this.now = now;
+    this.horizonMillis = horizonMillis;
     this.first = day(now.millis()).minusDays(days - 1L);
   }
 
@@ -70,11 +85,8 @@ public final class UsageLedger {
         Objects.requireNonNullElse(task.setup().request().queuedAt(), task.acceptedAt());
     long wait = Math.max(0, launch - queued.millis());
     add(new Cell(day(launch), share), new Usage(1, wait, wait, Resources.NONE, Resources.NONE));
-    // A wrong clock must not create sums for years to come.
     long end =
-        task.progress().isStopped()
-            ? Math.min(task.stoppedMillis(), now.millis() + DAY_MILLIS)
-            : now.millis();
+        task.progress().isStopped() ? Math.min(task.stoppedMillis(), horizonMillis) : now.millis();
     long from = Math.max(launch, first.toEpochDay() * DAY_MILLIS);
     while (from < end) {
       long until = Math.min(end, (day(from).toEpochDay() + 1) * DAY_MILLIS);

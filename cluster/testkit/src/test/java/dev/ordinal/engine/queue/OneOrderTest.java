@@ -9,13 +9,16 @@ import dev.ordinal.client.Value;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.usage.DecayedUsage;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedScheduler;
+import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -168,6 +171,18 @@ class OneOrderTest {
     assertThat(running("modest")).hasSize(2);
   }
 
+  @Test
+  void aSchedulerThatReadsThePastUseLaterGetsTheSame() {
+    fill(1, 1);
+    pass(70);
+    Moment now = new Moment(cluster.now().toEpochMilli());
+    DecayedUsage early = new PastUsage().of(cluster.catalog(), cluster.name(), 1, now);
+    pass(20);
+    free(1);
+
+    assertThat(new PastUsage().of(cluster.catalog(), cluster.name(), 1, now)).isEqualTo(early);
+  }
+
   @ParameterizedTest
   @EnumSource
   void theRoomBesideAReservationThatStartsGoesToTheHigherPrecedence(Kind middle) {
@@ -218,6 +233,22 @@ class OneOrderTest {
     free(1);
 
     assertThat(running("high")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void workPassesAReservationWhereTheRoomIsFreeAndNotWhereATaskStillStops(int stopping) {
+    cluster.taskBehavior(_ -> TaskBehavior.endless().stopsIn(Duration.ofSeconds(20)));
+    fill(2, 1);
+    cluster.jobs().submit("low", JobSpec.gang("work", 2).withShare("low").withPrecedence(0));
+    pass(62);
+    List<Task> fillers = running("filler");
+    cluster.exit(fillers.get(1 - stopping).id(), 0);
+    cluster.call("StopTask", Map.of("task", fillers.get(stopping).id()));
+
+    ask(Kind.RUN_TASK, "high", 900, 1);
+
+    assertThat(running("high")).hasSize(1);
   }
 
   @Test

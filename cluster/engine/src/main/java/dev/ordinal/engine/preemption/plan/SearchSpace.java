@@ -29,7 +29,10 @@ final class SearchSpace {
 
   /** Says which allocations may have to leave. */
   enum Mode {
-    /** Nothing leaves. The tasks only overtake waiting reservations of a lower rank. */
+    /**
+     * Nothing leaves, not even a stopping task. The tasks only overtake waiting reservations of a
+     * lower rank.
+     */
     PASS,
     /** The {@link VictimRule} decides what leaves. */
     PREEMPT,
@@ -180,7 +183,7 @@ final class SearchSpace {
     host.tasks().stream()
         .filter(task ->
             task.isStopping()
-                ? pending.reliesOn(task, snapshot.now())
+                ? mode != Mode.PASS && pending.reliesOn(task, snapshot.now())
                 : chosen.victims().containsKey(unit(task)))
         .forEach(each -> each.releaseTo(free));
     reserved(host)

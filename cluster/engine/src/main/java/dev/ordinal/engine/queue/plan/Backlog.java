@@ -144,7 +144,8 @@ public final class Backlog {
    */
   void end(Fleet after, Collection<String> used, boolean isComplete) {
     planned = after;
-    if (isComplete) {
+    // Work that loses its place to another scheduler needs the instances that it did not choose.
+    if (isComplete && used.isEmpty()) {
       changedInstances.clear();
     }
     changedInstances.addAll(used);

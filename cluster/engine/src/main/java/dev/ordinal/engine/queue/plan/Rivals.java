@@ -123,12 +123,12 @@ public final class Rivals {
     }
 
     return schedulers(own)
-            .filter(name -> !view.heads().of(name).isOutrankedBy(own.entitlement()))
-            .flatMap(name -> startable.computeIfAbsent(name, this::startable).stream())
-            .filter(each ->
-                !own.isPeerOf(each.work) && !own.entitlement().outranks(each.work.entitlement()))
-            .filter(each -> competes(each, own, launches))
-            .toList();
+        .filter(name -> !view.heads().of(name).isOutrankedBy(own.entitlement()))
+        .flatMap(name -> startable.computeIfAbsent(name, this::startable).stream())
+        .filter(each ->
+            !own.isPeerOf(each.work) && !own.entitlement().outranks(each.work.entitlement()))
+        .filter(each -> competes(each, own, launches))
+        .toList();
   }
 
   /** Returns whether both want the same instance, or cannot both stay below their ceiling. */

@@ -94,6 +94,27 @@ class BacklogTest {
   }
 
   @Test
+  void workThatLosesItsPlaceToAnotherSchedulerTakesTheOtherFreeOne() {
+    cluster.addInstance(1);
+    cluster.put(cluster.work("filler", own(0, "x"), 1, 1, false));
+    cluster.planner(cluster.backlog).plan(9).turns().forEach(cluster::start);
+    cluster.put(cluster.work("w", own(0, "x"), 1, 1, false));
+    assertThat(decisions(cluster.planner(cluster.backlog).plan(9)))
+        .containsExactly("w asks for room");
+    cluster.addInstance(1);
+    cluster.addInstance(1);
+    List<String> lost = cluster.planner(cluster.backlog).plan(9).turns().getFirst().places();
+
+    Turn rival = new Turn(cluster.work("rival", own(0, "y"), 1, 1, false));
+    rival.start(lost);
+    cluster.start(rival);
+
+    assertThat(cluster.planner(cluster.backlog).plan(9).turns().getFirst().places())
+        .hasSize(1)
+        .isNotEqualTo(lost);
+  }
+
+  @Test
   void theEndOfATaskInAFullClusterConcernsLittleWork() {
     for (int i = 0; i < 50; i++) {
       cluster.addInstance(10_000);
