@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("system")
+@Tag("long")
 class SystemMutantsIT {
   static List<Mutant> mutants() {
     return Stream.of("journal.diff", "conditions.diff")

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("simulation")
+@Tag("long")
 class MutantsIT {
   static List<Mutant> mutants() {
     return Mutants.ofConsensus();
