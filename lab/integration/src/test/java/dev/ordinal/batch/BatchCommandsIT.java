@@ -237,6 +237,7 @@ class BatchCommandsIT {
 
   @Test
   void waitFailsIfTheArchiveMayHaveLostAFailure() {
+    manager.stopManager(); // Its scheduler and its archiver would race with the test.
     jobs.submit("lost", tiny(1));
     jobs.archive(List.of(jobs.cancel("lost")));
     var _ = store.change(new ArchiveLimit(1)::writeTo);

@@ -80,6 +80,7 @@ class PastMomentsIT {
 
   @Test
   void aJobLacksASchedulerUntilOneRuns() {
+    manager.stopManager(); // It would start a scheduler for the job.
     try (ClusterStore store = new ClusterStore(client)) {
       JobRequest request =
           new JobRequest("default", "web", List.of(), 1, false, 0, "default", 0, 0);
