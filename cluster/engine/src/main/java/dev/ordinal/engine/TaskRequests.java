@@ -128,11 +128,12 @@ public final class TaskRequests {
   }
 
   /** Starts tasks like {@link #start}, but on chosen instances. The map's keys are task IDs. */
-  public Started startOn(TaskTemplate tasks, SequencedMap<String, String> places) {
+  public Started startOn(
+      TaskTemplate tasks, SequencedMap<String, String> places, boolean together) {
     List<NewTask> wanted = new ArrayList<>();
     places.forEach(
         (id, instance) -> wanted.add(new NewTask(tasks, id, new Where.On(List.of(instance)))));
-    return run(tasks, wanted, false);
+    return run(tasks, wanted, together);
   }
 
   private static List<NewTask> anywhere(TaskTemplate tasks, List<String> ids) {

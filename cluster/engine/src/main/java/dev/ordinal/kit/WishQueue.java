@@ -1,7 +1,5 @@
 package dev.ordinal.kit;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.queue.Dispatcher;
@@ -13,7 +11,6 @@ import dev.ordinal.engine.queue.plan.Turn;
 import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ReservationWrites;
-import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservations;
 import java.util.ArrayList;
@@ -30,12 +27,6 @@ import java.util.function.Function;
  * wait. For one thread.
  */
 final class WishQueue {
-  /** One pass reserves or preempts for at most so many wishes of each precedence and share. */
-  private static final int REQUESTS_MAX = 100;
-
-  /** A wish that declines more instances with room is no rival of other work. */
-  private static final int DECLINED_MAX = 100;
-
   private final Engine engine;
   private final String cluster;
   private final QueueSpec spec;
@@ -117,16 +108,8 @@ final class WishQueue {
 
   /** Reserves and preempts for the blocked wishes. Returns whether anything has changed. */
   boolean reserve(Function<Wish.Run, Optional<PreemptionRequest>> requests) {
-    Multiset<Entitlement> counts = HashMultiset.create();
-    List<Turn> first = new ArrayList<>();
-    for (Turn turn : blocked) {
-      if (holders.contains(turn.work().owner())
-          || counts.add(turn.work().entitlement(), 1) < REQUESTS_MAX) {
-        first.add(turn);
-      }
-    }
     return dispatcher.reserve(
-        spec, first, work -> requests.apply(Objects.requireNonNull(byOwner.get(work.owner()))));
+        spec, blocked, work -> requests.apply(Objects.requireNonNull(byOwner.get(work.owner()))));
   }
 
   /** Tells other schedulers of the blocked wishes. */
@@ -135,7 +118,7 @@ final class WishQueue {
         QueueHead.of(
             blocked.stream()
                 .map(Turn::work)
-                .filter(work -> work.shape().declined().size() <= DECLINED_MAX)
+                .filter(work -> work.shape().declined().size() <= QueueHead.DECLINED_MAX)
                 .toList(),
             spec.backfill()));
   }

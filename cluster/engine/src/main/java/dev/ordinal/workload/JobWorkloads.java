@@ -56,9 +56,9 @@ public final class JobWorkloads {
     this.seen = seen;
   }
 
-  /** Anybody can start a task in a job's group. Only the tasks of the job scheduler count. */
+  /** Anybody can start a task in a job's group. Only a scheduler's tasks count. */
   static boolean isOfScheduler(Task task) {
-    return task.entitlement().scheduler().equals(Entitlement.OF_JOB.scheduler());
+    return !task.entitlement().scheduler().equals(Entitlement.RUN_TASK);
   }
 
   /** Returns what the task's job asks for, or nothing if the task belongs to no job. */

@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -25,6 +26,11 @@ final class ExplainVerb extends JobVerb {
     JobDiagnosis.warnings(seen, cluster, List.of(job)).forEach(err()::println);
     Forecast forecast = Forecast.of(seen, cluster, jobs.now());
     out().println(Lines.of(job, Optional.empty()));
+    CustomSchedulers.explain(seen, job)
+        .ifPresent(why -> {
+          out().println(why);
+          JobDiagnosis.whyItNeverFits(seen, job).map(Printable::line).ifPresent(out()::println);
+        });
     forecast
         .turn(name)
         .ifPresent(turn -> {

@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.manager.access.ClusterRight;
@@ -13,6 +14,7 @@ import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
+import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
@@ -24,12 +26,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the jobs of one submission, and their caller's rights. Every way in passes here. */
 final class JobAdmission {
   private final Catalog seen;
   private final Rights rights;
   private final Supplier<Boolean> hasNoOldManager;
+  private final Supplier<Boolean> allKnowPlans;
+  private final Map<String, Queue> queues = new HashMap<>();
 
   /**
    * The checked jobs of the submission. Only later ones may depend on them, so dependencies form no
@@ -42,6 +47,7 @@ final class JobAdmission {
   JobAdmission(Catalog seen, Rights rights) {
     this.seen = seen;
     this.rights = rights;
+    this.allKnowPlans = Suppliers.memoize(() -> ManagerRow.allKnowPlans(seen));
     this.hasNoOldManager = Suppliers.memoize(() -> Archiver.isSupported(seen));
   }
 
@@ -61,6 +67,7 @@ final class JobAdmission {
         asked
             .with()
             .request(request.withTaskDefinition(definition.taskDefinitionArn()))
+            .customScheduler(customScheduler(request))
             .dependsOn(
                 dependencies.stream().map(each -> resolve(each, request).id()).distinct().toList())
             .waitsFor(
@@ -74,6 +81,18 @@ final class JobAdmission {
     IntStream.range(first, request.count()).forEach(number -> JobItems.template(resolved, number));
     earlier.put(job.name(), job);
     return resolved;
+  }
+
+  private @Nullable String customScheduler(JobRequest request) {
+    String name =
+        queues
+            .computeIfAbsent(request.cluster(), cluster -> Queue.of(seen, cluster))
+            .customSchedulerOf(request);
+    if (name != null && !allKnowPlans.get()) {
+      throw EcsException.client(
+          "A server of release 0.5.0 would not leave this job to %s. Upgrade it first.", name);
+    }
+    return name;
   }
 
   static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {

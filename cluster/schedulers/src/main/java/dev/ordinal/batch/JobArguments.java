@@ -166,6 +166,12 @@ final class JobArguments {
       description = "Use no retry for these exit codes.")
   private List<Integer> failOn = new ArrayList<>();
 
+  @Option(
+      names = "--tag",
+      paramLabel = "KEY=VALUE",
+      description = "A tag of the job. A custom scheduler can read it.")
+  private SortedMap<String, String> tags = new TreeMap<>();
+
   private final Map<WorkOption, OptionSpec> workOptions = new EnumMap<>(WorkOption.class);
 
   /** Adds a flag for each {@link WorkOption}. */
@@ -210,7 +216,8 @@ final class JobArguments {
         .retries(retries)
         .deadlineSeconds(deadlineSeconds)
         .settings(new TaskSettings(cpu, memory, gpus, gpuModels, strategy, environment))
-        .options(JobOptions.of(array, after, afterEach, RetryRule.ofCodes(retryOn, failOn)))
+        .options(
+            JobOptions.of(array, after, afterEach, RetryRule.ofCodes(retryOn, failOn)).tagged(tags))
         .build()
         .with(options);
   }

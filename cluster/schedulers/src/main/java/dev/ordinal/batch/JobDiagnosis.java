@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.Maps;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
@@ -10,6 +11,7 @@ import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceScans;
 import dev.ordinal.manager.catalog.Placed;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.diagnosis.ClusterEvidence;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
@@ -93,6 +95,23 @@ public final class JobDiagnosis implements JobWaits {
                 QueueLength::plus));
   }
 
+  @Override
+  public Map<Touched.Name, Long> withoutScheduler(Catalog catalog) {
+    Map<Touched.Name, Long> waiting =
+        JobRows.all(catalog, "")
+            .filter(state ->
+                state.job().customScheduler() != null
+                    && state.job().isOpen()
+                    && state.count(JobTask.State.WAITING) > 0)
+            .collect(
+                Collectors.groupingBy(
+                    state ->
+                        new Touched.Name(state.job().request().cluster(), state.job().scheduler()),
+                    Collectors.counting()));
+    return Maps.filterKeys(
+        waiting, each -> !new CustomSchedulers(catalog, each.cluster()).isPresent(each.name()));
+  }
+
   private static String summary(JobState state) {
     return "Job %s has %s left to start."
         .formatted(state.job().name(), Phrases.count(unstarted(state), "task"));
@@ -115,6 +134,7 @@ public final class JobDiagnosis implements JobWaits {
     if (state.count(JobTask.State.HELD) > 0) {
       found.add(Diagnosis.of(Diagnosis.Cause.STARTING, Lines.held(job)));
     }
+    CustomSchedulers.diagnose(catalog, state).ifPresent(found::add);
     Forecast.of(catalog, cluster, now)
         .turn(job.name())
         .flatMap(turn ->

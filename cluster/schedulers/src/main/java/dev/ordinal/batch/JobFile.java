@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,7 @@ final class JobFile {
       @Nullable List<String> gpuModels,
       @Nullable String strategy,
       @JsonAlias("environment") @Nullable SortedMap<String, String> env,
+      @Nullable SortedMap<String, String> tags,
       @JsonAnySetter @JsonSetter(contentNulls = Nulls.SET) Map<String, JsonNode> others) {
     JobRequest request(String cluster) {
       WorkOptions options = workOptions(others);
@@ -123,10 +125,11 @@ final class JobFile {
                   env))
           .options(
               JobOptions.of(
-                  array,
-                  requireNonNullElse(after, List.of()),
-                  requireNonNullElse(afterEach, List.of()),
-                  RetryRule.ofCodes(codes("retryOn", retryOn), codes("failOn", failOn))))
+                      array,
+                      requireNonNullElse(after, List.of()),
+                      requireNonNullElse(afterEach, List.of()),
+                      RetryRule.ofCodes(codes("retryOn", retryOn), codes("failOn", failOn)))
+                  .tagged(requireNonNullElse(tags, new TreeMap<>())))
           .build()
           .with(options);
     }
@@ -269,7 +272,7 @@ final class JobFile {
         switch (field) {
           case "command", "gpuModels", "after", "afterEach" -> "a list of strings";
           case "retryOn", "failOn" -> "a list of exit codes";
-          case "env", "environment" -> "an object with one string for each name";
+          case "env", "environment", "tags" -> "an object with one string for each name";
           case "gang", "array" -> "true or false";
           case "gpus" -> "a number";
           case "precedence" -> "a number or a string";

@@ -20,10 +20,12 @@ final class JobIndex {
   private final Map<String, ResolvedJob> jobs = new HashMap<>();
   private final Backlog backlog = new Backlog();
   private final Agenda agenda = new Agenda();
+  private final Takeover takeover;
   private final JobResolver resolver = new JobResolver();
 
   JobIndex(String cluster) {
     this.cluster = cluster;
+    this.takeover = new Takeover(cluster);
   }
 
   Optional<ResolvedJob> job(String name) {
@@ -43,9 +45,16 @@ final class JobIndex {
     return agenda;
   }
 
-  /** How many tasks of a job have started and not ended. */
+  Takeover takeover() {
+    return takeover;
+  }
+
+  /** How many tasks of a job the shipped scheduler has started, and have not ended. */
   int present(String job) {
-    return job(job).map(each -> each.state().present()).orElse(0);
+    return job(job)
+        .filter(each -> each.job().customScheduler() == null)
+        .map(each -> each.state().present())
+        .orElse(0);
   }
 
   /** Reads a slice again; all of its job if the job's own row has changed. */
@@ -86,11 +95,13 @@ final class JobIndex {
 
   private void put(ResolvedJob job) {
     jobs.put(job.name(), job);
+    takeover.put(job);
     job.entry().ifPresentOrElse(backlog::put, () -> backlog.remove(job.job().group()));
   }
 
   private void drop(String name) {
     job(name).ifPresent(known -> agenda.remove(known.state()));
+    job(name).ifPresent(takeover::remove);
     jobs.remove(name);
     backlog.remove(Job.GROUP + name);
   }

@@ -44,7 +44,7 @@ final class JobItems {
         job.name(),
         false,
         TaskOptions.tagged(tags(job.request())).queuedAt(queuedAt),
-        job.request().entitlement());
+        job.entitlement());
   }
 
   /** Returns the request for all waiting tasks of a job. */
@@ -97,8 +97,7 @@ final class JobItems {
               new Where.Planned(instance, isFixed || gang.fixes(number))));
     });
     return changing(slice, slice.started(ids), tasks)
-        .onlyIf(now -> Dependencies.areUnchanged(seen, now, slice.job()))
-        .usingReservation(job.job().group());
+        .onlyIf(now -> Dependencies.areUnchanged(seen, now, slice.job()));
   }
 
   /** Returns since when a task waits. A later attempt does so from the end of the one before. */

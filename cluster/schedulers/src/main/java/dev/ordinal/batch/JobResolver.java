@@ -15,12 +15,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Gives equal jobs the same {@link ResolvedTask}, which is kept while one of them uses it. */
-final class JobResolver {
+public final class JobResolver {
   private final Cache<Kind, ResolvedTask> known =
       Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
   private record Kind(
       String definition, TaskSize size, @Nullable String strategy, Topology topology) {}
+
+  /** Reads the job of this name, if the cluster has one. */
+  public Optional<ResolvedJob> find(Catalog seen, String cluster, String name) {
+    return JobRows.find(seen, name)
+        .filter(state -> state.job().request().cluster().equals(cluster))
+        .flatMap(state -> resolve(seen, state));
+  }
 
   /** Empty if the job is not valid. A revision is never deleted while a job names it. */
   Optional<ResolvedJob> resolve(Catalog seen, JobState state) {

@@ -5,6 +5,8 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.JobReview;
+import dev.ordinal.batch.plan.JobUnit;
+import dev.ordinal.batch.plan.UnitStatus;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
@@ -14,6 +16,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.UnreadableRowException;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Moment;
@@ -94,7 +97,7 @@ public final class JobRows {
   }
 
   /** Only the job's own row. */
-  static Optional<Job> head(Catalog seen, String name) {
+  public static Optional<Job> head(Catalog seen, String name) {
     return Job.SHELF
         .tolerating(seen, name, () -> Optional.of(Job.SHELF.key(name)))
         .flatMap(seen.view()::get)
@@ -135,7 +138,7 @@ public final class JobRows {
   }
 
   /** The slice that a row of {@link Slice#SHELF} with this name holds. */
-  static Optional<Slice.Id> sliceIn(String row) {
+  public static Optional<Slice.Id> sliceIn(String row) {
     Matcher parts = SLICE.matcher(row);
     return parts.matches()
         ? Optional.of(new Slice.Id(parts.group(1), Integer.parseInt(parts.group(2))))
@@ -222,6 +225,19 @@ public final class JobRows {
           .of(Dependencies.reviewed(live, state, before, now), now);
     } catch (UnreadableRowException logged) {
       return before;
+    }
+  }
+
+  /** Reads the tasks and reservations of a unit. One with an unreadable task has no status. */
+  public static Optional<UnitStatus> status(Catalog seen, JobUnit unit) {
+    String cluster = unit.job().request().cluster();
+    try {
+      return UnitStatus.of(
+          unit,
+          id -> seen.task(cluster, id).map(Versioned::value),
+          ReservationRows.in(seen, cluster));
+    } catch (UnreadableRowException logged) {
+      return Optional.empty();
     }
   }
 }

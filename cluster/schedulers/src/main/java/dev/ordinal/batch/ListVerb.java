@@ -53,9 +53,9 @@ final class ListVerb extends JobVerb {
 
   /** Prints the jobs. Only the reason of a waiting job needs the instances and their tasks. */
   private void list(Jobs jobs, Catalog seen, VerbContext context) {
+    Supplier<Catalog> mirrored = Suppliers.memoize(() -> context.mirror().get().current());
     Supplier<Forecast> forecast =
-        Suppliers.memoize(
-            () -> Forecast.of(context.mirror().get().current(), readableCluster(jobs), jobs.now()));
+        Suppliers.memoize(() -> Forecast.of(mirrored.get(), readableCluster(jobs), jobs.now()));
     Iterator<JobState> found = filter.select(seen, readableCluster(jobs)).iterator();
     List<JobState> first = ImmutableList.copyOf(Iterators.limit(found, SHORT_MAX));
     boolean ignoresOrder =
@@ -70,12 +70,22 @@ final class ListVerb extends JobVerb {
       JobState state = found.next();
       Job job = state.job();
 
-      out()
-          .println(
-              ignoresOrder && waits(state)
-                  ? alone(seen, state, jobs.now())
-                  : Lines.of(
-                      state, waits(state) ? forecast.get().turn(job.name()) : Optional.empty()));
+      if (!waits(state)) {
+        out().println(Lines.of(state, Optional.empty()));
+      } else if (job.customScheduler() != null) {
+        out()
+            .println(
+                Lines.of(
+                    state,
+                    CustomSchedulers.explain(ignoresOrder ? seen : mirrored.get(), state)
+                        .orElseThrow()));
+      } else {
+        out()
+            .println(
+                ignoresOrder
+                    ? alone(seen, state, jobs.now())
+                    : Lines.of(state, forecast.get().turn(job.name())));
+      }
       if (!job.isOver() && state.present() > 0) {
         running.add(state);
       }

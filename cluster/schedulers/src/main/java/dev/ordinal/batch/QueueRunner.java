@@ -1,21 +1,18 @@
 package dev.ordinal.batch;
 
 import com.google.common.base.Suppliers;
-import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.Engine;
-import dev.ordinal.engine.Round;
 import dev.ordinal.engine.queue.Dispatcher;
 import dev.ordinal.engine.queue.EmptyCluster;
 import dev.ordinal.engine.queue.plan.QueueHead;
 import dev.ordinal.engine.queue.plan.Turn;
 import dev.ordinal.engine.queue.plan.WaitingWork;
-import dev.ordinal.engine.work.ItemTooLargeException;
-import dev.ordinal.engine.work.WorkItem;
 import dev.ordinal.kit.Reconciler.Revisit;
 import dev.ordinal.kit.Shares;
 import dev.ordinal.manager.catalog.Catalog;
@@ -24,16 +21,15 @@ import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.history.Archiver;
-import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the queue of one cluster: reviews jobs, plans a pass, and has the engine commit both. */
@@ -52,6 +48,7 @@ final class QueueRunner {
   private final JobIndex index;
   private final Duty duty;
   private final Dispatcher dispatcher;
+  private final Successors successors;
 
   private long archivedAtMillis;
 
@@ -65,6 +62,7 @@ final class QueueRunner {
     this.cluster = cluster;
     this.index = new JobIndex(cluster);
     this.duty = new Duty(cluster);
+    this.successors = new Successors(engine, clock, cluster);
     this.dispatcher = new Dispatcher(store, clock, engine.chance(), cluster, Job.SCHEDULER);
   }
 
@@ -87,7 +85,9 @@ final class QueueRunner {
 
   Revisit run(Shares shares) {
     if (index.jobs().isEmpty()
-        && ReservationRows.in(store.latest(), cluster).owners(Job.GROUP).isEmpty()) {
+        && Stream.of(Job.GROUP, JobUnit.OWNERS)
+            .allMatch(
+                prefix -> ReservationRows.in(store.latest(), cluster).owners(prefix).isEmpty())) {
       dispatcher.publish(QueueHead.EMPTY);
       return Revisit.NEVER;
     } else if (!duty.isServing(shares)) {
@@ -96,15 +96,20 @@ final class QueueRunner {
     }
     Moment now = clock.now(index.agenda()::hasLate);
     boolean hasReviewed = review(now);
+    hasReviewed |= takeOver(now);
     boolean hasDeleted = expire() || archive(now);
-    boolean hasStarted = !index.agenda().hasLate(now) && plan();
+    boolean hasStarted = false;
+    if (!index.agenda().hasLate(now)) {
+      hasStarted = successors.advance(now);
+      hasStarted |= plan();
+    }
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
   }
 
   /** Reviews the slices that are due, and returns whether one had to change. */
   private boolean review(Moment now) {
     Catalog seen = store.latest();
-    Map<Slice.Id, WorkItem> changes = new LinkedHashMap<>();
+    SliceCommits changes = new SliceCommits(engine, clock, cluster);
     for (Slice.Id id : index.agenda().due(now, REVIEWS_MAX)) {
       ResolvedJob job = known(id.job());
       Slice before = job.state().slice(id.index());
@@ -112,11 +117,20 @@ final class QueueRunner {
       if (after.equals(before)) {
         index.agenda().reviewed(id);
       } else {
-        changes.put(id, JobItems.changing(before, after, List.of()));
+        changes.change(before, after);
       }
     }
-    commit(changes);
-    return !changes.isEmpty();
+    return commit(changes);
+  }
+
+  /** Returns whether there were jobs of absent schedulers to take. */
+  private boolean takeOver(Moment now) {
+    SliceCommits changes = new SliceCommits(engine, clock, cluster);
+    for (String job : index.takeover().due(store.latest(), now, REVIEWS_MAX)) {
+      Slice first = known(job).state().slice(0);
+      changes.change(first, first.with(first.job().withCustomScheduler(null)));
+    }
+    return commit(changes);
   }
 
   /** Returns whether there were old jobs to delete. */
@@ -179,7 +193,7 @@ final class QueueRunner {
 
   /** Commits one item for each slice. The waiting tasks with the lowest numbers start. */
   private void start(List<Turn> turns, boolean isFixed) {
-    Map<Slice.Id, WorkItem> items = new LinkedHashMap<>();
+    SliceCommits items = new SliceCommits(engine, clock, cluster);
     for (Turn turn : turns) {
       ResolvedJob job = waitingJob(turn.work()).orElseThrow();
       SortedMap<Integer, String> places = new TreeMap<>();
@@ -188,48 +202,24 @@ final class QueueRunner {
           .forEach(number -> places.put(number, turn.places().get(places.size())));
       Slice.Id.ofTasks(job.name(), places.keySet())
           .forEach((id, numbers) ->
-              items.put(
+              items.start(
+                  job,
                   id,
-                  starting(
-                      job, id, places.subMap(numbers.getFirst(), numbers.getLast() + 1), isFixed)));
+                  places.subMap(numbers.getFirst(), numbers.getLast() + 1),
+                  isFixed,
+                  job.job().group()));
     }
-    commit(items);
+    boolean _ = commit(items);
   }
 
-  /** The variables of an attempt can make its overrides too long. */
-  private WorkItem starting(
-      ResolvedJob job, Slice.Id id, Map<Integer, String> places, boolean isFixed) {
-    try {
-      return JobItems.item(store.latest(), job, job.state().slice(id.index()), places, isFixed);
-    } catch (EcsException invalid) {
-      if (invalid.isOfTheService()) {
-        throw invalid;
-      }
-      return failing(id, String.valueOf(invalid.getMessage()));
-    }
-  }
-
-  /** The rows say afterwards what was committed. The next pass decides the rest anew. */
-  private void commit(Map<Slice.Id, WorkItem> items) {
-    if (items.isEmpty()) {
-      return;
-    }
-    Round round = engine.round(cluster);
-    items.forEach((slice, item) -> {
-      try {
-        var _ = round.offer(item);
-      } catch (ItemTooLargeException failure) {
-        var _ = round.offer(failing(slice, String.valueOf(failure.getMessage())));
-      }
-    });
-    var _ = round.finish();
-    refresh(items.keySet());
-  }
-
-  private WorkItem failing(Slice.Id id, String reason) {
-    Slice before = known(id.job()).state().slice(id.index());
-    End end = new End(End.Result.FAILED, reason, new Moment(clock.millis()));
-    return JobItems.changing(before, before.ending(end), List.of());
+  /**
+   * Returns whether there was any change. The rows say afterwards what was committed, and the next
+   * pass decides the rest anew.
+   */
+  private boolean commit(SliceCommits changes) {
+    Set<Slice.Id> slices = changes.commit().keySet();
+    refresh(slices);
+    return !slices.isEmpty();
   }
 
   private void refresh(Collection<Slice.Id> slices) {

@@ -1,7 +1,9 @@
 package dev.ordinal.batch;
 
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.usage.UsageLedger;
 import dev.ordinal.terminal.Within;
@@ -52,6 +54,20 @@ final class QueueVerb extends JobVerb {
               + " Default: 0, only present use counts.")
   private @Nullable Integer halfLifeDays;
 
+  @Option(
+      names = "--scheduler",
+      paramLabel = "SHARE=NAME",
+      description = "The scheduler of a share's new jobs. Default: jobs, the shipped one.")
+  private SortedMap<String, String> schedulers = new TreeMap<>();
+
+  @Option(
+      names = "--takeover-after",
+      paramLabel = "TIME|never",
+      description =
+          "Give waiting jobs to the shipped scheduler when theirs has been absent for this time,"
+              + " such as 10m. Default: never.")
+  private @Nullable String takeoverAfter;
+
   @Override
   int run(Jobs jobs, VerbContext context) {
 
@@ -63,6 +79,10 @@ final class QueueVerb extends JobVerb {
     if (queue.halfLifeDays() > 0) {
       out().printf("half-life: %s%n", Phrases.count(queue.halfLifeDays(), "day"));
     }
+    if (queue.takeoverSeconds() > 0) {
+      out().printf("takeover after: %d s%n", queue.takeoverSeconds());
+    }
+    queue.schedulers().forEach((share, name) -> out().printf("scheduler of %s: %s%n", share, name));
     queue.weights().forEach((share, weight) -> out().printf("%s: %d%n", share, weight));
     return 0;
   }
@@ -70,11 +90,27 @@ final class QueueVerb extends JobVerb {
   private Queue changed(Queue before) {
     SortedMap<String, Integer> all = new TreeMap<>(before.weights());
     all.putAll(weights);
+    SortedMap<String, String> byShare = new TreeMap<>(before.schedulers());
+    byShare.putAll(schedulers);
     return new Queue(
         backfill == null ? before.backfill() : backfill,
         patienceSeconds == null ? before.patienceSeconds() : patienceSeconds,
         preemption == null ? before.preemption() : preemption,
         all,
-        halfLifeDays == null ? before.halfLifeDays() : halfLifeDays);
+        halfLifeDays == null ? before.halfLifeDays() : halfLifeDays,
+        byShare,
+        takeoverAfter == null ? before.takeoverSeconds() : takeoverSeconds(takeoverAfter));
+  }
+
+  private static long takeoverSeconds(String text) {
+    if (text.equalsIgnoreCase("never")) {
+      return 0;
+    }
+    long seconds = Seconds.of(text);
+    if (seconds < 1 || seconds > TaskLimits.SECONDS_MAX) {
+      throw new IllegalArgumentException(
+          "--takeover-after is 1s to ten years, or never, not '%s'".formatted(text));
+    }
+    return seconds;
   }
 }

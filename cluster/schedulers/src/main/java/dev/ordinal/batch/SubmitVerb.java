@@ -3,7 +3,9 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.model.Queue;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.remote.VerbContext;
 import java.util.ArrayList;
@@ -49,13 +51,28 @@ final class SubmitVerb extends JobVerb {
           .printf(
               "at order ID %d: %s%n",
               forecast.order(),
-              forecast.turn(job.name()).map(Lines::of).orElse("It starts after its dependencies."));
+              forecast
+                  .turn(job.name())
+                  .map(Lines::of)
+                  .orElseGet(() -> withoutTurn(jobs.store().latest(), request)));
       return 0;
     }
     Job submitted = jobs.submit(job.name(), request);
     out().printf("submitted %s, %s%n", job.name(), Phrases.count(request.count(), "task"));
+    if (submitted.customScheduler() != null
+        && !new CustomSchedulers(jobs.store().latest(), request.cluster())
+            .isPresent(submitted.scheduler())) {
+      err().printf("Its scheduler %s is not running.%n", submitted.scheduler());
+    }
     JobDiagnosis.whyItNeverFits(jobs.store().latest(), JobState.of(submitted))
         .ifPresent(why -> err().println(Printable.line(why)));
     return 0;
+  }
+
+  private static String withoutTurn(Catalog seen, JobRequest request) {
+    String scheduler = Queue.of(seen, request.cluster()).customSchedulerOf(request);
+    return scheduler == null
+        ? "It starts after its dependencies."
+        : "Its scheduler %s decides when it starts.".formatted(scheduler);
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.testkit;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
@@ -77,6 +78,19 @@ public final class JobSpec {
   /** Sets the share that it counts towards. The default is {@code default}. */
   public JobSpec withShare(String name) {
     return with(job -> job.share(name));
+  }
+
+  /** Names the scheduler that places it. The default is that of its share. */
+  public JobSpec withScheduler(String name) {
+    return with(WorkOption.SCHEDULER, name);
+  }
+
+  /** Adds a tag, which a custom scheduler can read. */
+  public JobSpec withTag(String key, String value) {
+    return with(job ->
+        job.options(
+            Objects.requireNonNullElse(job.options(), JobOptions.NONE)
+                .tagged(ImmutableSortedMap.of(key, value))));
   }
 
   /** Sets how often a failed task is started again. The default is 0. */

@@ -109,7 +109,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     Catalog seen = site.store().current();
     TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, Archive.including(seen));
-    boolean together = ApiRequest.orEmpty(asked.tags()).contains(Tags.TOGETHER);
+    boolean together = isGang(asked);
     if (mayWait(tasks, seen) && UnplacedRows.isSupported(seen)) {
       return runOrWait(asked, tasks, ids, together);
     }
@@ -170,7 +170,11 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     for (String id : ids(asked, instances.size(), request, Archive.including(seen))) {
       places.put(id, InstanceCalls.id(asked.cluster(), instances.get(places.size())));
     }
-    return answer(asked, requests.startOn(tasks, places));
+    return answer(asked, requests.startOn(tasks, places, isGang(asked)));
+  }
+
+  private static boolean isGang(Run asked) {
+    return ApiRequest.orEmpty(asked.tags()).contains(Tags.TOGETHER);
   }
 
   /** The IDs of the tasks. Requests with the same token start the same tasks. */

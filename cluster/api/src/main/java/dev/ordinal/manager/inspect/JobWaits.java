@@ -1,6 +1,7 @@
 package dev.ordinal.manager.inspect;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.model.Moment;
 import java.util.Map;
@@ -34,4 +35,7 @@ public interface JobWaits {
 
   /** By cluster, for those where a job waits. It reads every job. */
   Map<String, QueueLength> queues(Catalog catalog);
+
+  /** Counts the waiting jobs of each custom scheduler that does not run. It reads every job. */
+  Map<Touched.Name, Long> withoutScheduler(Catalog catalog);
 }

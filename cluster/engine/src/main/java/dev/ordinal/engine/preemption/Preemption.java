@@ -6,6 +6,7 @@ import dev.ordinal.engine.commit.ItemWrites;
 import dev.ordinal.engine.commit.LaunchSender;
 import dev.ordinal.engine.commit.LaunchTransaction;
 import dev.ordinal.engine.preemption.plan.Allocation;
+import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.engine.preemption.plan.FailedSearches;
 import dev.ordinal.engine.preemption.plan.InstanceAllocations;
 import dev.ordinal.engine.preemption.plan.PendingTasks;
@@ -103,6 +104,11 @@ public final class Preemption {
   public static List<Instance> vacated(Catalog seen, String cluster, Moment now) {
     return new CatalogSnapshot(seen, cluster, now)
         .instances().stream().map(InstanceAllocations::vacated).toList();
+  }
+
+  /** Returns the cluster as the planners see it. {@code seen} must not record its reads. */
+  public static ClusterSnapshot snapshot(Catalog seen, String cluster, Moment now) {
+    return new CatalogSnapshot(seen, cluster, now);
   }
 
   public Reservations reservations() {

@@ -45,6 +45,11 @@ public record PreemptionRequest(
     return template.shape(where, together ? count : 1);
   }
 
+  /** Returns its tasks as successors of suspended ones, which preempt nothing themselves. */
+  public PendingTasks asSuccessor() {
+    return pending(PreemptionOptions.NONE, PendingTasks.History.NONE);
+  }
+
   PendingTasks pending(PreemptionOptions options, PendingTasks.History history) {
     List<String> instances = where instanceof Where.On(List<String> ids) ? ids : List.of();
     return new PendingTasks(

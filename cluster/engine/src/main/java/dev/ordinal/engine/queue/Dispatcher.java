@@ -1,5 +1,7 @@
 package dev.ordinal.engine.queue;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
@@ -14,6 +16,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class Dispatcher {
   /** A pass starts about so many tasks. Then new work and other clusters get their turn. */
   public static final int STARTS_MAX = 1_000;
+
+  /** A policy reserves or preempts for at most so many starts of each rank and share at a time. */
+  private static final int REQUESTS_MAX = 100;
 
   private final ClusterStore store;
   private final InstantSource clock;
@@ -147,7 +153,15 @@ public final class Dispatcher {
    * @param blocked in the scheduler's order, which holds within each rank
    */
   public boolean reserve(QueueSpec queue, List<Turn> blocked, Requests requests) {
-    List<Turn> byRank = new ArrayList<>(blocked);
+    Reservations held = preemption.reservations();
+    Multiset<Entitlement> counts = HashMultiset.create();
+    List<Turn> byRank = new ArrayList<>();
+    for (Turn turn : blocked) {
+      if (!held.of(turn.work().owner()).isEmpty()
+          || counts.add(turn.work().entitlement(), 1) < REQUESTS_MAX) {
+        byRank.add(turn);
+      }
+    }
     byRank.sort(
         Comparator.comparing(turn -> turn.work().entitlement(), Entitlement.BY_RANK.reversed()));
     Moment now = new Moment(clock.millis());

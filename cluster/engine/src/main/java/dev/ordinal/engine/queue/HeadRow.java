@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** This is the stored form of a {@link QueueHead}. */
-record HeadRow(List<Work> work, boolean backfill) {
+record HeadRow(List<Work> work, boolean backfill, boolean reserves) {
   /** Describes waiting work. Its queries are text in the language of constraints. */
   record Work(
       String owner,
@@ -61,18 +61,20 @@ record HeadRow(List<Work> work, boolean backfill) {
   }
 
   static HeadRow of(QueueHead head) {
-    return new HeadRow(head.work().stream().map(Work::of).toList(), head.backfill());
+    return new HeadRow(
+        head.work().stream().map(Work::of).toList(), head.backfill(), head.reserves());
   }
 
   HeadRow firstHalf() {
-    return new HeadRow(work.subList(0, work.size() / 2), backfill);
+    return new HeadRow(work.subList(0, work.size() / 2), backfill, reserves);
   }
 
   /** Parses the queries once for each version of a row, because the catalog keeps this object. */
   record Parsed(QueueHead head) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static Parsed of(HeadRow row) {
-      return new Parsed(new QueueHead(row.work.stream().map(Work::parsed).toList(), row.backfill));
+      return new Parsed(
+          new QueueHead(row.work.stream().map(Work::parsed).toList(), row.backfill, row.reserves));
     }
   }
 }

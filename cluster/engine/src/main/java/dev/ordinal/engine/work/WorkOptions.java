@@ -46,8 +46,11 @@ public record WorkOptions(Map<WorkOption, String> values) {
     for (WorkOption option : options.values.keySet()) {
       if (option.scope() != WorkOption.Scope.TASK) {
         throw EcsException.invalid(
-            "The tag %s works only in SubmitJob. Use a placement constraint, or a wish's topology.",
-            option.tag());
+            "The tag %s works only in SubmitJob. %s",
+            option.tag(),
+            option.scope() == WorkOption.Scope.JOB
+                ? "Submit the work as a job."
+                : "Use a placement constraint, or a wish's topology.");
       }
     }
     return options;

@@ -42,7 +42,7 @@ public final class Presence implements AutoCloseable {
   /** Tells other managers how to reach this one. */
   public void publish(ManagerAddress manager) {
     Key key = Keys.MANAGERS.key(manager.id());
-    lease(key).enter(key, Documents.write(manager));
+    lease(key).enter(key, Documents.write(ManagerRow.of(manager)));
   }
 
   private LeasedRecords lease(Key key) {

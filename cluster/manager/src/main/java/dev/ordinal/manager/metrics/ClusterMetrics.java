@@ -86,6 +86,7 @@ final class ClusterMetrics {
     restarts = counted;
     countedThrough = seen.order();
     queues(inspector, page);
+    absentSchedulers(seen, page);
   }
 
   /** The first scrape counts nothing, or a new manager would report old failures as new. */
@@ -193,6 +194,19 @@ final class ClusterMetrics {
               age(queue.oldest(), inspector),
               "The age of the oldest waiting job.");
         });
+  }
+
+  private static void absentSchedulers(Catalog seen, MetricPage page) {
+    JobWaits.PROVIDER
+        .map(jobs -> jobs.withoutScheduler(seen))
+        .orElse(Map.of())
+        .forEach((scheduler, jobs) ->
+            page.with("cluster", scheduler.cluster())
+                .with("scheduler", scheduler.name())
+                .gauge(
+                    "queue_jobs_without_scheduler",
+                    jobs,
+                    "Jobs that wait for a custom scheduler that does not run."));
   }
 
   private static long age(Moment since, Inspector inspector) {

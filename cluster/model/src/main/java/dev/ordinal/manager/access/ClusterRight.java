@@ -20,7 +20,9 @@ public enum ClusterRight {
   /** Every caller may use the default share. */
   USE_SHARE("share", true, "start tasks in share"),
   /** It includes all lower ones. Every caller may use the default of a task's kind, or less. */
-  USE_PRECEDENCE("precedence", true, "start tasks with precedence");
+  USE_PRECEDENCE("precedence", true, "start tasks with precedence"),
+  /** Its name is {@code CLUSTER/SCHEDULER}. */
+  SCHEDULE("schedule", true, "be the scheduler");
 
   static final String ROOT = "ecs/rights/";
 
@@ -53,6 +55,12 @@ public enum ClusterRight {
   public String prefix(String pattern) {
     if (this == USE_PRECEDENCE) {
       return path(Integer.toString(Precedence.parse(pattern)));
+    } else if (this == SCHEDULE) {
+      if (!pattern.matches("[\\w-]+/[\\w-]+")) {
+        throw new IllegalArgumentException(
+            "%s takes CLUSTER/NAME, such as default/mine, not '%s'".formatted(option(), pattern));
+      }
+      return path(pattern);
     }
     boolean isSecret = this == USE_SECRET;
     String name = isSecret ? pattern.replaceFirst("^/+", "") : pattern;

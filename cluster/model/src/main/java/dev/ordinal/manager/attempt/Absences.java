@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Knows for how long instances have been without an agent, as one observer has seen it. The store
- * does not record that, so a new observer begins at zero. An instance is then lost later, and never
- * too early. For one thread.
+ * Knows for how long instances or schedulers have been absent, as one observer has seen it. The
+ * store does not record that, so a new observer begins at zero. An instance is then lost later, and
+ * never too early. For one thread.
  */
 public final class Absences {
   private final Map<String, Long> sinceMillis = new HashMap<>();

@@ -138,6 +138,12 @@ public record AttemptEnd(
     return cause == EndCause.MACHINE || cause == EndCause.PREEMPTION;
   }
 
+  /** Whether its own scheduler has stopped it, to run it again later. */
+  boolean isSuspension() {
+    return cause == EndCause.PREEMPTION
+        && Preemptor.in(description).filter(Preemptor::isSuspension).isPresent();
+  }
+
   /** Whether the task has stopped, although neither a person nor a scheduler wanted it gone. */
   public static boolean hasEndedUnasked(Task task) {
     Task.Progress progress = task.progress();

@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param failures those that have used up a retry
  * @param faults those that a machine has ended
- * @param preemptions those that had to give way
+ * @param preemptions those that had to give way, without the suspensions by its own scheduler
  */
 public record Attempts(int failures, int faults, int preemptions) {
   public static final Attempts NONE = new Attempts(0, 0, 0);
@@ -16,7 +16,10 @@ public record Attempts(int failures, int faults, int preemptions) {
   /** With the pauses between them, so many faults take eight hours or more. */
   public static final int FAULTS_MAX = 100;
 
-  public static final int PREEMPTIONS_MAX = 1_000;
+  /** Preemptions never fail work. After so many, it pauses, so that a loop of them is slow. */
+  static final int PREEMPTIONS_WITHOUT_PAUSE = 100;
+
+  private static final Duration PREEMPTION_PAUSE = Duration.ofSeconds(10);
 
   private static final Duration PAUSE_MIN = Duration.ofSeconds(1);
   private static final Duration PAUSE_MAX = Duration.ofMinutes(5);
@@ -49,6 +52,8 @@ public record Attempts(int failures, int faults, int preemptions) {
   public Verdict after(AttemptEnd end, int retries) {
     if (end.isSuccess()) {
       return new Succeeded();
+    } else if (end.isSuspension()) {
+      return new Retry(this, Duration.ZERO);
     }
     return switch (end.cause()) {
       case PROGRAM, PERSON, LIMIT -> {
@@ -65,9 +70,8 @@ public record Attempts(int failures, int faults, int preemptions) {
       }
       case PREEMPTION -> {
         Attempts next = new Attempts(failures, faults, preemptions + 1);
-        yield next.preemptions < PREEMPTIONS_MAX
-            ? new Retry(next, Duration.ZERO)
-            : next.failed("was preempted", next.preemptions, end);
+        yield new Retry(
+            next, preemptions < PREEMPTIONS_WITHOUT_PAUSE ? Duration.ZERO : PREEMPTION_PAUSE);
       }
     };
   }

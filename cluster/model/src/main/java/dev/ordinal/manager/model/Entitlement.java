@@ -71,6 +71,10 @@ public record Entitlement(int precedence, int priority, String share, String sch
     return !scheduler.equals(OF_SERVICE.scheduler) && !scheduler.equals(OF_DAEMON.scheduler);
   }
 
+  public Entitlement withScheduler(String other) {
+    return new Entitlement(precedence, priority, share, other);
+  }
+
   /** Whether its rank is strictly higher. */
   public boolean outranks(Entitlement other) {
     return BY_RANK.compare(this, other) > 0;

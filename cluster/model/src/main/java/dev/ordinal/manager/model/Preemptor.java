@@ -18,6 +18,17 @@ public record Preemptor(String group, String share, int precedence) {
   private static final Pattern REASON =
       Pattern.compile(PREFIX + "(.*) \\(share (\\S+), precedence (\\d{1,4})\\)", Pattern.DOTALL);
 
+  private static final String OWN_SCHEDULER = "its scheduler ";
+
+  /** Returns the preemptor of a job that its own scheduler suspends. */
+  public static Preemptor suspending(Entitlement job) {
+    return new Preemptor(OWN_SCHEDULER + job.scheduler(), job.share(), job.precedence());
+  }
+
+  public boolean isSuspension() {
+    return group.startsWith(OWN_SCHEDULER);
+  }
+
   /** The reason with which a victim is stopped. */
   public String reason() {
     return PREFIX + group + " (share " + share + ", precedence " + precedence + ")";

@@ -33,7 +33,12 @@ public enum WorkOption {
       Scope.TASK,
       "Start a task elsewhere when its agent has been cut off for this time, at least 1m."
           + " Default: as 'ordinal cluster limits' says."),
-  ENABLE_EXECUTE_COMMAND(Type.SWITCH, Scope.TASK, "Allow 'ordinal cluster exec' in its tasks.");
+  ENABLE_EXECUTE_COMMAND(Type.SWITCH, Scope.TASK, "Allow 'ordinal cluster exec' in its tasks."),
+  SCHEDULER(
+      Type.NAME,
+      Scope.JOB,
+      "The custom scheduler that places it, or 'jobs' for the shipped one."
+          + " Default: that of its share.");
 
   /** The kind of an option's value. */
   public enum Type {
@@ -47,7 +52,9 @@ public enum WorkOption {
     /** Each task has the option as a tag. */
     TASK,
     /** The option relates the tasks of a job or wish to each other. */
-    GROUP
+    GROUP,
+    /** Only a job has the option. */
+    JOB
   }
 
   private static final Map<String, WorkOption> BY_TAG =

@@ -102,6 +102,11 @@ public record Reservation(
     return purpose == Purpose.WAITING;
   }
 
+  /** Returns whether such work must leave its room alone. A higher rank passes one that waits. */
+  public boolean binds(Entitlement who) {
+    return !waits() || !who.outranks(entitlement);
+  }
+
   /** Returns the IDs of its instances. */
   public List<String> instances() {
     return slots.stream().map(Slot::instance).distinct().toList();

@@ -129,7 +129,7 @@ public final class Reservations {
     return all.stream()
         .takeWhile(each -> !each.owner().equals(owner))
         .filter(each -> each.entitlement().share().equals(who.share()))
-        .filter(each -> !each.waits() || !who.outranks(each.entitlement()))
+        .filter(each -> each.binds(who))
         .map(Reservation::amount)
         .reduce(Resources.NONE, Resources::plus);
   }

@@ -111,7 +111,7 @@ public sealed interface WaitReason {
    */
   record Behind(String job) implements WaitReason {
     public static Behind owner(String owner) {
-      return new Behind(owner.replaceFirst("^job:", ""));
+      return new Behind(owner.replaceFirst("^(?:job:|plan:[^/]+/)([^:]*).*", "$1"));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.ordinal.scheduler.chain.GangChoice.Offer;
 import dev.ordinal.scheduler.query.InstanceQuery;
 import dev.ordinal.scheduler.query.Subject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -78,6 +79,16 @@ public record Gang(Need need, Rules rules, int count) {
       }
     }
     return (int) most;
+  }
+
+  /** Returns the instance ID of each task in the first domain that has room, or none. */
+  @Internal
+  public List<String> firstFit(List<Instance> instances) {
+    return fitting(instances).stream()
+        .flatMap(domain -> domain.offers().stream())
+        .flatMap(offer -> Collections.nCopies(offer.tasks(), offer.instance().id()).stream())
+        .limit(count)
+        .toList();
   }
 
   /** Returns whether the gang can start with one task for each of these instance IDs. */

@@ -2,6 +2,8 @@ package dev.ordinal.manager.attempt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Preemptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +29,9 @@ class AttemptsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void attemptsAreBoundedWhateverEndsThem(EndCause cause) {
-    int expected =
-        switch (cause) {
-          case PROGRAM, PERSON, LIMIT -> 4;
-          case MACHINE -> Attempts.FAULTS_MAX;
-          case PREEMPTION -> Attempts.PREEMPTIONS_MAX;
-        };
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PREEMPTION")
+  void failuresAndFaultsAreBounded(EndCause cause) {
+    int expected = cause == EndCause.MACHINE ? Attempts.FAULTS_MAX : 4;
 
     List<Attempts.Verdict> verdicts = verdicts(cause, 3);
 
@@ -66,5 +63,20 @@ class AttemptsTest {
     assertThat(AttemptEnd.ofGang(List.of(end(EndCause.PROGRAM), stoppedOnDeadMachine)).cause())
         .isEqualTo(EndCause.MACHINE);
     assertThat(AttemptEnd.ofGang(List.of(stoppedOnDeadMachine)).cause()).isEqualTo(EndCause.PERSON);
+  }
+
+  @Test
+  void endlessPreemptionsSlowDownAndFailNothing() {
+    assertThat(new Attempts(0, 0, 5_000).after(end(EndCause.PREEMPTION), 0))
+        .isEqualTo(new Attempts.Retry(new Attempts(0, 0, 5_001), Duration.ofSeconds(10)));
+  }
+
+  @Test
+  void aSuspensionCountsForNothing() {
+    Attempts before = new Attempts(1, 2, 5_000);
+    String reason = Preemptor.suspending(Entitlement.OF_JOB).reason();
+
+    assertThat(before.after(new AttemptEnd(EndCause.PREEMPTION, false, false, reason), 1))
+        .isEqualTo(new Attempts.Retry(before, Duration.ZERO));
   }
 }

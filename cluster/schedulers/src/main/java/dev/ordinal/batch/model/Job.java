@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param schedule the name of the schedule that has submitted it, if any
  * @param cancellation null unless somebody has asked for its end
  * @param trimmed whether its request is {@linkplain JobRequest#withoutDetails without details}
+ * @param customScheduler the name of the scheduler that places it; null: the shipped one does
  */
 @RecordBuilder
 public record Job(
@@ -53,7 +55,8 @@ public record Job(
     @Nullable Moment firstSubmittedAt,
     @Nullable String schedule,
     @Nullable Cancellation cancellation,
-    @JsonInclude(Include.NON_DEFAULT) boolean trimmed)
+    @JsonInclude(Include.NON_DEFAULT) boolean trimmed,
+    @Nullable String customScheduler)
     implements JobBuilder.With {
   /** A number of successive tasks that are equal. */
   public record EqualTasks(JobTask each, int count) {}
@@ -126,6 +129,16 @@ public record Job(
   /** Returns the {@link #request}, by the name that it has in the row and in earlier releases. */
   public JobRequest wish() {
     return request;
+  }
+
+  /** Returns the name of the scheduler that places it. */
+  public String scheduler() {
+    return Objects.requireNonNullElse(customScheduler, SCHEDULER);
+  }
+
+  /** Returns the terms on which its tasks compete. */
+  public Entitlement entitlement() {
+    return request.entitlement().withScheduler(scheduler());
   }
 
   public Id id() {

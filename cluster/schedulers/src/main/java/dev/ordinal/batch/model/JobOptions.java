@@ -1,11 +1,16 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.batch.model.JobOptionsBuilder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.engine.work.WorkOptions;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequential whether each task of an array waits for the success of the one before
  * @param taskTags set those of its {@link WorkOptions} that have no field in the request
  * @param batch null unless it came by the API of AWS Batch
+ * @param scheduler the one that its author has named; null: that of its share
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -26,7 +32,8 @@ public record JobOptions(
     List<RetryRule> retryRules,
     List<Tag> tags,
     List<Tag> taskTags,
-    @Nullable BatchDetails batch)
+    @Nullable BatchDetails batch,
+    @Nullable String scheduler)
     implements JobOptionsBuilder.With {
   public static final JobOptions NONE = JobOptionsBuilder.builder().build();
 
@@ -41,6 +48,7 @@ public record JobOptions(
     retryRules = retryRules == null ? List.of() : List.copyOf(retryRules);
     tags = tags == null ? List.of() : List.copyOf(tags);
     taskTags = taskTags == null ? List.of() : List.copyOf(taskTags);
+    scheduler = scheduler == null ? null : SchedulerName.checked(scheduler);
     dependencies.forEach(each -> Entitlement.checkedName(each.job()));
     if (dependencies.size() > DEPENDENCIES_MAX) {
       throw new IllegalArgumentException(
@@ -64,6 +72,23 @@ public record JobOptions(
                 .toList())
         .retryRules(rules)
         .build();
+  }
+
+  /** Returns the options with further tags from a command or a file. */
+  public JobOptions tagged(SortedMap<String, String> given) {
+    List<Tag> all = new ArrayList<>();
+    given.forEach((key, value) -> {
+      if (key.startsWith(OWN_TAGS)) {
+        throw new IllegalArgumentException(
+            "the tag %s would have no effect here; use the option of that name".formatted(key));
+      }
+      all.add(new Tag(key, value));
+    });
+    try {
+      return withTags(Tags.with(tags, all));
+    } catch (EcsException invalid) {
+      throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    }
   }
 
   /** Whether its tasks wait for other jobs or for each other. */

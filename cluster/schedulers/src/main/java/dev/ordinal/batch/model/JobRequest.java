@@ -1,11 +1,13 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.batch.model.JobRequestBuilder;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
 import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.manager.model.WorkOption;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
@@ -161,7 +163,10 @@ public record JobRequest(
     return with()
         .limits(all.limits())
         .settings(settingsOrNone().withTopology(all.topology()))
-        .options(optionsOrNone().withTaskTags(all.with(TaskLimits.NONE).taskTags()))
+        .options(
+            optionsOrNone()
+                .withTaskTags(all.with(TaskLimits.NONE).taskTags())
+                .withScheduler(all.values().get(WorkOption.SCHEDULER)))
         .build();
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.ordinal.manager.attempt.Attempts;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Task;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausedUntil null: it waits only for room, if it waits
  * @param exit how its last attempt has ended, or why it never started; null: not yet
  * @param cancellation null unless somebody has asked for the end of this task alone
+ * @param attainedMillis the service of its ended attempts; only counted for a custom scheduler
  */
 @RecordBuilder
 public record JobTask(
@@ -28,7 +30,8 @@ public record JobTask(
     @JsonInclude(Include.NON_DEFAULT) int preemptions,
     @Nullable Moment pausedUntil,
     @Nullable Exit exit,
-    @Nullable Cancellation cancellation)
+    @Nullable Cancellation cancellation,
+    @JsonInclude(Include.NON_DEFAULT) long attainedMillis)
     implements JobTaskBuilder.With {
   public static final JobTask NEW = JobTaskBuilder.builder().state(State.WAITING).build();
 
@@ -67,7 +70,7 @@ public record JobTask(
   }
 
   /** Whether it must be started, and does not pause. */
-  boolean isReady() {
+  public boolean isReady() {
     return is(State.WAITING) && pausedUntil == null;
   }
 
@@ -89,11 +92,21 @@ public record JobTask(
     return with().state(next).pausedUntil(null).build();
   }
 
+  /** Returns its attained service with its last attempt, which has stopped or was told to. */
+  public long attainedMillisWith(Task last) {
+    Moment stopping = last.progress().times().stoppingAt();
+    Moment end = stopping == null ? last.progress().stoppedAt() : stopping;
+    return !isPresent() || end == null
+        ? attainedMillis
+        : attainedMillis + Math.max(0, end.millis() - last.createdAt().millis());
+  }
+
   /** Returns what the archive keeps of it. The ID of its last start can be derived. */
   JobTask archived() {
     return in(isPresent() ? State.WAITING : state)
         .with()
         .task(null)
+        .attainedMillis(0)
         .exit(exit == null ? null : exit.withAt(null))
         .build();
   }

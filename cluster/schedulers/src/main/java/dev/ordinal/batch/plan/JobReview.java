@@ -171,8 +171,16 @@ public record JobReview(
 
   private JobTask withExit(JobTask part) {
     return hasStopped(part)
-        ? task(part).map(task -> part.withExit(Exit.of(task, definition))).orElse(part)
+        ? task(part)
+            .map(task -> withService(part, task).withExit(Exit.of(task, definition)))
+            .orElse(part)
         : part;
+  }
+
+  private JobTask withService(JobTask part, Task stopped) {
+    return state.job().customScheduler() == null
+        ? part
+        : part.withAttainedMillis(part.attainedMillisWith(stopped));
   }
 
   /** Marks a success. Only a gang needs the task again, if it breaks later. */

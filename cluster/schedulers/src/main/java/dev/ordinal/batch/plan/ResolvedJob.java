@@ -37,33 +37,36 @@ public record ResolvedJob(JobState state, ResolvedTask task) {
     return job().isOpen() ? state.count(JobTask.State.WAITING) - state.paused() : 0;
   }
 
-  /** Returns the job as waiting work, if any of its tasks waits. */
+  /** Returns the job as waiting work, if any of its tasks waits for the shipped scheduler. */
   public Optional<Backlog.Entry> entry() {
-    if (waiting() == 0) {
+    if (waiting() == 0 || job().customScheduler() != null) {
       return Optional.empty();
     }
+    boolean isGang = job().request().gang();
+    return Optional.of(
+        new Backlog.Entry(
+            new WaitingWork(job().group(), shape(isGang ? waiting() : 1), waiting(), arrival()),
+            rules(),
+            task.definition().taskDefinitionArn(),
+            isGang ? state.count(JobTask.State.STOPPING) : 0));
+  }
 
-    Job job = job();
-    boolean isGang = job.request().gang();
-    TaskLimits limits = job.request().limits();
+  Shape shape(int together) {
+    TaskLimits limits = job().request().limits();
     long holdMillis =
         limits == null
             ? Overruns.NEVER
             : Overruns.endMillis(new Moment(0), limits, task.definition());
     // A gang that waits has no running tasks to avoid, so equal gangs get one shape.
-    Shape shape =
-        new Shape(
-            job.request().entitlement(),
-            need(),
-            isGang ? task.rules() : rules(),
-            isGang ? waiting() : 1,
-            holdMillis);
-    Arrival arrival = new Arrival(job.submittedAt(), job.position(), job.priorityInShare());
-    return Optional.of(
-        new Backlog.Entry(
-            new WaitingWork(job.group(), shape, waiting(), arrival),
-            rules(),
-            task.definition().taskDefinitionArn(),
-            isGang ? state.count(JobTask.State.STOPPING) : 0));
+    return new Shape(
+        job().entitlement(),
+        need(),
+        job().request().gang() ? task.rules() : rules(),
+        together,
+        holdMillis);
+  }
+
+  public Arrival arrival() {
+    return new Arrival(job().submittedAt(), job().position(), job().priorityInShare());
   }
 }

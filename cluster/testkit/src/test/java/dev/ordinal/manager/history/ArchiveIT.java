@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.collect.Sets;
 import dev.ordinal.batch.JobChanges;
 import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.Queue;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
@@ -270,7 +269,7 @@ class ArchiveIT {
   void pastUseOrdersTheSharesUntilItHasDecayed(int halfLifeDays, int ofNewcomer) {
     var _ =
         new Jobs(cluster.store(), cluster::now)
-            .change(CLUSTER, old -> new Queue(true, 60, false, old.weights(), halfLifeDays));
+            .change(CLUSTER, old -> old.withHalfLifeDays(halfLifeDays));
     cluster.taskBehavior(_ -> TaskBehavior.exitsAfter(Duration.ofHours(10)));
     cluster.jobs().submit("earlier", JobSpec.of("short", 50).withShare("regular"));
     cluster.advance(Duration.ofDays(8));

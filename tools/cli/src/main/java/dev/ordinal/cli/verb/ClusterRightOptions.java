@@ -63,6 +63,12 @@ final class ClusterRightOptions {
       description = "May start tasks with a precedence up to this one.")
   private List<String> usePrecedence = List.of();
 
+  @Option(
+      names = "--schedule",
+      paramLabel = "CLUSTER/NAME",
+      description = "May be this custom scheduler: start, suspend and move the jobs that name it.")
+  private List<String> schedule = List.of();
+
   List<AccessRule> grantsTo(String role) {
     List<AccessRule> grants = new ArrayList<>();
     for (ClusterRight right : ClusterRight.values()) {
@@ -85,6 +91,7 @@ final class ClusterRightOptions {
       case USE_SECRET -> useSecret;
       case USE_SHARE -> useShare;
       case USE_PRECEDENCE -> usePrecedence;
+      case SCHEDULE -> schedule;
     };
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.engine.preemption.plan;
 
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.reservation.FreeResources;
+import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Instance;
@@ -70,7 +71,20 @@ public final class InstanceAllocations {
     return vacated;
   }
 
-  Instance empty() {
+  /** Returns the instance without the tasks and reservations of one scheduler. */
+  public Instance usableBy(String scheduler, Reservations all) {
+    FreeResources free = new FreeResources(instance);
+    tasks.stream()
+        .filter(task -> task.entitlement().scheduler().equals(scheduler))
+        .forEach(task -> task.releaseTo(free));
+    all.on(id()).stream()
+        .filter(each -> !each.entitlement().scheduler().equals(scheduler))
+        .forEach(each -> each.slotsOn(id()).forEach(free::take));
+    return free.instance();
+  }
+
+  /** Returns the instance without any task. */
+  public Instance empty() {
     return empty;
   }
 

@@ -7,6 +7,9 @@ package dev.ordinal.engine.preemption.plan;
  * @param stopMillisMax it counts on no task that may take longer to stop
  */
 public record PreemptionOptions(Scope scope, boolean waits, long stopMillisMax) {
+  /** The request only keeps what it has reserved, or passes a lower rank. */
+  public static final PreemptionOptions NONE = new PreemptionOptions(Scope.NONE, false);
+
   /** Says whose tasks may be preempted. */
   public enum Scope {
     NONE,

@@ -120,7 +120,7 @@ final class SearchSpace {
 
   private Stream<Allocation> reserved(InstanceAllocations host) {
     return reservations.on(host.id()).stream()
-        .filter(each -> !each.waits() || !pending.entitlement().outranks(each.entitlement()))
+        .filter(each -> each.binds(pending.entitlement()))
         .flatMap(each -> each.slotsOn(host.id()).stream().map(slot -> Allocation.of(each, slot)));
   }
 

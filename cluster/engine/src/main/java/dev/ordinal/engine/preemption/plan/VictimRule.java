@@ -4,6 +4,7 @@ import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.waiting.Objection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -69,13 +70,22 @@ final class VictimRule {
   }
 
   private boolean canStop(Allocation task) {
+    return objectionToStop(task, snapshot, pending.options().stopMillisMax())
+        .map(this::refuse)
+        .orElse(true);
+  }
+
+  /** Returns why a task cannot give way now, whoever wants its room. */
+  static Optional<Objection> objectionToStop(
+      Allocation task, ClusterSnapshot snapshot, long stopMillisMax) {
     if (task.ageSeconds(snapshot.now()) < snapshot.policy().minRunSeconds()) {
-      return refuse(new Objection(Objection.Rule.MIN_RUN_TIME, task.group()));
-    } else if (task.stopMillis() > pending.options().stopMillisMax()) {
-      return refuse(new Objection(Objection.Rule.STOP_TIMEOUT, task.group()));
+      return Optional.of(new Objection(Objection.Rule.MIN_RUN_TIME, task.group()));
+    } else if (task.stopMillis() > stopMillisMax) {
+      return Optional.of(new Objection(Objection.Rule.STOP_TIMEOUT, task.group()));
     }
-    return !snapshot.isProtected(task)
-        || refuse(new Objection(Objection.Rule.PROTECTED, task.group()));
+    return snapshot.isProtected(task)
+        ? Optional.of(new Objection(Objection.Rule.PROTECTED, task.group()))
+        : Optional.empty();
   }
 
   /** Returns whether the victim that was added last may leave together with the others. */

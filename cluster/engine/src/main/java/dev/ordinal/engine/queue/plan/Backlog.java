@@ -44,8 +44,14 @@ public final class Backlog {
    * @param rules with the group and the strategies
    * @param definition the ARN by which instances with recent failures are avoided
    * @param stopping how many earlier tasks must stop before any starts
+   * @param instances the ID for each task of a start, if a policy has chosen them
    */
-  public record Entry(WaitingWork work, Rules rules, String definition, int stopping) {}
+  public record Entry(
+      WaitingWork work, Rules rules, String definition, int stopping, List<String> instances) {
+    public Entry(WaitingWork work, Rules rules, String definition, int stopping) {
+      this(work, rules, definition, stopping, List.of());
+    }
+  }
 
   public boolean has(String owner) {
     return entries.containsKey(owner);

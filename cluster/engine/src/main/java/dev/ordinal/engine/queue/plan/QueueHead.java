@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
  * @param work the first work of each shape, with the tasks of all work of that shape; the highest
  *     rank first
  * @param backfill as in {@link QueueSpec}
+ * @param reserves whether its overdue work is certain to reserve, so that later work must not
  */
-public record QueueHead(List<WaitingWork> work, boolean backfill) {
+public record QueueHead(List<WaitingWork> work, boolean backfill, boolean reserves) {
   public static final QueueHead EMPTY = new QueueHead(List.of(), true);
 
   /** The shares of a queue divide so many entries. The smallest shapes behind them are added. */
@@ -26,8 +27,15 @@ public record QueueHead(List<WaitingWork> work, boolean backfill) {
 
   static final int SHAPES_MAX = 256;
 
+  /** Work whose scheduler declines more instances with room is no rival of other work. */
+  public static final int DECLINED_MAX = 100;
+
   public QueueHead {
     work = List.copyOf(work);
+  }
+
+  public QueueHead(List<WaitingWork> work, boolean backfill) {
+    this(work, backfill, true);
   }
 
   boolean isOutrankedBy(Entitlement who) {

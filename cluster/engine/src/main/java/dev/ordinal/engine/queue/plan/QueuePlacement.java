@@ -56,6 +56,7 @@ final class QueuePlacement implements Rivals.Launches {
 
   private Planner planner;
   private boolean plannerKnowsSizes;
+  private boolean followsPolicy;
 
   private sealed interface Result {}
 
@@ -77,6 +78,13 @@ final class QueuePlacement implements Rivals.Launches {
     this.rivals = new Rivals(view);
     this.lent = new LentRoom(view);
     this.planner = new Planner(view.instances(), chance);
+  }
+
+  /** Creates the placement for work that comes in a policy's order. */
+  static QueuePlacement ofPolicy(ClusterView view, RandomGenerator chance) {
+    QueuePlacement placement = new QueuePlacement(view, new HashMap<>(), Map.of(), chance);
+    placement.followsPolicy = true;
+    return placement;
   }
 
   /** Returns the instances, with the tasks of this pass. */
@@ -142,7 +150,8 @@ final class QueuePlacement implements Rivals.Launches {
       result = new Found(List.of(), borrowed);
     }
 
-    RivalStarts ahead = rivals.startsBefore(work, this);
+    RivalStarts ahead =
+        followsPolicy ? rivals.startsBeforeInAnyOrder(work, this) : rivals.startsBefore(work, this);
     if (ahead != null) {
       result =
           search(
@@ -193,7 +202,7 @@ final class QueuePlacement implements Rivals.Launches {
       tellSizes(entry.rules());
       result = search(planner, entry, reserved);
     }
-    if (result instanceof NoRoom none && reserved.isEmpty()) {
+    if (result instanceof NoRoom none && reserved.isEmpty() && entry.instances().isEmpty()) {
       failed.put(shape.gang(), none);
     }
     return result;
@@ -218,7 +227,9 @@ final class QueuePlacement implements Rivals.Launches {
     Shape shape = entry.work().shape();
     Rules rules = entry.rules();
     Map<String, Integer> failures = view.failures(entry.definition());
-    if (rules.sameAttribute() != null) {
+    if (!entry.instances().isEmpty()) {
+      return checkChosen(on.fleet(), entry, reserved);
+    } else if (rules.sameAttribute() != null) {
       return searchDomain(new GangPlanner(on.fleet(), failures, chance), entry, reserved);
     }
 
@@ -239,6 +250,26 @@ final class QueuePlacement implements Rivals.Launches {
       places.add(place.get().id());
     }
     return new Found(reserved, places);
+  }
+
+  /** Checks the room on the instances that a policy has chosen. */
+  private static Result checkChosen(Fleet fleet, Backlog.Entry entry, List<String> reserved) {
+    List<String> others = new ArrayList<>(entry.instances());
+    List<String> used = new ArrayList<>();
+    for (String id : reserved) {
+      if (others.remove(id)) {
+        used.add(id);
+      }
+    }
+    Gang rest = new Gang(entry.work().shape().need(), entry.rules(), others.size());
+    if (others.isEmpty() || rest.fitsOn(others, fleet)) {
+      return new Found(used, others);
+    }
+    List<Instance> chosen =
+        others.stream().distinct().flatMap(id -> fleet.instance(id).stream()).toList();
+    return new NoRoom(
+        used.size() + Math.min(rest.placeable(chosen), others.size() - 1),
+        () -> WaitReason.NoPlace.of(chosen, rest));
   }
 
   /** A gang leaves its reserved slots if only another domain has room for all of it. */

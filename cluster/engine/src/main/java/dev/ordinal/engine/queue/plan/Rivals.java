@@ -82,11 +82,13 @@ public final class Rivals {
     return view.heads().schedulers().stream().filter(name -> !own.isOrderedBy(name));
   }
 
-  /** Returns the rivals that come before this work, whether they have room or not. */
+  /** Returns the rivals that reserve before this work, whether they have room or not. */
   Stream<WaitingWork> aheadOf(WaitingWork own) {
     QueueOrder order = new QueueOrder(view, Launches.NONE::ofShare);
     return schedulers(own)
-        .flatMap(name -> view.heads().of(name).work().stream())
+        .map(view.heads()::of)
+        .filter(QueueHead::reserves)
+        .flatMap(head -> head.work().stream())
         .filter(each -> !own.isPeerOf(each) && order.isAhead(each, own));
   }
 
@@ -262,11 +264,7 @@ public final class Rivals {
               .flatMap(id -> usable(id, rival.work).stream())
               .filter(shape::fits)
               .toList();
-      return shape.gang().fitting(hosts).stream()
-          .flatMap(domain -> domain.offers().stream())
-          .flatMap(offer -> Collections.nCopies(offer.tasks(), offer.instance().id()).stream())
-          .limit(shape.together())
-          .toList();
+      return shape.gang().firstFit(hosts);
     }
 
     /** Work uses its own waiting reservations, and passes those of a lower rank. */

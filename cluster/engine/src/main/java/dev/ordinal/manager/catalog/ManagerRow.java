@@ -1,0 +1,29 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.common.Internal;
+
+/**
+ * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
+ *
+ * @param knowsPlans whether it leaves jobs to their custom schedulers; 0.5.0 does not
+ */
+@Internal
+public record ManagerRow(
+    String id,
+    String url,
+    String publicKey,
+    boolean knowsSharing,
+    boolean knowsWaiting,
+    boolean knowsPlans) {
+  static ManagerRow of(ManagerAddress own) {
+    return new ManagerRow(
+        own.id(), own.url(), own.publicKey(), own.knowsSharing(), own.knowsWaiting(), true);
+  }
+
+  public static boolean allKnowPlans(Catalog seen) {
+    return seen.view()
+        .scan(Keys.MANAGERS.under())
+        .flatMap(row -> seen.documents().tryReadPart(row, ManagerRow.class).stream())
+        .allMatch(ManagerRow::knowsPlans);
+  }
+}
