@@ -186,6 +186,7 @@ public final class Manager implements AutoCloseable {
       return;
     }
     webhooks.close();
+    core.schedulers().close(); // Their waiting calls would hold up the server.
     server.close();
     Optional.ofNullable(jobs).ifPresent(SchedulerOnDemand::close);
     core.close();

@@ -1,5 +1,6 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
 import dev.ordinal.engine.Engine;
@@ -56,6 +57,7 @@ public final class ManagerCore implements AutoCloseable {
   private final ClusterStore store;
   private final Presence presence;
   private final PeerManagers peers;
+  private final SessionTable schedulers;
   private final RequestHandlers handlers;
   private final Realm realm;
   private final Duration stoppedKept;
@@ -102,12 +104,18 @@ public final class ManagerCore implements AutoCloseable {
     channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey()));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
+    this.schedulers = new SessionTable(store, realm);
     this.handlers =
-        new RequestHandlers(site, new AgentServices(agents, channels), client.access(), keys);
+        new RequestHandlers(
+            site, new AgentServices(agents, channels), schedulers, client.access(), keys);
   }
 
   public ClusterStore store() {
     return store;
+  }
+
+  SessionTable schedulers() {
+    return schedulers;
   }
 
   public RequestHandlers handlers() {
@@ -194,6 +202,7 @@ public final class ManagerCore implements AutoCloseable {
   @Override
   public void close() {
     closed.complete(true);
+    schedulers.close();
     peers.close();
     presence.close();
     store.close();

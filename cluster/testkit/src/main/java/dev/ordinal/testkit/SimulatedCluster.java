@@ -323,7 +323,7 @@ public final class SimulatedCluster implements AutoCloseable {
 
   /** Submits, cancels and inspects jobs, and changes the settings of their queue. */
   public SimulatedJobs jobs() {
-    return new SimulatedJobs(this);
+    return new SimulatedJobs(this, managers);
   }
 
   /** Sets quotas and preemption, and shows the usage of shares and the preempted tasks. */
@@ -359,7 +359,7 @@ public final class SimulatedCluster implements AutoCloseable {
                 new Engine(own, REALM), ServiceScheduler.Pace.USUAL.healthyAfter()));
   }
 
-  private SimulatedScheduler launch(String name, SimulatedScheduler.Starter starter) {
+  SimulatedScheduler launch(String name, SimulatedScheduler.Starter starter) {
     SimulatedScheduler scheduler = new SimulatedScheduler(loop, journal, name, starter);
     schedulers.add(scheduler);
     var _ = scheduler.launch();

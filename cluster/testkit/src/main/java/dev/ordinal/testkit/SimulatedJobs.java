@@ -5,12 +5,15 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.SchedulerName;
+import dev.ordinal.batch.policy.JobPolicy;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.model.Task;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,9 +22,11 @@ import java.util.function.UnaryOperator;
  */
 public final class SimulatedJobs {
   private final SimulatedCluster cluster;
+  private final Managers managers;
   private final Jobs jobs;
 
-  SimulatedJobs(SimulatedCluster cluster) {
+  SimulatedJobs(SimulatedCluster cluster, Managers managers) {
+    this.managers = managers;
     this.cluster = cluster;
     this.jobs = new Jobs(cluster.store(), cluster::now);
   }
@@ -63,6 +68,40 @@ public final class SimulatedJobs {
   public List<Task> tasks(String name) {
     Job job = find(name).job();
     return cluster.tasks().stream().filter(task -> task.group().equals(job.group())).toList();
+  }
+
+  /**
+   * Starts a custom scheduler, which calls the managers when time passes. Another call with the
+   * same name starts another copy. An exception of the policy or a malformed plan fails the test.
+   */
+  public SimulatedScheduler schedule(String name, JobPolicy policy) {
+    return schedule(name, () -> policy);
+  }
+
+  /** The same for a policy with state: each start gets a new one. */
+  public SimulatedScheduler schedule(String name, Supplier<JobPolicy> policy) {
+    return cluster.launch(
+        SchedulerName.checkedCustom(name),
+        new JobPolicyStarter(managers, cluster.name(), name, policy));
+  }
+
+  /** Sets the scheduler of a share's new jobs. The default is {@code jobs}, the shipped one. */
+  public void setScheduler(String share, String scheduler) {
+    change(old -> {
+      SortedMap<String, String> schedulers = new TreeMap<>(old.schedulers());
+      schedulers.put(share, scheduler);
+      return old.withSchedulers(schedulers);
+    });
+  }
+
+  /**
+   * Gives waiting jobs to the shipped scheduler when theirs has been absent for this time.
+   *
+   * @throws IllegalArgumentException unless the time is a whole number of seconds, at least 1
+   */
+  public void setTakeoverAfter(Duration absence) {
+    long seconds = wholeSeconds("the absence", absence, 1);
+    change(old -> old.withTakeoverSeconds(seconds));
   }
 
   private JobState find(String name) {

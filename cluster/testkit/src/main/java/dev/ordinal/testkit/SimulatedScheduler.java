@@ -16,9 +16,9 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** One copy of a scheduler in a simulated cluster. It has its own client and its own mirror. */
@@ -30,9 +30,9 @@ public final class SimulatedScheduler extends Program {
   private @Nullable SimulatedProcess startedIn;
   private boolean mayThrow;
 
-  /** Starts a scheduler, whose reconciler it passes through {@code watch}. */
+  /** Starts a scheduler, which passes the exceptions of its passes to {@code bugs}. */
   interface Starter {
-    Started start(ClusterStore store, UnaryOperator<Reconciler> watch);
+    Started start(SimulatedProcess process, ClusterStore store, Consumer<Exception> bugs);
   }
 
   /** A scheduler that runs. */
@@ -48,16 +48,18 @@ public final class SimulatedScheduler extends Program {
   }
 
   static Starter ofPolicy(Scheduler.Identity self, Supplier<Policy> policy) {
-    return (store, watch) -> {
-      Scheduler scheduler = new Scheduler(store, self, policy.get(), watch);
+    return (_, store, bugs) -> {
+      Scheduler scheduler =
+          new Scheduler(store, self, policy.get(), passes -> new WatchedReconciler(passes, bugs));
       return new Started(scheduler::figures, scheduler::waiting, scheduler::close);
     };
   }
 
   static Starter ofReconciler(String name, Function<ClusterStore, Reconciler> reconciler) {
-    return (store, watch) -> {
+    return (_, store, bugs) -> {
       ReconcileLoop passes =
-          new ReconcileLoop(store, name, null, watch.apply(reconciler.apply(store)));
+          new ReconcileLoop(
+              store, name, null, new WatchedReconciler(reconciler.apply(store), bugs));
       return new Started(
           () -> store.figures(name, null), Collections::emptySortedMap, passes::close);
     };
@@ -68,8 +70,7 @@ public final class SimulatedScheduler extends Program {
     ClusterStore store = new ClusterStore(client);
     try {
       Catalog _ = store.currentAtStart();
-      started =
-          starter.start(store, watched -> new WatchedReconciler(watched, bug -> report(own, bug)));
+      started = starter.start(own, store, bug -> report(own, bug));
       startedIn = own;
     } catch (EcsException failure) {
       if (!failure.isOfTheService()) {

@@ -32,6 +32,11 @@ public final class RemoteCluster implements AutoCloseable {
     return name;
   }
 
+  /** Returns the client, for a program that keeps trying. */
+  public ManagerClient client() {
+    return client;
+  }
+
   /** Opens streams, such as logs. */
   public ManagerChannels channels() {
     return client.channels();

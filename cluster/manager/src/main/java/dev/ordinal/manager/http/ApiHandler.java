@@ -1,6 +1,8 @@
 package dev.ordinal.manager.http;
 
 import dev.ordinal.batch.aws.BatchApi;
+import dev.ordinal.batch.protocol.SchedulerApi;
+import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.http.ErrorText;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.access.Rights;
@@ -26,13 +28,15 @@ final class ApiHandler {
 
   private final EcsApi api;
   private final BatchApi batch;
+  private final SchedulerApi schedulers;
   private final CloudWatchLogs logs;
   private final WebhookHandler webhooks;
   private final Authorizer authorizer;
   private final ClusterStore store;
   private final Repeats repeats = new Repeats();
 
-  ApiHandler(ApiContext site, AgentChannels agents, Authorizer authorizer) {
+  ApiHandler(ApiContext site, AgentChannels agents, SessionTable sessions, Authorizer authorizer) {
+    this.schedulers = new SchedulerApi(site.store(), sessions);
     this.logs = new CloudWatchLogs(site, agents);
     this.api = new EcsApi(site);
     this.batch = new BatchApi(site, api);
@@ -109,6 +113,8 @@ final class ApiHandler {
   private String operate(String target, SignedRequest request, String token, Rights rights) {
     if (target.startsWith(CloudWatchLogs.TARGET)) {
       return logs.answer(target.substring(CloudWatchLogs.TARGET.length()), request.body(), rights);
+    } else if (target.startsWith(TARGET) && SchedulerApi.serves(operation(target))) {
+      return schedulers.answer(operation(target), request.body(), rights);
     }
     ApiRequest beside = new ApiRequest(token, request.endpoint(), atLeast(request), rights);
     return request.uri().startsWith(BatchApi.ROOT)

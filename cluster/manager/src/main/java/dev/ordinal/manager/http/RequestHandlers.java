@@ -1,5 +1,6 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.AccessControl;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.agents.AgentLink;
@@ -18,17 +19,23 @@ public final class RequestHandlers {
 
   private final ApiContext site;
   private final AgentServices services;
+  private final SessionTable schedulers;
   private final Authorizer authorizer;
   private final ApiHandler api;
   private final AgentHandler agents;
 
   /** Creates the handlers of one manager. */
   public RequestHandlers(
-      ApiContext site, AgentServices services, AccessControl access, AccessKeys keys) {
+      ApiContext site,
+      AgentServices services,
+      SessionTable schedulers,
+      AccessControl access,
+      AccessKeys keys) {
     this.site = site;
     this.services = services;
+    this.schedulers = schedulers;
     this.authorizer = new Authorizer(keys, new Permits(access));
-    this.api = new ApiHandler(site, services.agents(), authorizer);
+    this.api = new ApiHandler(site, services.agents(), schedulers, authorizer);
     this.agents =
         new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
   }
@@ -40,7 +47,7 @@ public final class RequestHandlers {
     ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
     MetricsHandler metrics =
         new MetricsHandler(
-            new ManagerMetrics(site.store(), services.agents(), channels::writeMetrics),
+            new ManagerMetrics(site.store(), services.agents(), schedulers, channels::writeMetrics),
             authorizer);
     AwsHandler aws = new AwsHandler(new AwsServices(site), authorizer);
     HttpHandler.Routes routes = new HttpHandler.Routes(api, aws, agents, events, channels, metrics);

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.metrics;
 
+import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.ArchiveKeys;
@@ -29,6 +30,7 @@ public final class ManagerMetrics {
 
   private final ClusterStore store;
   private final AgentChannels agents;
+  private final SessionTable schedulers;
   private final Consumer<MetricPage> more;
   private final Reused clusters;
 
@@ -38,9 +40,14 @@ public final class ManagerMetrics {
   private final Reused usage = new Reused(this::writeUsage);
 
   /** {@code more} adds the values of the caller. */
-  public ManagerMetrics(ClusterStore store, AgentChannels agents, Consumer<MetricPage> more) {
+  public ManagerMetrics(
+      ClusterStore store,
+      AgentChannels agents,
+      SessionTable schedulers,
+      Consumer<MetricPage> more) {
     this.store = store;
     this.agents = agents;
+    this.schedulers = schedulers;
     this.more = more;
     ClusterMetrics stored = new ClusterMetrics();
     this.clusters =
@@ -82,11 +89,23 @@ public final class ManagerMetrics {
     return MetricPage.text(page -> {
       more.accept(page);
       writeOwn(page);
+      writeSchedulers(page);
       page.gauge(
           "manager_metrics_withheld",
           withholds ? 1 : 0,
           "1 if this scrape lacks the metrics of clusters, because it has no access key.");
     });
+  }
+
+  private void writeSchedulers(MetricPage page) {
+    page.gauge(
+        "manager_custom_schedulers",
+        schedulers.size(),
+        "Custom schedulers that call this manager.");
+    page.gauge(
+        "manager_hidden_jobs",
+        schedulers.hiddenJobs(),
+        "Jobs that these schedulers do not see yet, because their states are full.");
   }
 
   private void writeOwn(MetricPage page) {

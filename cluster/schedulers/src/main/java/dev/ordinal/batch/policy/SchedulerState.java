@@ -1,0 +1,115 @@
+package dev.ordinal.batch.policy;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.proto.scheduler.v1.Instance;
+import dev.ordinal.proto.scheduler.v1.Job;
+import dev.ordinal.proto.scheduler.v1.Refusal;
+import dev.ordinal.proto.scheduler.v1.State;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * A scheduler's copy of the instances and of its jobs. It changes between the calls of a policy.
+ */
+public final class SchedulerState {
+  private static final Comparator<Job> BY_ARRIVAL =
+      Comparator.comparingDouble(Job::getSubmittedAt)
+          .thenComparingInt(Job::getSequence)
+          .thenComparing(Job::getName)
+          .thenComparingInt(Job::getIndex)
+          .thenComparing(Job::getId);
+
+  private final SortedMap<String, Instance> instances = new TreeMap<>();
+  private final Map<String, Job> byId = new HashMap<>();
+  private final SortedSet<Job> jobs = new TreeSet<>(BY_ARRIVAL);
+  private final List<State> changes = new ArrayList<>();
+  private State last = State.getDefaultInstance();
+  private List<Refusal> refusals = List.of();
+
+  public long order() {
+    return last.getOrder();
+  }
+
+  /** Returns the cluster's time in seconds since 1970. It is virtual in a test or a replay. */
+  public double time() {
+    return last.getTime();
+  }
+
+  /** Returns the instances by ID. */
+  public SortedMap<String, Instance> instances() {
+    return Collections.unmodifiableSortedMap(instances);
+  }
+
+  /** Returns the jobs in all phases, the oldest first. */
+  public Collection<Job> jobs() {
+    return Collections.unmodifiableCollection(jobs);
+  }
+
+  /** Returns the jobs in one phase, the oldest first. */
+  public List<Job> jobs(Job.Phase phase) {
+    return jobs.stream().filter(job -> job.getPhase() == phase).toList();
+  }
+
+  /** Returns for how many seconds a job has had room, in all its attempts. */
+  public double attained(Job job) {
+    return job.getAttainedSeconds()
+        + (job.hasRunningSince() ? Math.max(0, time() - job.getRunningSince()) : 0);
+  }
+
+  /** Returns the refused items of the last plan. */
+  public List<Refusal> refusals() {
+    return refusals;
+  }
+
+  /** Returns the messages since the last plan, for a policy that keeps an index of its own. */
+  public List<State> changes() {
+    return Collections.unmodifiableList(changes);
+  }
+
+  @Internal
+  public String cursor() {
+    return last.getCursor();
+  }
+
+  /** Applies the next message. */
+  @Internal
+  public void apply(State part) {
+    if (part.getSnapshot()) {
+      instances.clear();
+      byId.clear();
+      jobs.clear();
+      changes.clear();
+    }
+    part.getRemovedInstancesList().forEach(instances::remove);
+    part.getInstancesList().forEach(each -> instances.put(each.getId(), each));
+    part.getRemovedJobsList().forEach(this::remove);
+    for (Job job : part.getJobsList()) {
+      remove(job.getId());
+      byId.put(job.getId(), job);
+      jobs.add(job);
+    }
+    changes.add(part);
+    last = part;
+  }
+
+  private void remove(String id) {
+    Optional.ofNullable(byId.remove(id)).ifPresent(jobs::remove);
+  }
+
+  /** Notes the result of a plan. */
+  @Internal
+  public void planned(List<Refusal> refused) {
+    refusals = List.copyOf(refused);
+    changes.clear();
+  }
+}

@@ -1,0 +1,23 @@
+package dev.ordinal.batch.protocol;
+
+import java.util.function.LongSupplier;
+
+/**
+ * Limits what one scheduler can make the store write, at one manager.
+ *
+ * @param tasks counts the tasks that it suspends or moves
+ * @param handovers counts the plans that reserve the room of those, as each takes a lease
+ */
+record PlanLimits(TokenBucket tasks, TokenBucket handovers) {
+  static final int ITEMS_MAX = 5_000;
+  static final int TASKS_A_SECOND = 100;
+  static final int TASKS_AT_ONCE = 2_000;
+  static final int HANDOVERS_A_SECOND = 2;
+  static final int HANDOVERS_AT_ONCE = 100;
+
+  PlanLimits(LongSupplier nanoTime) {
+    this(
+        new TokenBucket(nanoTime, TASKS_A_SECOND, TASKS_AT_ONCE),
+        new TokenBucket(nanoTime, HANDOVERS_A_SECOND, HANDOVERS_AT_ONCE));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.ordinal.batch.protocol;
+
+import com.google.common.base.Ascii;
+import dev.ordinal.proto.scheduler.v1.Item;
+import dev.ordinal.proto.scheduler.v1.Plan;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the mistakes that make a plan malformed in any state. */
+final class PlanSyntax {
+  private static final int TEXT_LENGTH_MAX = 200;
+
+  private PlanSyntax() {}
+
+  /** Throws {@link IllegalArgumentException} for the first mistake. */
+  static void check(Plan plan) {
+    if (plan.getOrder() <= 0) {
+      throw new IllegalArgumentException(
+          "the plan's order is %s; give it the order of its state"
+              .formatted(Long.toUnsignedString(plan.getOrder())));
+    } else if (!Double.isFinite(plan.getWakeAt())) {
+      throw new IllegalArgumentException(
+          "the plan's wakeAt is %s; give seconds since 1970, or leave it out"
+              .formatted(plan.getWakeAt()));
+    }
+    Set<String> jobs = new HashSet<>();
+    for (int index = 0; index < plan.getItemsCount(); index++) {
+      Item item = plan.getItems(index);
+      String mistake = jobs.add(item.getJob()) ? mistake(item) : "is the second for that job";
+      if (mistake != null) {
+        throw new IllegalArgumentException(
+            "item %d of the plan, for the job '%s', %s"
+                .formatted(
+                    index + 1, Ascii.truncate(item.getJob(), TEXT_LENGTH_MAX, "..."), mistake));
+      }
+    }
+  }
+
+  private static @Nullable String mistake(Item item) {
+    boolean hasInstances = item.getInstancesCount() > 0;
+    if (item.getJob().isEmpty()) {
+      return "needs the ID of a job";
+    } else if (Stream.concat(
+            Stream.of(item.getJob(), item.getReason()), item.getInstancesList().stream())
+        .anyMatch(text -> text.codePointCount(0, text.length()) > TEXT_LENGTH_MAX)) {
+      return "has a text of more than %d characters".formatted(TEXT_LENGTH_MAX);
+    } else if (item.getAction() != Item.Action.WAIT && !item.getReason().isEmpty()) {
+      return "has a reason, which only WAIT takes";
+    }
+    return switch (item.getAction()) {
+      case START -> null;
+      case MOVE -> hasInstances ? null : "needs the instances to move to";
+      case SUSPEND, WAIT -> hasInstances ? "has instances, which only START and MOVE take" : null;
+      case ACTION_UNSPECIFIED, UNRECOGNIZED -> "needs an action: START, SUSPEND, MOVE or WAIT";
+    };
+  }
+}

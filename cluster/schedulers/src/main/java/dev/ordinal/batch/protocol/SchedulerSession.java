@@ -1,0 +1,144 @@
+package dev.ordinal.batch.protocol;
+
+import dev.ordinal.batch.model.SchedulerName;
+import dev.ordinal.common.Mutex;
+import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.queue.CatalogView;
+import dev.ordinal.engine.queue.Dispatcher;
+import dev.ordinal.engine.queue.plan.PolicyHead;
+import dev.ordinal.engine.queue.plan.QueueHead;
+import dev.ordinal.manager.catalog.Announcement;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.PlanReasons;
+import dev.ordinal.manager.catalog.StoreClock;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.proto.scheduler.v1.Plan;
+import dev.ordinal.proto.scheduler.v1.PlanResult;
+import dev.ordinal.proto.scheduler.v1.State;
+import java.util.LinkedHashMap;
+import java.util.Random;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves all copies of one custom scheduler at one manager, or in a replay. It holds nothing that a
+ * new session could not read from the store. Thread-safe.
+ */
+public final class SchedulerSession implements AutoCloseable {
+  private final ClusterStore store;
+  private final String cluster;
+  private final String scheduler;
+  private final Mutex lock;
+  private final Engine engine;
+  private final Dispatcher dispatcher;
+  private final PlanLimits limits;
+  private final Announcement announcement;
+  private final PlanReasons reasonRow;
+  private final PendingChanges changes = new PendingChanges();
+  private SequencedMap<String, String> reasons = new LinkedHashMap<>();
+  private @Nullable StateFeed feed;
+  private volatile int hiddenJobs;
+
+  /** Begins on the mirror of {@code shared}, which it leaves open. It does not wait. */
+  public SchedulerSession(ClusterStore shared, Realm realm, String cluster, String scheduler) {
+    this.scheduler = SchedulerName.checkedCustom(scheduler);
+    this.cluster = cluster;
+    this.store = shared.share();
+    this.lock = new Mutex(store.host());
+    this.engine =
+        new Engine(
+            store, realm, new StoreClock(store), new Random(store.host().random().nextLong()));
+    this.dispatcher = engine.dispatcher(cluster, scheduler);
+    this.limits = new PlanLimits(store.host()::nanoTime);
+    this.announcement = store.announcement(scheduler);
+    this.reasonRow = new PlanReasons(store.client(), cluster, scheduler);
+    store.watch(change -> changes.add(change, store.latest()));
+  }
+
+  /** Returns the next part of the state at once. It has the same cursor if nothing has changed. */
+  public State state(String cursor) {
+    return lock.call(() -> {
+      StateFeed current = caughtUp();
+      return current
+          .log()
+          .after(cursor)
+          .setOrder(current.seen().order())
+          .setTime(StateMessages.seconds(engine.clock().millis()))
+          .build();
+    });
+  }
+
+  /** Returns a future that completes when the state may have changed. Take it before the state. */
+  public CompletableFuture<Boolean> nextChange() {
+    return changes.next();
+  }
+
+  /**
+   * Carries out a plan. The next state includes its commits.
+   *
+   * @throws IllegalArgumentException if it is malformed; then nothing has changed
+   */
+  public PlanResult commit(Plan plan) {
+    PlanSyntax.check(plan);
+    return lock.call(() -> {
+      PlanCommit commit = new PlanCommit(engine, caughtUp(), dispatcher, limits, plan);
+      PlanResult result = commit.run();
+      reasons = commit.reasons();
+      StateFeed after = caughtUp();
+      PolicyHead head =
+          new PolicyHead(
+              CatalogView.of(after.seen(), cluster, new Moment(engine.clock().millis())),
+              commit.asked(),
+              id -> after.log().isUnchangedSince(StateLog.Subject.instance(id), plan.getOrder()));
+      dispatcher.publish(head.of(after.units().backlog()));
+      return result;
+    });
+  }
+
+  /** Publishes that the scheduler runs, and why its jobs wait. Call it about once a second. */
+  void announce() {
+    lock.run(() -> {
+      announcement.tell(store.figures(scheduler, cluster), caughtUp().seen());
+      reasonRow.publish(reasons);
+    });
+  }
+
+  /** Returns the number of jobs that the state lacks, wholly or in part, because it is full. */
+  int hiddenJobs() {
+    return hiddenJobs;
+  }
+
+  private StateFeed caughtUp() {
+    long _ = store.awaitWatchers();
+    PendingChanges.Batch batch = changes.take().orElse(null);
+    StateFeed current = feed;
+    feed = null; // A failure may leave it incomplete.
+    if (current == null
+        || (batch != null
+            && !batch.seen().view().history().equals(current.seen().view().history()))) {
+      current =
+          new StateFeed(
+              batch == null ? store.latest() : batch.seen(),
+              cluster,
+              scheduler,
+              Long.toHexString(store.host().random().nextLong()));
+    } else if (batch != null) {
+      current.advance(batch);
+    }
+    feed = current;
+    hiddenJobs = current.units().hiddenJobs();
+    return current;
+  }
+
+  @Override
+  public void close() {
+    lock.run(() -> {
+      store.close();
+      dispatcher.publish(QueueHead.EMPTY);
+      reasonRow.close();
+      announcement.close();
+    });
+  }
+}

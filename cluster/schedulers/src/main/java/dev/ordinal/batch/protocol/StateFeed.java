@@ -1,0 +1,106 @@
+package dev.ordinal.batch.protocol;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.scheduler.chain.Fleet;
+import dev.ordinal.scheduler.chain.Instance;
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Derives the state of one scheduler from a catalog, and keeps it current. For one thread at a
+ * time.
+ */
+final class StateFeed {
+  private final String cluster;
+  private final String scheduler;
+  private final StateLog log;
+  private final UnitIndex units;
+  private Catalog seen;
+
+  StateFeed(Catalog first, String cluster, String scheduler, String logName) {
+    this.cluster = cluster;
+    this.scheduler = scheduler;
+    this.seen = first;
+    this.log = new StateLog(logName);
+    this.units = new UnitIndex(cluster, scheduler, log);
+    readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
+    units.readAll(first);
+  }
+
+  String cluster() {
+    return cluster;
+  }
+
+  String scheduler() {
+    return scheduler;
+  }
+
+  Catalog seen() {
+    return seen;
+  }
+
+  StateLog log() {
+    return log;
+  }
+
+  UnitIndex units() {
+    return units;
+  }
+
+  /** Goes on to a later catalog of the same history. */
+  void advance(PendingChanges.Batch batch) {
+    Catalog before = seen;
+    seen = batch.seen();
+    Set<String> instances = new TreeSet<>();
+    before
+        .fleet(cluster)
+        .compare(
+            seen.fleet(cluster),
+            each -> instances.add(each.id()),
+            each -> instances.add(each.id()));
+    // A task that has replaced an equal one changes no free room, but may change the usable room.
+    batch.changes().stream()
+        .flatMap(change -> change.assignments().stream())
+        .filter(each -> each.cluster().equals(cluster))
+        .forEach(each -> instances.add(each.instance()));
+    Set<Reservation> reservations =
+        changed(ReservationRows.in(before, cluster), ReservationRows.in(seen, cluster));
+    reservations.forEach(each -> instances.addAll(each.instances()));
+    if (batch.hasGap()) {
+      seen.fleet(cluster).instances().forEach(each -> instances.add(each.id()));
+      units.readAll(seen);
+    } else {
+      units.update(seen, batch.changes(), reservations.stream().map(Reservation::owner));
+    }
+    readInstances(instances);
+  }
+
+  private static Set<Reservation> changed(Reservations before, Reservations after) {
+    return before.equals(after)
+        ? Set.of()
+        : Sets.symmetricDifference(before.all(), after.all()).immutableCopy();
+  }
+
+  private void readInstances(Collection<String> ids) {
+    ClusterSnapshot snapshot = Preemption.snapshot(seen, cluster, seen.documents().now());
+    Fleet fleet = seen.fleet(cluster);
+    for (String id : ids) {
+      log.put(
+          StateLog.Subject.instance(id),
+          fleet
+              .instance(id)
+              .flatMap(_ -> snapshot.instance(id))
+              .map(host -> StateMessages.instance(host, fleet, scheduler, snapshot.reservations()))
+              .orElse(null),
+          seen.order());
+    }
+  }
+}

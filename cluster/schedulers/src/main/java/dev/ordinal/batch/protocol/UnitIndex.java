@@ -1,0 +1,212 @@
+package dev.ordinal.batch.protocol;
+
+import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Table;
+import dev.ordinal.batch.JobResolver;
+import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.model.Slice;
+import dev.ordinal.batch.plan.JobUnit;
+import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.batch.plan.UnitStatus;
+import dev.ordinal.engine.queue.plan.Backlog;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.model.Task;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the units of one scheduler in step with their rows, and writes their changes to its log.
+ */
+final class UnitIndex {
+  /** Further slices stay hidden while they only wait, and appear when other units have ended. */
+  static final int UNITS_MAX = 50_000;
+
+  private final String cluster;
+  private final String scheduler;
+  private final StateLog log;
+  private final JobResolver resolver = new JobResolver();
+  private final Backlog backlog = new Backlog();
+  private final Map<String, UnitStatus> byId = new HashMap<>();
+
+  /** Holds the units that are shown, by job and slice. */
+  private final Table<String, Integer, List<UnitStatus>> bySlice = HashBasedTable.create();
+
+  /** Holds the slice of each live task, by its ID. */
+  private final Map<String, Slice.Id> byTask = new HashMap<>();
+
+  /** Holds the live tasks of the units that were suspended or preempted, by ID. */
+  private final Map<String, Task> stopping = new LinkedHashMap<>();
+
+  /** Holds the names of the jobs with hidden slices, the oldest first. */
+  private final SequencedSet<String> hidden = new LinkedHashSet<>();
+
+  UnitIndex(String cluster, String scheduler, StateLog log) {
+    this.cluster = cluster;
+    this.scheduler = scheduler;
+    this.log = log;
+  }
+
+  Optional<UnitStatus> unit(String id) {
+    return Optional.ofNullable(byId.get(id));
+  }
+
+  Backlog backlog() {
+    return backlog;
+  }
+
+  List<Task> stopping() {
+    return List.copyOf(stopping.values());
+  }
+
+  int hiddenJobs() {
+    return hidden.size();
+  }
+
+  /** Reads what these transactions have changed, and the units of these owners of reservations. */
+  void update(Catalog seen, List<Touched> changes, Stream<String> owners) {
+    Set<String> whole = new LinkedHashSet<>();
+    SetMultimap<String, Integer> slices = LinkedHashMultimap.create();
+    Consumer<Slice.Id> add = slice -> slices.put(slice.job(), slice.index());
+    owners.forEach(owner -> JobUnit.sliceOf(owner).ifPresent(add));
+    for (Touched change : changes) {
+      whole.addAll(change.on(Job.SHELF));
+      change.on(Slice.SHELF).forEach(row -> JobRows.sliceIn(row).ifPresent(add));
+      change.tasks().forEach(task -> Optional.ofNullable(byTask.get(task.name())).ifPresent(add));
+    }
+    whole.forEach(job -> read(seen, job));
+    slices.keySet().removeAll(whole);
+    slices
+        .asMap()
+        .forEach((name, indexes) ->
+            ownJob(seen, name).ifPresent(job -> indexes.forEach(index -> read(seen, job, index))));
+    while (!hidden.isEmpty() && byId.size() < UNITS_MAX) {
+      reveal(seen, hidden.getFirst());
+    }
+  }
+
+  /** Reads all jobs, because changes were missed. */
+  void readAll(Catalog seen) {
+    Set<String> names = new LinkedHashSet<>(bySlice.rowKeySet());
+    hidden.clear();
+    JobRows.heads(seen, "", "")
+        .filter(this::isOwn)
+        .sorted(
+            Comparator.comparingLong((Job job) -> job.submittedAt().millis())
+                .thenComparingInt(Job::position))
+        .forEach(job -> names.add(job.name()));
+    names.forEach(name -> read(seen, name));
+  }
+
+  private boolean isOwn(Job job) {
+    return job.isOpen() && scheduler.equals(job.customScheduler());
+  }
+
+  private Optional<ResolvedJob> ownJob(Catalog seen, String name) {
+    return JobRows.head(seen, name)
+        .filter(this::isOwn)
+        .flatMap(_ -> resolver.find(seen, cluster, name));
+  }
+
+  private void read(Catalog seen, String name) {
+    Optional<ResolvedJob> job = ownJob(seen, name);
+    int slices = job.map(each -> each.job().sliceCount()).orElse(0);
+    for (int index : List.copyOf(bySlice.row(name).keySet())) {
+      if (index >= slices) {
+        show(seen, new Slice.Id(name, index), List.of());
+      }
+    }
+    job.ifPresentOrElse(
+        found -> IntStream.range(0, slices).forEach(index -> read(seen, found, index)),
+        () -> hidden.remove(name));
+  }
+
+  private void read(Catalog seen, ResolvedJob job, int index) {
+    if (index >= job.job().sliceCount()) {
+      return;
+    }
+    boolean hasRoom = hidden.isEmpty() && byId.size() < UNITS_MAX;
+    if (hasRoom
+        || bySlice.contains(job.name(), index)
+        || job.state().slice(index).parts().stream().anyMatch(JobTask::isPresent)) {
+      show(seen, job, index);
+    } else {
+      hidden.add(job.name());
+    }
+  }
+
+  /** Shows the hidden slices of a job, as far as there is room. */
+  private void reveal(Catalog seen, String name) {
+    ResolvedJob job = ownJob(seen, name).orElse(null);
+    for (int index = 0; job != null && index < job.job().sliceCount(); index++) {
+      if (byId.size() >= UNITS_MAX) {
+        return;
+      } else if (!bySlice.contains(name, index)) {
+        show(seen, job, index);
+      }
+    }
+    hidden.remove(name);
+  }
+
+  private void show(Catalog seen, ResolvedJob job, int index) {
+    show(
+        seen,
+        new Slice.Id(job.name(), index),
+        JobUnit.in(job, index).flatMap(unit -> JobRows.status(seen, unit).stream()).toList());
+  }
+
+  private void show(Catalog seen, Slice.Id slice, List<UnitStatus> units) {
+    List<UnitStatus> before =
+        Objects.requireNonNullElse(bySlice.remove(slice.job(), slice.index()), List.of());
+    before.forEach(this::remove);
+    for (UnitStatus status : units) {
+      add(status);
+      log.put(
+          StateLog.Subject.job(status.unit().id()),
+          StateMessages.job(status, seen.fleet(cluster)),
+          seen.order());
+    }
+    if (!units.isEmpty()) {
+      bySlice.put(slice.job(), slice.index(), units);
+    }
+    before.stream()
+        .map(status -> status.unit().id())
+        .filter(id -> !byId.containsKey(id))
+        .forEach(id -> log.put(StateLog.Subject.job(id), null, seen.order()));
+  }
+
+  private void add(UnitStatus status) {
+    JobUnit unit = status.unit();
+    byId.put(unit.id(), status);
+    status.live().forEach(task -> byTask.put(task.id(), unit.slice()));
+    if (status.phase() == UnitStatus.Phase.WAITING) {
+      backlog.put(unit.entry(unit.resolved().arrival(), List.of()));
+    } else if (status.phase() != UnitStatus.Phase.RUNNING) {
+      status.live().forEach(task -> stopping.put(task.id(), task));
+    }
+  }
+
+  private void remove(UnitStatus status) {
+    byId.remove(status.unit().id());
+    backlog.remove(status.unit().owner());
+    for (Task task : status.live()) {
+      byTask.remove(task.id());
+      stopping.remove(task.id());
+    }
+  }
+}
