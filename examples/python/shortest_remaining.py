@@ -1,0 +1,24 @@
+"""Shortest remaining time first. A job that will end sooner suspends those that will end later.
+
+Users estimate the run time with the tag `duration`, in seconds. Jobs must save their progress when they are stopped.
+"""
+
+from ordinal.scheduler import Job, Plan, State, arrange, run
+
+DEFAULT_SECONDS = 3600
+
+
+def policy(state: State) -> Plan:
+    def remaining(job: Job) -> float:
+        # A job beyond its estimate is expected to need as much again as it is late.
+        return abs(job.number("duration", DEFAULT_SECONDS) - state.attained(job))
+
+    plan = arrange(state, sorted(state.jobs, key=remaining))
+    for job in state.waiting[:100]:
+        if job not in plan:
+            plan.wait(job, "It does not fit beside the jobs that will end sooner.")
+    return plan
+
+
+if __name__ == "__main__":
+    run("shortest", policy)
