@@ -3,6 +3,7 @@ package dev.ordinal.replay;
 import dev.ordinal.replay.source.CsvTrace;
 import dev.ordinal.replay.source.SacctTrace;
 import dev.ordinal.replay.source.SwfTrace;
+import dev.ordinal.replay.source.TiresiasTrace;
 import dev.ordinal.replay.trace.Pressure;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.Durations;
@@ -45,6 +46,12 @@ final class FileOptions {
       description = "The jobs, as Slurm's 'sacct --parsable2' prints them.")
   private @Nullable Path sacct;
 
+  @Option(
+      names = "--tiresias",
+      paramLabel = "FILE",
+      description = "Jobs that need only GPUs, as CSV: job_id, num_gpu, submit_time, duration.")
+  private @Nullable Path tiresias;
+
   @Within.Decimal(min = 1, max = 1000)
   @Option(
       names = "--limit-factor",
@@ -83,9 +90,9 @@ final class FileOptions {
   }
 
   private Trace read() throws IOException {
-    if (Stream.of(pods, swf, sacct).filter(Objects::nonNull).count() > 1) {
+    if (Stream.of(pods, swf, sacct, tiresias).filter(Objects::nonNull).count() > 1) {
       throw new IllegalArgumentException(
-          "name the tasks with only one of --pods, --swf and --sacct");
+          "name the tasks with only one of --pods, --swf, --sacct and --tiresias");
     } else if (endless && limitFactor != null) {
       throw new IllegalArgumentException(
           "--endless removes all time limits; leave --limit-factor out");
@@ -93,11 +100,13 @@ final class FileOptions {
       return SwfTrace.read(swf, nodes);
     } else if (nodes != null && sacct != null) {
       return SacctTrace.read(sacct, nodes);
+    } else if (nodes != null && tiresias != null) {
+      return TiresiasTrace.read(tiresias, nodes);
     } else if (nodes != null && pods != null) {
       return CsvTrace.read(nodes, pods);
     }
     throw new IllegalArgumentException(
-        "name a trace with --nodes and --pods, with --nodes and --sacct, or with --swf,"
+        "name a trace with --nodes and --pods, --sacct or --tiresias, or with --swf,"
             + " or a span of a real cluster with --since");
   }
 }

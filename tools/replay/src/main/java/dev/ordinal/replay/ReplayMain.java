@@ -1,24 +1,30 @@
 package dev.ordinal.replay;
 
+import dev.ordinal.batch.model.Job;
 import dev.ordinal.cli.StoreFailures;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.replay.measure.Measures;
 import dev.ordinal.replay.measure.Report;
 import dev.ordinal.replay.measure.RunHistory;
+import dev.ordinal.replay.play.Conditions;
 import dev.ordinal.replay.play.Contender;
 import dev.ordinal.replay.play.Player;
 import dev.ordinal.replay.play.PolicyFile;
+import dev.ordinal.replay.play.PolicyProcess;
 import dev.ordinal.replay.report.ReportJson;
 import dev.ordinal.replay.report.ReportPage;
 import dev.ordinal.replay.report.ReportText;
 import dev.ordinal.replay.source.RecordedSpan;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +34,6 @@ import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -36,6 +41,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine;
 
 /** {@code ordinal replay}. */
 @Command(
@@ -51,6 +57,10 @@ public final class ReplayMain extends Verb {
 
   private static final String COMPETING = "competing";
 
+  /** No custom job scheduler can have one of these names. */
+  private static final List<String> OF_THE_CLUSTER =
+      List.of(Job.SCHEDULER, Entitlement.RUN_TASK, Entitlement.OF_SERVICE.scheduler(), Entitlement.OF_DAEMON.scheduler());
+
   @SuppressWarnings("NullAway.Init") // picocli sets it before call()
   @Spec
   private CommandSpec command;
@@ -58,8 +68,24 @@ public final class ReplayMain extends Verb {
   @Parameters(
       paramLabel = "FILE.java",
       arity = "0..*",
-      description = "Your schedulers. Each has a method 'static Policy policy()'.")
+      description = "Your schedulers. Each has a method 'static Policy policy()'" + " or 'static JobPolicy policy()'.")
   private List<Path> sources = List.of();
+
+  @Option(
+      names = "--exec",
+      paramLabel = "COMMAND",
+      description =
+          "A job scheduler in any language, such as 'python3 policy.py'. It reads states and"
+              + " writes plans as JSON lines. Repeat the option for several.")
+  private List<String> programs = List.of();
+
+  @Option(
+      names = "--exec-timeout",
+      paramLabel = "DURATION",
+      converter = Durations.Converter.class,
+      defaultValue = "1m",
+      description = "The real time that such a command has for each plan. Default: 1m.")
+  private Duration timeout = Duration.ZERO;
 
   @Option(
       names = "--scheduler",
@@ -72,6 +98,18 @@ public final class ReplayMain extends Verb {
       names = "--compete",
       description = "Add a run in which all schedulers share the cluster, and get tasks in turn.")
   private boolean compete;
+
+  @Option(
+      names = "--checkpoint",
+      paramLabel = "TIME",
+      converter = RestartCost.class,
+      description =
+          "A suspended or preempted task keeps its progress, and each restart costs this time,"
+              + " such as 30s or 0. Default: it runs again from its start.")
+  private @Nullable Duration restartCost;
+
+  @Option(names = "--faults", description = "Inject faults by --seed, and audit each transaction.")
+  private boolean faults;
 
   @Within(min = Long.MIN_VALUE)
   @Option(
@@ -94,6 +132,18 @@ public final class ReplayMain extends Verb {
   @Mixin private SpanOptions span = new SpanOptions();
 
   private ReplayMain() {}
+
+  /** Reads a duration of up to a day. Zero needs no unit. */
+  static final class RestartCost implements CommandLine.ITypeConverter<Duration> {
+    @Override
+    public Duration convert(String text) {
+      Duration cost = text.equals("0") ? Duration.ZERO : new Durations.Converter().convert(text);
+      if (cost.compareTo(Duration.ofDays(1)) > 0) {
+        throw new CommandLine.TypeConversionException("a restart costs at most 1d, not " + text);
+      }
+      return cost;
+    }
+  }
 
   public static void main(String[] args) {
     GRPC.setLevel(Level.OFF);
@@ -128,6 +178,11 @@ public final class ReplayMain extends Verb {
           "%s is for a trace in files, and %s for a real cluster; leave one out"
               .formatted(ofFiles.get(), ofSpan.get()));
     }
+    if (programs.isEmpty() && command.commandLine().getParseResult().hasMatchedOption("--exec-timeout")) {
+      throw usage("--exec-timeout has no effect without --exec; leave it out");
+    } else if (timeout.toSeconds() < 1) {
+      throw usage("--exec-timeout is 1s or more, not %dms".formatted(timeout.toMillis()));
+    }
     if (page != null && !String.valueOf(page).matches("(?is).*\\.html?")) {
       throw usage(
           "--page overwrites its file, so the name must end in .html, was '%s'".formatted(page));
@@ -151,6 +206,7 @@ public final class ReplayMain extends Verb {
     for (Path source : sources) {
       own.add(PolicyFile.load(source));
     }
+    programs.forEach(each -> own.add(PolicyProcess.contender(each, timeout)));
     List<RunHistory> runs = new ArrayList<>();
     Trace trace;
     if (givenOption("span").isPresent()) {
@@ -162,10 +218,12 @@ public final class ReplayMain extends Verb {
     }
     List<Contender> contenders = contenders(own, trace);
     if (contenders.isEmpty() && runs.isEmpty()) {
-      throw usage("there is no scheduler to run; name a Java file, or a shipped one");
+      throw usage("there is no scheduler to run; name a Java file or a shipped one, or use --exec");
     }
-    Player player = new Player(trace, sharing.settings(trace), seed, progress);
-    contenders.forEach(each -> runs.add(player.play(each.name(), List.of(each))));
+    Player player = new Player(trace, new Conditions(sharing.settings(trace), restartCost, faults), seed, progress);
+    // The user's schedulers run first, so that a mistake in them shows at once.
+    int first = runs.size();
+    contenders.reversed().forEach(each -> runs.add(first, player.play(each.name(), List.of(each))));
     if (compete) {
       runs.add(player.play(COMPETING, contenders));
     }
@@ -185,7 +243,8 @@ public final class ReplayMain extends Verb {
     }
     Set<String> taken = new HashSet<>(List.of(COMPETING, RecordedSpan.ACTUAL, Player.PINNED));
     all.replaceAll(each -> {
-      String name = each.name();
+      boolean isReserved = each instanceof Contender.OfPlanner && OF_THE_CLUSTER.contains(each.name());
+      String name = isReserved ? each.name() + "-2" : each.name();
       for (int copy = 2; !taken.add(name); copy++) {
         name = each.name() + "-" + copy;
       }

@@ -132,6 +132,11 @@ public final class EventLoop implements AutoCloseable {
     return Duration.ofNanos(time.idleNanos());
   }
 
+  /** The time until the messages on their way have arrived, and all short pauses have ended. */
+  public Duration busyTime() {
+    return Duration.ofNanos(time.busyNanos());
+  }
+
   /** Runs events until the wall clock shows {@code end}. */
   public void runUntil(Instant end, IdleSkipping skipping) {
     runUntil(new CompletableFuture<>(), end, skipping);

@@ -68,6 +68,10 @@ final class VirtualTime {
     awakeSinceNanos = nanos;
   }
 
+  long busyNanos() {
+    return Math.max(0, busyUntilNanos - nanos);
+  }
+
   long idleNanos() {
     return wallNanos() - activeAtWallNanos;
   }

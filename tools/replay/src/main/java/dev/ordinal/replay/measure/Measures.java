@@ -55,7 +55,7 @@ public final class Measures {
         trace.scheduled().size(),
         seconds(measures.window),
         seconds(measures.step),
-        Stream.concat(trace.notes().stream(), runs.stream().flatMap(run -> run.notes().stream()))
+        Stream.concat(trace.notes().stream(), runs.stream().flatMap(run -> run.notes().stream())).distinct()
             .toList(),
         runs.stream().map(measures::run).toList());
   }
@@ -164,6 +164,7 @@ public final class Measures {
 
   private static Report.Tasks tasks(List<TaskHistory> tasks, long end) {
     long[] waits = tasks.stream().mapToLong(each -> each.waited(end)).sorted().toArray();
+    long[] completions = tasks.stream().flatMapToLong(each -> each.completion().stream()).sorted().toArray();
     return new Report.Tasks(
         tasks.size(),
         LongStream.of(waits).filter(wait -> wait >= SECOND).count(),
@@ -171,11 +172,18 @@ public final class Measures {
         tasks.stream().flatMap(TaskHistory::preemptions).count(),
         seconds(tasks.stream().mapToLong(TaskHistory::lost).sum()),
         rounded(tasks.stream().mapToDouble(each -> each.slowdown(end)).average().orElseThrow()),
-        new Report.Waits(
-            seconds(Math.round(LongStream.of(waits).average().orElseThrow())),
-            IntStream.rangeClosed(0, 100)
-                .mapToObj(rank -> seconds(percentile(waits, rank)))
-                .toList()));
+        times(waits),
+        completions.length,
+        tasks.stream().filter(TaskHistory::isGivenUp).count(),
+        times(completions));
+  }
+
+  private static Report.Times times(long[] sorted) {
+    return new Report.Times(
+        seconds(Math.round(LongStream.of(sorted).average().orElse(0))),
+        IntStream.rangeClosed(0, 100)
+            .mapToObj(rank -> seconds(sorted.length == 0 ? 0 : percentile(sorted, rank)))
+            .toList());
   }
 
   private static long percentile(long[] sorted, int rank) {

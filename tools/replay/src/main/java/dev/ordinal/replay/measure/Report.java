@@ -23,7 +23,7 @@ public record Report(
   /**
    * The figures of one run.
    *
-   * @param lostSeconds how long preempted tasks had run, in all
+   * @param lostSeconds how long tasks ran in vain, in all
    */
   public record Run(
       String name,
@@ -47,7 +47,9 @@ public record Report(
    *
    * @param delayed how many waited a second or more
    * @param leftWaiting how many still waited at the end
-   * @param lostSeconds how long those that were preempted had run, in all
+   * @param lostSeconds how long they ran in vain, in all
+   * @param givenUp how many were stopped early, and got no further attempt
+   * @param completionSeconds from arrival to end, of those that have completed
    */
   public record Tasks(
       int count,
@@ -56,14 +58,17 @@ public record Report(
       long preemptions,
       double lostSeconds,
       double meanSlowdown,
-      Waits waitSeconds) {}
+      Times waitSeconds,
+ long completed,
+ long givenUp,
+ Times completionSeconds) {}
 
   /**
-   * How long tasks waited.
+   * A time of each of some tasks. Without tasks, all values are 0.
    *
-   * @param percentiles 0 to 100, so the last one is the longest wait
+   * @param percentiles 0 to 100, so the last one is the longest
    */
-  public record Waits(double mean, List<Double> percentiles) {}
+  public record Times(double mean, List<Double> percentiles) {}
 
   /** The part of one scheduler in a run. */
   public record OfScheduler(long conflicts, Tasks tasks) {}

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What happened in one run, real or simulated.
@@ -21,6 +22,10 @@ public record RunHistory(
     tasks = List.copyOf(tasks);
     conflicts = Collections.unmodifiableSortedMap(new TreeMap<>(conflicts));
     notes = List.copyOf(notes);
+  }
+
+  public RunHistory noting(String note) {
+    return new RunHistory(name, tasks, conflicts, end, Stream.concat(notes.stream(), Stream.of(note)).toList());
   }
 
   /** The tasks that schedulers placed, or should have. */

@@ -5,6 +5,7 @@ import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /** What became of one task in a run. Its attempts are in order. */
@@ -49,10 +50,24 @@ public record TaskHistory(TraceTask task, String scheduler, List<Attempt> attemp
     return Math.max(1, inCluster / Math.max(own, SLOWDOWN_MILLIS_MIN));
   }
 
-  /** How long its tasks had run when they were preempted, in all. */
+  /** How long its tasks have run in vain, in all. */
   long lost() {
-    return task.terms().count()
-        * preemptions().mapToLong(each -> each.held().until() - each.held().from()).sum();
+    return task.terms().count() * attempts.stream().mapToLong(Attempt::lost).sum();
+  }
+
+  public boolean isGivenUp() {
+    return hasEnded(Attempt.End.GIVEN_UP);
+  }
+
+  /** The time from its arrival to its end, if it has completed. */
+  OptionalLong completion() {
+    return hasEnded(Attempt.End.COMPLETED)
+        ? OptionalLong.of(attempts.getLast().held().until() - task.arrival())
+        : OptionalLong.empty();
+  }
+
+  private boolean hasEnded(Attempt.End how) {
+    return !attempts.isEmpty() && attempts.getLast().end() == how;
   }
 
   Stream<Attempt> preemptions() {

@@ -22,6 +22,7 @@ public sealed interface Contender {
     return switch (this) {
       case Batch(_, boolean preempts) -> new Batch(other, preempts);
       case OfPolicy(_, Supplier<Policy> policy) -> new OfPolicy(other, policy);
+      case OfPlanner(_, Supplier<Planner> planner) -> new OfPlanner(other, planner);
     };
   }
 
@@ -31,9 +32,16 @@ public sealed interface Contender {
   /**
    * A scheduler of the kit, which gets the tasks in its queue.
    *
-   * @param policy is called once for each run
+   * @param policy is called at each start of the scheduler
    */
   record OfPolicy(String name, Supplier<Policy> policy) implements Contender {}
+
+  /**
+   * A custom job scheduler, which gets each task as a job.
+   *
+   * @param planner starts a copy
+   */
+  record OfPlanner(String name, Supplier<Planner> planner) implements Contender {}
 
   /** Returns the shipped scheduler of this name, or throws {@link IllegalArgumentException}. */
   static Contender shipped(String name, Trace trace) {

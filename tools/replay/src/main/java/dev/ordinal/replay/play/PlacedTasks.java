@@ -1,15 +1,20 @@
 package dev.ordinal.replay.play;
 
-import com.google.common.math.LongMath;
 import dev.ordinal.kit.TaskQueue;
+import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.attempt.Attempts;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.testkit.SimulatedCluster;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,25 +32,34 @@ import org.jspecify.annotations.Nullable;
 final class PlacedTasks {
   private static final int TERMINATED = 143;
 
+  /** A scheduler notices the end of a pause within this time. */
+  private static final Duration NOTICED_AFTER = Duration.ofSeconds(3);
+
   private final SimulatedCluster cluster;
   private final TraceClock clock;
   private final Timetable timetable;
+  private final Consumer<PlayedTask> onRetry;
   private final Map<String, Placement> live = new HashMap<>();
 
   /** They are stored as running with the next event, which saves a transaction for each. */
   private final Set<String> pending = new LinkedHashSet<>();
 
-  /** Whether each task was preempted, in the last attempt of the transaction that ends it. */
-  private final Map<String, Boolean> ending = new LinkedHashMap<>();
+  /** How each task has ended, in the last attempt of the transaction that ends it. */
+  private final Map<String, AttemptEnd> ending = new LinkedHashMap<>();
+
+  /** These tasks end with their machine. */
+  private final Set<String> lost = new HashSet<>();
 
   private int running;
   private int finished;
+  private long interruptions;
   private long lastChange;
 
   /** One attempt of a task or gang. Its tasks end together. */
   private record Placement(PlayedTask played, List<String> tasks, long end) {}
 
-  PlacedTasks(SimulatedCluster cluster, TraceClock clock, Timetable timetable) {
+  PlacedTasks(SimulatedCluster cluster, TraceClock clock, Timetable timetable, Consumer<PlayedTask> onRetry) {
+    this.onRetry = onRetry;
     this.cluster = cluster;
     this.clock = clock;
     this.timetable = timetable;
@@ -54,6 +68,19 @@ final class PlacedTasks {
   /** The number of tasks that run or have finished. */
   int started() {
     return running + finished;
+  }
+
+  long interruptions() {
+    return interruptions;
+  }
+
+  boolean hasPending() {
+    return !pending.isEmpty();
+  }
+
+  /** Lets the next {@link #reports} end these tasks by a fault of their machine. */
+  void lose(List<String> tasks) {
+    lost.addAll(tasks);
   }
 
   long lastChange() {
@@ -68,8 +95,7 @@ final class PlacedTasks {
             .toList();
     if (!fresh.isEmpty()) {
       lastChange = clock.now();
-      long end = LongMath.saturatedAdd(lastChange, played.task().duration());
-      played.started(fresh.stream().map(instanceOf).toList(), lastChange);
+      long end = played.start(fresh.stream().map(instanceOf).toList(), lastChange);
       Placement placement = new Placement(played, fresh.stream().map(Task::id).toList(), end);
       placement.tasks().forEach(id -> live.put(id, placement));
       pending.addAll(placement.tasks());
@@ -95,6 +121,7 @@ final class PlacedTasks {
             .filter(Objects::nonNull)
             .flatMap(each -> each.tasks().stream())
             .distinct()
+            .sorted(Comparator.comparing(id -> !lost.contains(id)))
             .toList();
     all.forEach(pending::remove);
     if (withStarts) {
@@ -105,41 +132,41 @@ final class PlacedTasks {
     return writes;
   }
 
-  /** A preempted task of a policy arrives again. The batch scheduler sees to its own. */
+  /** Records the ends. It is up to the schedulers to start another attempt. */
   void committed() {
     for (Placement placement : ending.keySet().stream().map(live::get).distinct().toList()) {
-      PlayedTask played = placement.played();
-      boolean preempted =
-          placement.tasks().stream().anyMatch(id -> ending.getOrDefault(id, false))
-              && !played.task().isPinned();
+      AttemptEnd how = AttemptEnd.ofGang(placement.tasks().stream().map(ending::get).toList());
       placement.tasks().forEach(live::remove);
+      timetable.cancelEnd(placement.end(), placement.tasks().getFirst());
       running--;
       lastChange = clock.now();
-      played.ended(lastChange, preempted);
-      if (!preempted) {
+      if (placement.played().end(how, lastChange) instanceof Attempts.Retry(_, Duration pause)) {
+        interruptions++;
+        onRetry.accept(placement.played());
+        clock.stayAwake(pause.isZero() ? pause : pause.plus(NOTICED_AFTER));
+      } else {
         finished++;
-      } else if (played.owner() instanceof Contender.OfPolicy) {
-        timetable.at(lastChange).arrivals().add(played);
       }
     }
     ending.clear();
+    lost.clear();
   }
 
   private void end(Draft draft, String id) {
     Task task = draft.task(cluster.name(), id).orElseThrow().value();
     Placement placement = Objects.requireNonNull(live.get(id));
     boolean isCutShort = task.progress().isToStop() || clock.now() < placement.end();
-    ending.put(id, isCutShort);
-    if (placement.played().owner() instanceof Contender.OfPolicy(String scheduler, _)) {
-      // The trace decides what arrives again: also what its own policy stops, but no pinned task.
-      new TaskQueue(cluster.name(), scheduler).withdraw(draft, placement.played().lastName());
+    if (placement.played().task().isPinned()) {
+      // It only stands for room that was taken, so it gets no further attempt.
+      new TaskQueue(cluster.name(), Player.PINNED).withdraw(draft, placement.played().name());
     }
-    draft.update(
-        task,
-        running(task)
-            .after(
-                report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0),
-                new Moment(cluster.now().toEpochMilli())));
+    Moment now = new Moment(cluster.now().toEpochMilli());
+    Task.Progress stopped =
+        isCutShort && lost.contains(id)
+            ? Overruns.lost(task.with(running(task)), Task.DEREGISTERED, now)
+            : running(task).after(report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0), now);
+    ending.put(id, AttemptEnd.of(task.with(stopped)));
+    draft.update(task, stopped);
   }
 
   private void run(Draft draft, String id) {

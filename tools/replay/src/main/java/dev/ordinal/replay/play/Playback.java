@@ -1,13 +1,9 @@
 package dev.ordinal.replay.play;
 
 import com.google.common.collect.Lists;
-import dev.ordinal.batch.Jobs;
-import dev.ordinal.batch.model.Queue;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
-import dev.ordinal.kit.Policy;
-import dev.ordinal.kit.UnexplainedPolicy;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
@@ -18,8 +14,6 @@ import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedManager;
-import dev.ordinal.testkit.SimulatedScheduler;
-import dev.ordinal.testkit.loop.IdleSkipping;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,31 +21,36 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One run: it lets instances and tasks arrive, and reads from the journal what becomes of them. */
-final class Playback {
+final class Playback implements AutoCloseable {
   private static final int WRITES_IN_TRANSACTION = 200;
 
-  /** Longer than a scheduler pauses before it looks at a waiting task again. */
-  private static final Duration QUIET = Duration.ofSeconds(11);
+  /** A scheduler of the kit asks its policy within this time. */
+  private static final Duration POLL = Duration.ofMillis(1_100);
 
   private final SimulatedCluster cluster;
   private final Trace trace;
+  private final Conditions conditions;
   private final Consumer<String> progress;
   private final Submitter submitter;
   private final PlayedInstances instances;
+  private final PlayedSchedulers schedulers;
   private final Key placedRows;
   private final Timetable timetable = new Timetable();
   private final TraceClock clock;
   private final PlacedTasks placed;
+  private final Ending ending;
+  private final @Nullable SeededFaults faults;
 
   /** The IDs of the tasks that have changed since the last look. */
   private final Set<String> changed = new LinkedHashSet<>();
@@ -61,14 +60,19 @@ final class Playback {
 
   private CompletableFuture<Boolean> hasChanges = new CompletableFuture<>();
 
-  Playback(SimulatedCluster cluster, Trace trace, Consumer<String> progress) {
+  Playback(SimulatedCluster cluster, Trace trace, Conditions conditions, Consumer<String> progress) {
     this.cluster = cluster;
     this.trace = trace;
+    this.conditions = conditions;
     this.progress = progress;
     this.submitter = new Submitter(cluster, trace);
-    this.instances = new PlayedInstances(cluster, trace);
-    this.clock = new TraceClock(cluster::now);
-    this.placed = new PlacedTasks(cluster, clock, timetable);
+    this.instances = new PlayedInstances(cluster, trace, this::evict);
+    this.clock = new TraceClock(cluster.loop());
+    this.schedulers = new PlayedSchedulers(cluster, new StateTimes(clock, submitter::ofJob));
+    this.placed = new PlacedTasks(cluster, clock, timetable, submitter::expectAttempt);
+    this.ending = new Ending(trace, clock, placed);
+    this.faults =
+        conditions.hasFaults() ? new SeededFaults(cluster, clock, timetable, schedulers, instances) : null;
     this.placedRows = Keys.PLACED.under(cluster.name()).start();
   }
 
@@ -80,55 +84,38 @@ final class Playback {
             || Sharing.policy(cluster.catalog(), cluster.name()).preemption()
             || trace.tasks().stream().anyMatch(task -> task.terms().limitSeconds() != null);
     cluster.onCommit(this::committed);
-    instances.plan((time, change) -> timetable.at(time).instanceChanges().add(change), this::evict);
-    Map<String, SimulatedScheduler> schedulers = new TreeMap<>();
-    contenders.forEach(each -> schedulers.put(each.name(), start(each)));
+    instances.plan((time, change) -> timetable.at(time).changes().add(change));
+    schedulers.startAll(contenders);
     List<PlayedTask> tasks = deal(contenders);
     planArrivals(tasks);
-    long end = runToEnd();
+    clock.start();
+    boolean goesOn = true;
+    while (goesOn) {
+      goesOn = react() || advance();
+    }
     SortedMap<String, Long> conflicts = new TreeMap<>();
-    schedulers.forEach((scheduler, running) ->
-        conflicts.put(
-            scheduler,
-            running.figures().conflicts().values().stream().mapToLong(count -> count).sum()));
+    contenders.forEach(each -> conflicts.put(each.name(), schedulers.conflicts(each)));
     List<TaskHistory> histories = tasks.stream().map(PlayedTask::history).toList();
-    boolean isIdle =
-        histories.stream().allMatch(each -> each.task().isPinned() || each.attempts().isEmpty());
-    return new RunHistory(
-        name,
-        histories,
-        conflicts,
-        end,
-        isIdle
-            ? List.of(
-                name
-                    + " started no task. A policy gets its tasks through Policy.ofWaiting,"
-                    + " under numbered names such as 000002-NAME.")
-            : List.of());
+    return new RunHistory(name, histories, conflicts, ending.time(), notes(name, tasks));
   }
 
-  private SimulatedScheduler start(Contender contender) {
-    return switch (contender) {
-      case Contender.OfPolicy(String name, Supplier<Policy> policy) ->
-          cluster.schedule(name, new UnexplainedPolicy(policy.get()));
-      case Contender.Batch(_, boolean preempts) -> {
-        var _ =
-            new Jobs(cluster.store(), cluster::now)
-                .change(
-                    cluster.name(),
-                    usual ->
-                        new Queue(
-                            usual.backfill(), usual.patienceSeconds(), preempts, usual.weights()));
-        yield cluster.batchScheduler();
-      }
-    };
+  private List<String> notes(String name, List<PlayedTask> tasks) {
+    List<String> notes = new ArrayList<>(RunNotes.of(name, tasks));
+    notes.addAll(schedulers.notes());
+    if (ending.isCutShort()) {
+      notes.add(name + " was ended: it went on waking up, but ran no task that could finish.");
+    }
+    if (faults != null) {
+      notes.add("Faults in %s: %s.".formatted(name, faults.summary()));
+    }
+    return notes;
   }
 
   /** Each class is dealt out in turn, so that all contenders get the same mix. */
   private List<PlayedTask> deal(List<Contender> contenders) {
     Contender pinning = new Contender.OfPolicy(Player.PINNED, instances::pinning);
     if (trace.tasks().stream().anyMatch(TraceTask::isPinned)) {
-      var _ = start(pinning);
+      schedulers.start(pinning);
     }
     List<PlayedTask> tasks = new ArrayList<>();
     Map<String, Integer> turns = new HashMap<>();
@@ -138,7 +125,8 @@ final class Playback {
           new PlayedTask(
               tasks.size(),
               task,
-              task.isPinned() ? pinning : contenders.get(turn % contenders.size())));
+              task.isPinned() ? pinning : contenders.get(turn % contenders.size()),
+ conditions.restartCost()));
     }
     return tasks;
   }
@@ -154,32 +142,61 @@ final class Playback {
     observeChanges();
   }
 
-  private long runToEnd() {
-    clock.start();
-    boolean isOpenEnded = trace.end() == Trace.NEVER;
-    while (true) {
-      long next = timetable.next();
+  /** Takes the next step at the present time, and returns false if none is left. */
+  private boolean react() {
+    if (!changed.isEmpty()) {
+      observeChanges();
+    } else if (timetable.next() <= clock.now()) {
+      playEvents();
+    } else if (schedulers.hasTimedPolicies() && placed.hasPending()) {
+      commit(List.of(), List.of()); // They may count from the start of a task.
+    } else if (isInLockstep()) {
+      clock.awaitQuiet(hasChanges);
+      return !changed.isEmpty() || schedulers.plan() || !changed.isEmpty();
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Whether each reaction ends before the next event. Otherwise close events become one. */
+  private boolean isInLockstep() {
+    return schedulers.hasPlanners() || schedulers.hasTimedPolicies() || faults != null;
+  }
+
+  private void playEvents() {
+    Timetable.Due due =
+        timetable.takeThrough(isInLockstep() ? clock.now() : Math.min(clock.elapsed(), trace.end()));
+    clock.moveTo(due.time());
+    due.changes().forEach(Runnable::run);
+    commit(due.ends(), due.arrivals());
+    if (faults != null) {
+      faults.mayStrike(trace.tasks().size());
+    }
+  }
+
+  /** Lets time pass until something happens, and returns false at the end of the run. */
+  private boolean advance() {
+    if (timetable.next() == Trace.NEVER || timetable.next() > trace.end()) {
+      clock.awaitQuiet(hasChanges);
       if (!changed.isEmpty()) {
-        observeChanges();
-      } else if (next == Trace.NEVER || next > trace.end()) {
-        cluster
-            .loop()
-            .runUntil(
-                hasChanges,
-                cluster.now().plus(isOpenEnded ? QUIET : TraceClock.REACTION),
-                IdleSkipping.NEVER);
-        if (changed.isEmpty()) {
-          return Math.max(placed.lastChange(), isOpenEnded ? trace.lastArrival() : trace.end());
-        }
-      } else if (next > clock.elapsed()) {
-        cluster.loop().runUntil(hasChanges, clock.instantOf(next), IdleSkipping.AT_ONCE);
-      } else {
-        Timetable.Due due = timetable.takeThrough(Math.min(clock.elapsed(), trace.end()));
-        clock.eventAt(due.time());
-        due.instanceChanges().forEach(Runnable::run);
-        commit(due.ends(), due.arrivals());
+        return true;
       }
     }
+    long limit = ending.limit(timetable.next());
+    long next = Math.min(timetable.next(), schedulers.nextWakeUp());
+    OptionalLong wishes = OptionalLong.empty();
+    if (clock.isAwake()) {
+      next = Math.min(next, clock.now() + TraceClock.SECOND);
+    } else {
+      wishes = schedulers.nextWishes(Math.min(next, limit));
+    }
+    if (wishes.orElse(next) > limit) {
+      return false;
+    }
+    clock.runUntil(wishes.orElse(next), hasChanges);
+    wishes.ifPresent(_ -> clock.stayAwake(POLL));
+    return true;
   }
 
   /** Schedulers see the ends and arrivals of one time together, unless those are very many. */
@@ -194,11 +211,12 @@ final class Playback {
 
   private void evict(String instance) {
     observeChanges();
-    commit(
+    List<String> tasks =
         cluster.catalog().tasksOn(cluster.name(), instance).stream()
             .map(task -> task.value().id())
-            .toList(),
-        List.of());
+            .toList();
+    placed.lose(tasks);
+    commit(tasks, List.of());
   }
 
   /** A task's row under {@link Keys#PLACED} is written when it is placed or told to stop. */
@@ -220,5 +238,10 @@ final class Playback {
         .collect(Collectors.groupingBy(submitter::find, LinkedHashMap::new, Collectors.toList()))
         .forEach((played, tasks) -> placed.observe(played, tasks, instances::nameOf));
     progress.accept(placed.started() + " of " + trace.tasks().size() + " tasks started");
+  }
+
+  @Override
+  public void close() {
+    schedulers.close();
   }
 }

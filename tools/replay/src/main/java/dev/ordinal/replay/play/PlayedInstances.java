@@ -7,6 +7,7 @@ import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.WaitingTask;
 import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.model.ArnFormat;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -17,13 +18,18 @@ import dev.ordinal.replay.trace.Resources;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.testkit.SimulatedCluster;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** The instances of the trace during one run. They are rows without agents, as in the demo. */
 final class PlayedInstances {
@@ -32,9 +38,18 @@ final class PlayedInstances {
   private final SimulatedCluster cluster;
   private final Map<String, String> idsByName = new HashMap<>();
   private final SortedMap<String, TraceInstance> byId = new TreeMap<>();
+  private final Consumer<String> evict;
 
-  /** IDs sort in the order of the trace, because the planner breaks ties by ID. */
-  PlayedInstances(SimulatedCluster cluster, Trace trace) {
+  /** Holds the status to which each lost instance returns, by ID. */
+  private final Map<String, ContainerInstance.Status> lost = new HashMap<>();
+
+  /**
+   * IDs sort in the order of the trace, because the planner breaks ties by ID.
+   *
+   * @param evict ends the tasks of the instance with this ID
+   */
+  PlayedInstances(SimulatedCluster cluster, Trace trace, Consumer<String> evict) {
+    this.evict = evict;
     this.cluster = cluster;
     for (TraceInstance instance : trace.instances()) {
       String id = "i" + Strings.padStart(String.valueOf(byId.size()), ID_DIGITS, '0');
@@ -45,10 +60,8 @@ final class PlayedInstances {
 
   /**
    * Adds the instances that are there from the start, and gives all changes to {@code later}.
-   *
-   * @param evict ends the tasks of the instance with this ID
    */
-  void plan(BiConsumer<Long, Runnable> later, Consumer<String> evict) {
+  void plan(BiConsumer<Long, Runnable> later) {
     add(Maps.filterValues(byId, each -> each.registered().from() == 0));
     byId.forEach((id, instance) -> {
       Period registered = instance.registered();
@@ -62,11 +75,32 @@ final class PlayedInstances {
       later.accept(
           registered.until(),
           () -> {
+            lost.remove(id);
             setStatus(id, ContainerInstance.Status.DRAINING);
             evict.accept(id);
             setStatus(id, ContainerInstance.Status.INACTIVE);
           });
     });
+  }
+
+  /** Lets an instance fail, if possible one with tasks. Returns the step that brings it back. */
+  Runnable loseOne(RandomGenerator random) {
+    Catalog seen = cluster.catalog();
+    List<String> ids = new ArrayList<>(byId.keySet());
+    Collections.shuffle(ids, random);
+    ids.stream()
+        .filter(id -> seen.registered(cluster.name(), id).isPresent())
+        .min(Comparator.comparing(id -> seen.tasksOn(cluster.name(), id).isEmpty()))
+        .ifPresent(id -> {
+          setStatus(id, ContainerInstance.Status.DRAINING);
+          lost.put(id, seen.instance(cluster.name(), id).orElseThrow().status());
+          evict.accept(id);
+        });
+    return () -> {
+      Map<String, ContainerInstance.Status> returning = new TreeMap<>(lost);
+      lost.clear();
+      returning.forEach(this::setStatus);
+    };
   }
 
   String nameOf(Task task) {
@@ -109,6 +143,9 @@ final class PlayedInstances {
   }
 
   private void setStatus(String id, ContainerInstance.Status status) {
+    if (lost.replace(id, status) != null) {
+      return;
+    }
     String name = cluster.name();
     cluster
         .store()

@@ -2,14 +2,19 @@ package dev.ordinal.replay.play;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Strings;
+import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.attempt.Attempts;
+import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Period;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A task of the trace during one run. */
 final class PlayedTask {
@@ -17,18 +22,27 @@ final class PlayedTask {
   private static final int NAME_LENGTH_MAX = 80;
   private static final int DIGITS = String.valueOf(Trace.TASKS_MAX).length();
 
-  /** Schedulers that stop each other's tasks would never end. */
-  private static final int ATTEMPTS_MAX = 1_000;
+  /** A run would never end if its schedulers let no task get further. */
+  private static final int FUTILE_ATTEMPTS_MAX = 1_000;
 
   private final int number;
   private final TraceTask task;
   private final Contender owner;
+  private final @Nullable Duration restartCost;
   private final List<Attempt> attempts = new ArrayList<>();
+  private Attempts counted = Attempts.NONE;
 
-  PlayedTask(int number, TraceTask task, Contender owner) {
+  /** The part of its duration that its checkpoint holds. */
+  private long saved;
+
+  private long attained;
+  private int futileAttempts;
+
+  PlayedTask(int number, TraceTask task, Contender owner, @Nullable Duration restartCost) {
     this.number = number;
     this.task = task;
     this.owner = owner;
+    this.restartCost = restartCost;
   }
 
   TraceTask task() {
@@ -39,36 +53,72 @@ final class PlayedTask {
     return owner;
   }
 
-  /** The name of its next submission. Names sort by arrival, and each runs once. */
-  String nextName() {
-    return name(attempts.size());
-  }
-
-  /** The name of the submission that has started last. */
-  String lastName() {
-    return name(attempts.size() - 1);
-  }
-
-  private String name(int attempt) {
+  /** The name of its job or submission. Names sort by arrival. */
+  String name() {
     return Strings.padStart(String.valueOf(number), DIGITS, '0')
         + "-"
-        + Ascii.truncate(NOT_IN_NAMES.matcher(task.name()).replaceAll("_"), NAME_LENGTH_MAX, "")
-        + (attempt == 0 ? "" : "-" + attempt);
+        + Ascii.truncate(NOT_IN_NAMES.matcher(task.name()).replaceAll("_"), NAME_LENGTH_MAX, "");
   }
 
-  void started(List<String> instances, long now) {
-    if (attempts.size() == ATTEMPTS_MAX) {
+  int starts() {
+    return attempts.size();
+  }
+
+  long lastStart() {
+    return attempts.getLast().held().from();
+  }
+
+  /** How long its ended attempts have held room. */
+  long attained() {
+    return attained;
+  }
+
+  /** Begins an attempt, and returns when that ends by itself. */
+  long start(List<String> instances, long now) {
+    if (futileAttempts == FUTILE_ATTEMPTS_MAX) {
       throw new IllegalArgumentException(
-          "task %s was stopped %d times; a scheduler seems to stop tasks without end"
-              .formatted(task.name(), ATTEMPTS_MAX));
+          "task %s was stopped %d times without progress; let it run longer%s"
+              .formatted(
+                  task.name(),
+                  FUTILE_ATTEMPTS_MAX,
+                  restartCost == null ? ", or keep its progress with --checkpoint" : ""));
     }
-    attempts.add(new Attempt(instances, new Period(now, Trace.NEVER), false));
+    attempts.add(new Attempt(instances, new Period(now, Trace.NEVER), Attempt.End.NONE, 0));
+    return isEndless() ? Trace.NEVER : now + overhead() + task.duration() - saved;
   }
 
-  void ended(long now, boolean preempted) {
+  /** Ends its attempt, and returns what its scheduler will make of that. */
+  Attempts.Verdict end(AttemptEnd how, long now) {
+    Attempts.Verdict verdict = task.isPinned() ? new Attempts.Succeeded() : counted.after(how, 0);
+    Attempt.End end =
+        switch (verdict) {
+          case Attempts.Succeeded _ -> Attempt.End.COMPLETED;
+          case Attempts.Failed _ -> Attempt.End.GIVEN_UP;
+          case Attempts.Retry retry -> {
+            counted = retry.attempts();
+            yield Attempt.End.INTERRUPTED;
+          }
+        };
+    // A task writes its checkpoint when it is told to stop, so a lost machine leaves none.
+    boolean keepsProgress =
+        end == Attempt.End.COMPLETED || (restartCost != null && how.cause() == EndCause.PREEMPTION);
+    long held = now - lastStart();
+    long gained = keepsProgress ? Math.max(0, held - overhead()) : 0;
+    saved += gained;
+    attained += held;
+    futileAttempts = (isEndless() ? held : gained) > 0 ? 0 : futileAttempts + 1;
     Attempt last = attempts.removeLast();
-    long from = last.held().from();
-    attempts.add(new Attempt(last.instances(), new Period(from, Math.max(from, now)), preempted));
+    attempts.add(new Attempt(last.instances(), new Period(now - held, now), end, held - gained));
+    return verdict;
+  }
+
+  private boolean isEndless() {
+    return task.duration() == Trace.NEVER;
+  }
+
+  /** The time at the beginning of its present attempt in which it gets no further. */
+  private long overhead() {
+    return restartCost == null || starts() == 1 ? 0 : restartCost.toMillis();
   }
 
   TaskHistory history() {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * @param progress gets a line whenever a task starts
  */
-public record Player(Trace trace, SharingSettings sharing, long seed, Consumer<String> progress) {
+public record Player(Trace trace, Conditions conditions, long seed, Consumer<String> progress) {
   /** The name of the scheduler that starts the pinned tasks. */
   public static final String PINNED = "pinned";
 
@@ -41,9 +41,14 @@ public record Player(Trace trace, SharingSettings sharing, long seed, Consumer<S
   private RunHistory playHere(String name, List<Contender> contenders) {
     try (SimulatedCluster cluster =
         SimulatedCluster.builder().seed(seed).shippedSchedulers(false).audit(false).start()) {
-      sharing.applyTo(cluster);
-      return new Playback(cluster, trace, line -> progress.accept(name + ": " + line))
-          .play(name, contenders);
+      // The test kit's own audit would miss the containers, which a replay does not run.
+      RunAudit audit = conditions.hasFaults() ? new RunAudit(cluster) : null;
+      conditions.sharing().applyTo(cluster);
+      try (Playback playback =
+          new Playback(cluster, trace, conditions, line -> progress.accept(name + ": " + line))) {
+        RunHistory run = playback.play(name, contenders);
+        return audit == null ? run : run.noting(audit.verdict(run));
+      }
     } catch (AssertionError failure) {
       throw misconduct(failure, contenders).orElseThrow(() -> failure);
     }

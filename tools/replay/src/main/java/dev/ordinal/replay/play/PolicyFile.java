@@ -2,6 +2,7 @@ package dev.ordinal.replay.play;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Throwables;
+import dev.ordinal.batch.policy.JobPolicy;
 import dev.ordinal.kit.Policy;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -29,7 +30,7 @@ public final class PolicyFile {
    *
    * @throws IllegalArgumentException if it does not compile, or has no policy
    */
-  public static Contender.OfPolicy load(Path file) throws IOException {
+  public static Contender load(Path file) throws IOException {
     String fileName = String.valueOf(file.getFileName());
     if (!fileName.endsWith(SUFFIX) || !Files.isRegularFile(file)) {
       throw new IllegalArgumentException(
@@ -37,21 +38,26 @@ public final class PolicyFile {
     }
     String stem = fileName.substring(0, fileName.length() - SUFFIX.length());
     CompiledSource compiled = CompiledSource.of(file);
-    Supplier<Policy> policy = () -> policy(file, stem, compiled.load());
-    Policy _ = policy.get(); // Finds a mistake before the first run.
-    return new Contender.OfPolicy(
-        Ascii.truncate(stem.replaceAll("[^A-Za-z0-9_-]", "_"), NAME_LENGTH_MAX, ""), policy);
+    Supplier<Object> policy = () -> policy(file, stem, compiled.load());
+    return policy.get() instanceof Policy
+        ? new Contender.OfPolicy(schedulerName(stem), () -> (Policy) policy.get())
+        : new Contender.OfPlanner(schedulerName(stem), () -> Planner.of((JobPolicy) policy.get()));
+  }
+
+  static String schedulerName(String stem) {
+    return Ascii.truncate(stem.replaceAll("[^A-Za-z0-9_-]", "_"), NAME_LENGTH_MAX, "");
   }
 
   /** The class with the file's name goes first. */
-  private static Policy policy(Path file, String stem, List<Class<?>> classes) {
+  private static Object policy(Path file, String stem, List<Class<?>> classes) {
     try {
       for (Class<?> type :
           classes.stream()
               .filter(each -> each.getEnclosingClass() == null)
               .sorted(Comparator.comparing(each -> !each.getSimpleName().equals(stem)))
               .toList()) {
-        if (create(type) instanceof Policy policy) {
+        Object policy = create(type);
+        if (policy instanceof Policy || policy instanceof JobPolicy) {
           return policy;
         }
       }
@@ -66,7 +72,7 @@ public final class PolicyFile {
           failure);
     }
     throw new IllegalArgumentException(
-        file + " has no policy; give its class a method 'static Policy policy()'");
+        file + " has no policy; give its class a method 'static Policy policy()'" + " or 'static JobPolicy policy()'");
   }
 
   private static @Nullable Object create(Class<?> type) throws ReflectiveOperationException {
@@ -78,7 +84,7 @@ public final class PolicyFile {
       Method method = factory.get();
       method.setAccessible(true);
       return method.getParameterCount() == 0 ? method.invoke(null) : method.invoke(null, List.of());
-    } else if (Policy.class.isAssignableFrom(type)) {
+    } else if (Policy.class.isAssignableFrom(type) || JobPolicy.class.isAssignableFrom(type)) {
       Constructor<?> constructor = type.getDeclaredConstructor();
       constructor.setAccessible(true);
       return constructor.newInstance();

@@ -2,6 +2,7 @@ package dev.ordinal.replay.play;
 
 import com.google.common.base.Ascii;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.kit.Scheduler;
 import dev.ordinal.kit.Submission;
@@ -10,12 +11,14 @@ import dev.ordinal.kit.TaskSpec;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.testkit.SimulatedCluster;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Gives tasks to their schedulers as a client would: as jobs, or as rows of a queue. */
 final class Submitter {
@@ -39,9 +43,6 @@ final class Submitter {
   private final Definitions definitions;
   private final Map<String, PlayedTask> byJob = new HashMap<>();
   private final Map<String, PlayedTask> byTaskId = new HashMap<>();
-
-  /** A task that returns to its queue keeps its age. */
-  private final Map<PlayedTask, Instant> submittedAt = new HashMap<>();
 
   Submitter(SimulatedCluster cluster, Trace trace) {
     this.cluster = cluster;
@@ -63,15 +64,27 @@ final class Submitter {
   /** Returns the write that submits the task. */
   Consumer<Draft> submission(PlayedTask played) {
     return switch (played.owner()) {
-      case Contender.Batch _ -> job(played);
+      case Contender.Batch _ -> job(played, null);
+      case Contender.OfPlanner(String scheduler, _) -> job(played, scheduler);
       case Contender.OfPolicy(String scheduler, _) -> row(played, scheduler);
     };
   }
 
-  /**
-   * A task ends with an error when its instance leaves the trace, so its job gets endless retries.
-   */
-  private Consumer<Draft> job(PlayedTask played) {
+  /** Returns the task that was submitted as the job of this name. */
+  PlayedTask ofJob(String name) {
+    return Objects.requireNonNull(byJob.get(name), name);
+  }
+
+  /** Lets {@link #find} know the next attempt. A task of the kit does not name its submission. */
+  void expectAttempt(PlayedTask played) {
+    if (played.owner() instanceof Contender.OfPolicy(String scheduler, _)) {
+      Scheduler.Identity owner = new Scheduler.Identity(scheduler, cluster.realm(), cluster.name());
+      IntStream.range(0, played.task().terms().count())
+          .forEach(index -> byTaskId.put(owner.taskId(played.name(), index, played.starts()), played));
+    }
+  }
+
+  private Consumer<Draft> job(PlayedTask played, @Nullable String scheduler) {
     Terms terms = played.task().terms();
     JobRequest request =
         new JobRequest(
@@ -82,15 +95,15 @@ final class Submitter {
             terms.count() > 1,
             played.task().priority(),
             Objects.requireNonNullElse(terms.share(), Entitlement.DEFAULT_SHARE),
-            Integer.MAX_VALUE,
+            0,
             0,
             null,
             terms.precedence(),
             new TaskLimits(terms.limitSeconds(), null),
-            null);
+ scheduler == null ? null : JobOptions.NONE.withTags(tags(played.task())));
     Job job =
         Job.submitted(
-            played.nextName(), request, new Moment(cluster.now().toEpochMilli()), byJob.size());
+            played.name(), request, new Moment(cluster.now().toEpochMilli()), byJob.size()).withCustomScheduler(scheduler);
     byJob.put(job.name(), played);
     return draft -> draft.put(Job.SHELF, job.name(), job);
   }
@@ -105,12 +118,17 @@ final class Submitter {
     Submission submission =
         new Submission(
             definitions.arnOf(task), task.terms().count(), task.priority(), on(task.terms(), spec));
-    String name = played.nextName();
-    Scheduler.Identity owner = new Scheduler.Identity(scheduler, cluster.realm(), cluster.name());
-    IntStream.range(0, submission.count())
-        .forEach(index -> byTaskId.put(owner.taskId(name, index), played));
-    Instant first = submittedAt.computeIfAbsent(played, _ -> cluster.now());
-    return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, name, submission, first);
+    expectAttempt(played);
+    Instant now = cluster.now();
+    return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, played.name(), submission, now);
+  }
+
+  private static List<Tag> tags(TraceTask task) {
+    Tag taskClass = new Tag(TraceTask.CLASS_TAG, tagValue(task.taskClass()));
+    String seconds = BigDecimal.valueOf(task.duration(), 3).stripTrailingZeros().toPlainString();
+    return task.duration() == Trace.NEVER
+        ? List.of(taskClass)
+        : List.of(taskClass, new Tag("duration", seconds));
   }
 
   private static TaskSpec on(Terms terms, TaskSpec plain) {

@@ -13,10 +13,11 @@ final class Timetable {
   /**
    * The events of one time.
    *
+   * @param changes of instances and schedulers
    * @param ends the IDs of tasks
    */
   record Due(
-      long time, List<Runnable> instanceChanges, List<String> ends, List<PlayedTask> arrivals) {
+      long time, List<Runnable> changes, List<String> ends, List<PlayedTask> arrivals) {
     Due(long time) {
       this(time, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
@@ -25,6 +26,14 @@ final class Timetable {
   /** The events of this time, to add to. */
   Due at(long time) {
     return entries.computeIfAbsent(time, Due::new);
+  }
+
+  /** Removes the end of a task, unless that has been taken. */
+  void cancelEnd(long time, String task) {
+    Due due = entries.get(time);
+    if (due != null && due.ends().remove(task) && due.equals(new Due(time))) {
+      entries.remove(time);
+    }
   }
 
   /** The time of the next events, or {@link Trace#NEVER}. */
@@ -37,7 +46,7 @@ final class Timetable {
     NavigableMap<Long, Due> taken = entries.headMap(time, true);
     Due all = new Due(taken.lastKey());
     for (Due each : taken.values()) {
-      all.instanceChanges().addAll(each.instanceChanges());
+      all.changes().addAll(each.changes());
       all.ends().addAll(each.ends());
       all.arrivals().addAll(each.arrivals());
     }

@@ -54,7 +54,7 @@ final class Comparison {
 
   /** The sections about whole runs. */
   List<Section> overall() {
-    return List.of(allocation(), waits(), contention());
+    return List.of(allocation(), waits(), completion(), contention());
   }
 
   /** The figures at the top of the page. */
@@ -185,6 +185,28 @@ final class Comparison {
             time("p99", run -> percentile(run.tasks(), 99)),
             time("longest", run -> percentile(run.tasks(), 100)),
             line("slowdown, mean", Unit.DECIMAL, Better.LOWER, run -> run.tasks().meanSlowdown())));
+  }
+
+  private Section completion() {
+    return new Section(
+        "Completion times",
+        List.of(
+            line("tasks completed", Unit.COUNT, Better.HIGHER, run -> (double) run.tasks().completed()),
+            completion("mean", Report.Times::mean),
+            completion("median", times -> times.percentiles().get(50)),
+            completion("p99", times -> times.percentiles().get(99))));
+  }
+
+  /** No run counts as the best if they have completed different numbers of tasks. */
+  private Line completion(String label, ToDoubleFunction<Report.Times> figure) {
+    List<Report.Tasks> all = report.runs().stream().map(Report.Run::tasks).toList();
+    List<Cell> cells = new ArrayList<>();
+    for (Report.Tasks tasks : all) {
+      double value = figure.applyAsDouble(tasks.completionSeconds());
+      cells.add(new Cell(value, tasks.completed() == 0 ? "-" : Unit.SECONDS.text(value)));
+    }
+    boolean isFair = all.stream().map(Report.Tasks::completed).distinct().count() == 1;
+    return new Line(label, isFair ? Better.LOWER : Better.NEITHER, cells);
   }
 
   private Section contention() {

@@ -57,7 +57,7 @@ public final class CsvTrace {
   static final long CORE = 1_000;
 
   /** Seconds since 1970 fit, and milliseconds since then are refused. */
-  private static final long SECONDS_MAX = 4_000_000_000L;
+  static final long SECONDS_MAX = 4_000_000_000L;
 
   static final long SECOND = 1_000;
 

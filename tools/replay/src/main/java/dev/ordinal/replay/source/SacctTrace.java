@@ -1,5 +1,7 @@
 package dev.ordinal.replay.source;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Lists;
 import dev.ordinal.demo.workload.CsvRow;
 import dev.ordinal.demo.workload.CsvTable;
 import dev.ordinal.demo.workload.MalformedCsvException;
@@ -11,11 +13,13 @@ import dev.ordinal.scheduler.chain.Gpu;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,35 +43,72 @@ public final class SacctTrace {
   private final Set<String> names = new HashSet<>();
 
   /** The columns that have given a value. */
-  private final Set<String> used = new HashSet<>(List.of(ID));
+  private final Set<String> used = new HashSet<>();
 
-  private SacctTrace(TraceBuilder trace) {
+  /** Holds the file's columns by Slurm's names, so that {@code Job ID} counts as {@code JobID}. */
+  private final Map<String, String> columns = new HashMap<>();
+
+  /** Holds one spelling of each share and class. Lower case wins, as that is Slurm's. */
+  private final Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+  private final FileDates dates;
+
+  private SacctTrace(TraceBuilder trace, List<CsvRow> rows) {
     this.trace = trace;
+    rows.getFirst().header().stream()
+        .map(CsvRow::columnOf)
+        .forEach(column -> columns.putIfAbsent(column.replace("_", ""), column));
+    used.add(column(ID));
+    for (List<String> kind : List.of(SHARE, CLASS)) {
+      texts(rows, kind).forEach(text -> spellings.merge(kind + text, text, Comparators::max));
+    }
+    this.dates = new FileDates(texts(rows, List.of(SUBMIT, "start", "end")));
   }
 
   /** Reads the jobs of {@code file}. {@code nodes} has the instances, as for {@link CsvTrace}. */
   public static Trace read(Path file, Path nodes) throws IOException {
-    SacctTrace reader = new SacctTrace(new TraceBuilder(CsvTrace.readInstances(nodes)));
-    List<List<String>> headers = CsvTable.read(file, List.of(ID, SUBMIT), reader::add);
-    reader.trace.noteUnused(CsvTrace.unused(headers.getFirst(), reader.used));
-    return reader.trace.build(
-        String.valueOf(file.getFileName()), String.valueOf(nodes.getFileName()));
+    TraceBuilder trace = new TraceBuilder(CsvTrace.readInstances(nodes));
+    List<CsvRow> rows = CsvTable.read(file, List.of(SUBMIT), row -> row);
+    SacctTrace reader = new SacctTrace(trace, rows);
+    reader.checkColumns();
+    for (CsvRow row : rows) {
+      // A row whose ID has a dot is a step of a job, and no further work.
+      if (!row.text(reader.column(ID)).contains(".")) {
+        reader.job(row).ifPresentOrElse(trace::add, trace::skip);
+      }
+    }
+    trace.noteUnused(CsvTrace.unused(rows.getFirst().header(), reader.used));
+    return trace.build(String.valueOf(file.getFileName()), String.valueOf(nodes.getFileName()));
   }
 
-  /** Returns the header. A row whose ID has a dot is a step of a job, and no further work. */
-  private List<String> add(CsvRow row) throws MalformedCsvException {
-    if (!row.has("elapsed") && !row.has("elapsedraw") && !(row.has("start") && row.has("end"))) {
+  private void checkColumns() {
+    if (!has(ID)) {
+      throw new IllegalArgumentException("the jobs have no column JobID; run sacct with " + FORMAT);
+    } else if (!has("elapsed") && !has("elapsedraw") && !(has("start") && has("end"))) {
       throw new IllegalArgumentException("the jobs have no run time; run sacct with " + FORMAT);
-    } else if (Stream.concat(RESOURCES.stream(), CPUS.stream()).noneMatch(row::has)) {
+    } else if (Stream.concat(RESOURCES.stream(), CPUS.stream()).noneMatch(this::has)) {
       throw new IllegalArgumentException("the jobs have no size; run sacct with " + FORMAT);
-    } else if (!row.text(ID).contains(".")) {
-      job(row).ifPresentOrElse(trace::add, trace::skip);
     }
-    return row.header();
+  }
+
+  private boolean has(String field) {
+    return columns.containsKey(field);
+  }
+
+  private String column(String field) {
+    return columns.getOrDefault(field, field);
+  }
+
+  private Stream<String> texts(List<CsvRow> rows, List<String> fields) {
+    return rows.stream().flatMap(row -> fields.stream().map(this::column).map(row::text));
+  }
+
+  private Optional<String> name(CsvRow row, List<String> kind) throws MalformedCsvException {
+    return value(row, kind, text -> spellings.getOrDefault(kind + text, text));
   }
 
   private Optional<TraceTask> job(CsvRow row) throws MalformedCsvException {
-    Optional<Long> submitted = value(row, List.of(SUBMIT), SlurmValues::moment);
+    Optional<Long> submitted = value(row, List.of(SUBMIT), dates::seconds);
     Optional<Long> ran = ranSeconds(row);
     Optional<Size> size = size(row);
     if (submitted.isEmpty() || ran.isEmpty() || size.isEmpty()) {
@@ -75,17 +116,17 @@ public final class SacctTrace {
     }
     Resources total = size.get().total;
     int count = size.get().nodes > 0 ? Math.toIntExact(size.get().nodes) : trace.tasksFor(total);
-    String name = "job-" + row.text(ID).replace('/', '_');
+    String name = "job-" + row.text(column(ID)).replace('/', '_');
     Terms terms =
         new Terms(
             count,
-            value(row, SHARE, text -> text).map(Terms::shareOf).orElse(null),
+            name(row, SHARE).map(Terms::shareOf).orElse(null),
             null,
             limitSeconds(row));
     return Optional.of(
         new TraceTask(
             names.add(name) ? name : name + "-" + trace.size(),
-            value(row, CLASS, text -> text).orElse(CsvTrace.NO_CLASS),
+            name(row, CLASS).orElse(CsvTrace.NO_CLASS),
             0,
             TraceBuilder.part(total, count),
             submitted.get() * CsvTrace.SECOND,
@@ -96,23 +137,23 @@ public final class SacctTrace {
 
   /** A job that was cancelled in the queue has no start, and an elapsed time of zero. */
   private Optional<Long> ranSeconds(CsvRow row) throws MalformedCsvException {
-    Optional<Long> start = value(row, List.of("start"), SlurmValues::moment);
+    Optional<Long> start = value(row, List.of("start"), dates::seconds);
     Optional<Long> elapsed =
-        row.has("elapsedraw")
+        has("elapsedraw")
             ? value(row, List.of("elapsedraw"), SlurmValues::count)
             : value(row, List.of("elapsed"), SlurmValues::seconds);
-    if (row.has("start") && start.isEmpty()) {
+    if (has("start") && start.isEmpty()) {
       return Optional.empty();
     } else if (elapsed.isPresent()) {
       return elapsed.filter(seconds -> seconds > 0 || start.isPresent());
     }
-    return value(row, List.of("end"), SlurmValues::moment)
+    return value(row, List.of("end"), dates::seconds)
         .flatMap(end -> start.map(from -> Math.max(0, end - from)));
   }
 
   private @Nullable Long limitSeconds(CsvRow row) throws MalformedCsvException {
     Optional<Long> limit =
-        row.has("timelimit")
+        has("timelimit")
             ? value(row, List.of("timelimit"), SlurmValues::seconds)
             : value(row, List.of("timelimitraw"), SlurmValues::count)
                 .map(minutes -> Duration.ofMinutes(minutes).toSeconds());
@@ -149,9 +190,9 @@ public final class SacctTrace {
   }
 
   /** Parses the first of these columns that has a value. */
-  private <T> Optional<T> value(CsvRow row, List<String> columns, Function<String, T> parser)
+  private <T> Optional<T> value(CsvRow row, List<String> fields, Function<String, T> parser)
       throws MalformedCsvException {
-    for (String column : columns) {
+    for (String column : Lists.transform(fields, this::column)) {
       if (!SlurmValues.isMissing(row.text(column))) {
         used.add(column);
         try {

@@ -2,9 +2,6 @@ package dev.ordinal.replay.source;
 
 import com.google.common.base.Splitter;
 import java.time.Duration;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -27,22 +24,6 @@ final class SlurmValues {
 
   static boolean isMissing(String text) {
     return NO_VALUE.contains(text.toLowerCase(Locale.ROOT));
-  }
-
-  /**
-   * Returns seconds since 1970. A time without a zone counts as UTC, as only differences matter.
-   */
-  static long moment(String text) {
-    if (text.matches("\\d{1,10}")) {
-      return Long.parseLong(text);
-    }
-    try {
-      return LocalDateTime.parse(text.replace(' ', 'T').replace('/', '-'))
-          .toEpochSecond(ZoneOffset.UTC);
-    } catch (DateTimeParseException other) {
-      throw new IllegalArgumentException(
-          "a time such as 2026-03-01T09:30:00, or seconds since 1970", other);
-    }
   }
 
   /** Returns the seconds of {@code [DAYS-][HOURS:]MINUTES:SECONDS}. */

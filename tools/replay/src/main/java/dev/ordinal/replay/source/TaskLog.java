@@ -53,7 +53,7 @@ final class TaskLog {
 
     void endAttempt(long until, boolean preempted) {
       Attempt last = attempts.removeLast();
-      attempts.add(new Attempt(last.instances(), new Period(last.held().from(), until), preempted));
+      attempts.add(new Attempt(last.instances().getFirst(), new Period(last.held().from(), until), preempted));
     }
 
     long duration() {

@@ -35,7 +35,7 @@ function figure(line, run) {
 
 function change(line, run) {
   const [first, own] = [shown()[0], run].map((each) => line.cells[each.index]);
-  if (own.text === first.text || !/[1-9]/.test(first.text)) return "";
+  if (own.text === first.text || own.text === "-" || !/[1-9]/.test(first.text)) return "";
   const ratio = own.value / first.value;
   if (ratio >= 10) return `× ${number(Math.round(ratio))}`;
   const size = Math.abs(ratio - 1) * 100;

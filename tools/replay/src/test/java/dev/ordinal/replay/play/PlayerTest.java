@@ -114,7 +114,7 @@ class PlayerTest {
                 .toArray(TraceTask[]::new));
     List<Contender> rivals =
         List.of(Contender.shipped("first-fit", trace), Contender.shipped("best-fit", trace));
-    Player player = new Player(trace, SharingSettings.NONE, 1, _ -> {});
+    Player player = new Player(trace, Conditions.PLAIN, 1, _ -> {});
 
     RunHistory run = player.play("both", rivals);
 
@@ -134,7 +134,7 @@ class PlayerTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("mine started a task that the trace does not have");
     assertThat(
-            new Player(URGENT_COMES_LATER, SharingSettings.NONE, 1, _ -> {})
+            new Player(URGENT_COMES_LATER, Conditions.PLAIN, 1, _ -> {})
                 .play("mine", List.of(mine(_ -> List.of())))
                 .notes())
         .singleElement()
@@ -165,7 +165,7 @@ class PlayerTest {
 
   /** The attempts of each task, in whole seconds. */
   private static List<String> play(Trace trace, Contender contender) {
-    return new Player(trace, SharingSettings.NONE, 1, _ -> {})
+    return new Player(trace, Conditions.PLAIN, 1, _ -> {})
         .play(contender.name(), List.of(contender)).tasks().stream()
             .map(task ->
                 task.attempts().stream().map(PlayerTest::text).collect(Collectors.joining(", ")))

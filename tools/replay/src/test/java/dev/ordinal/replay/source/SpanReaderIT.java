@@ -21,7 +21,7 @@ import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.RunHistory;
 import dev.ordinal.replay.play.Contender;
 import dev.ordinal.replay.play.Player;
-import dev.ordinal.replay.play.SharingSettings;
+import dev.ordinal.replay.play.Conditions;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.terminal.MomentArgument;
@@ -82,7 +82,7 @@ class SpanReaderIT {
     assertThat(span.trace().notes().getLast()).contains("withdrawn", "150");
     assertThat(
             lines(
-                new Player(span.trace(), SharingSettings.NONE, 1, _ -> {})
+                new Player(span.trace(), Conditions.PLAIN, 1, _ -> {})
                     .play("batch", List.of(new Contender.Batch("batch", true)))))
         .isEqualTo(lines(span.actual()));
   }
@@ -116,7 +116,7 @@ class SpanReaderIT {
     assertThat(lines(span.actual())).containsExactly("service:web at 0: 10-", "service:web at 0:");
     assertThat(
             lines(
-                new Player(span.trace(), SharingSettings.NONE, 1, _ -> {})
+                new Player(span.trace(), Conditions.PLAIN, 1, _ -> {})
                     .play("random", List.of(Contender.shipped("random", span.trace())))))
         .isEqualTo(lines(span.actual()));
   }
