@@ -44,7 +44,7 @@ class ReplayPageIT {
       browser.click("random");
       assertThat(browser.run("return document.querySelector('#figures').innerText"))
           .asString()
-          .contains("competing")
+          .contains("competing", "tasks completed")
           .doesNotContain("random");
       for (Chromium.Device device : Chromium.Device.values()) {
         for (String scheme : List.of("light", "dark")) {

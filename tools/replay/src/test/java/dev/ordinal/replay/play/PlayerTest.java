@@ -50,7 +50,7 @@ class PlayerTest {
   }
 
   @Test
-  void aTaskThatAPolicyStopsReturnsToItsQueue() {
+  void aPolicysStopOfItsOwnTaskIsFinal() {
     Policy preempting =
         Policy.ofWaiting((seen, waiting) -> {
           List<Wish> wishes = new ArrayList<>();
@@ -62,20 +62,31 @@ class PlayerTest {
           return wishes;
         });
 
-    assertThat(play(URGENT_COMES_LATER, mine(preempting)))
-        .containsExactly("a 0-30 preempted, a 50-150", "a 30-50");
+    RunHistory run = new Player(URGENT_COMES_LATER, Conditions.PLAIN, 1, _ -> {}).play("mine", List.of(mine(preempting)));
+
+    assertThat(run.tasks()).extracting(TaskHistory::isGivenUp).containsExactly(true, false);
+    assertThat(run.notes()).singleElement().asString().contains("is final", "suspend");
   }
 
   @Test
-  void aPolicySeesTheAgeOfItsTasksInTheTimeOfTheTrace() {
+  void aPreemptedJobResumesFromItsCheckpoint() {
+    Conditions checkpoints = new Conditions(SharingSettings.NONE, Duration.ofSeconds(5), false);
+
+    RunHistory run = new Player(URGENT_COMES_LATER, checkpoints, 1, _ -> {}).play("batch", List.of(new Contender.Batch("batch", true)));
+
+    assertThat(run.tasks().getFirst().attempts()).map(PlayerTest::text).containsExactly("a 0-30 preempted", "a 50-125");
+  }
+
+  @Test
+  void aPolicyThatWaitsForATimeIsAskedThen() {
     Policy aged =
         Policy.of(input ->
             input.waiting().stream()
-                .filter(task -> Duration.between(task.submittedAt(), input.now()).toSeconds() >= 2)
+                .filter(task -> Duration.between(task.submittedAt(), input.now()).toSeconds() >= 60)
                 .map(task -> task.run(FIRST))
                 .toList());
-    List<String> played = play(trace(List.of(ONLY), task(0, 500, 10)), mine(aged));
-    assertThat(played).singleElement().asString().matches("a 50[23].*");
+    List<String> played = play(trace(List.of(ONLY), task(0, 500, 10), task(0, 90_000, 10)), mine(aged));
+    assertThat(played).containsExactly("a 560-570", "a 90060-90070");
   }
 
   @Test

@@ -82,6 +82,28 @@ class SacctTraceTest {
   }
 
   @Test
+  void datesHeadersAndLetterCaseMayDiffer() throws IOException {
+    String form = "Job ID|Submit|Elapsed|Alloc CPUS|QOS\n1|%s|01:00|1|NORMAL\n2|%s|01:00|1|normal\n";
+    List<TraceTask> clean = read(form.formatted("2026-03-04T08:00:00", "2026-03-14T20:05:00")).tasks();
+
+    assertThat(clean).extracting(TraceTask::taskClass).containsOnly("normal");
+    for (List<String> dates :
+        List.of(
+            List.of("04/03/2026 08:00:00", "14/03/2026 20:05"),
+            List.of("3/4/26 8:00 AM", "3/14/26 8:05:00 pm"),
+            List.of("4.3.2026 08:00", "2026/03/14 20:05:00.000"),
+            List.of("04-MAR-2026 08:00", "March 14, 2026, 20:05"))) {
+      assertThat(read(form.formatted(dates.toArray())).tasks()).as("%s", dates).isEqualTo(clean);
+    }
+    assertThatThrownBy(() -> read(form.formatted("3/4/2026 8:00", "3/5/2026 8:00")))
+        .hasMessageContaining("ambiguous: no date of the file shows");
+    assertThatThrownBy(() -> read(form.formatted("13/4/2026 8:00", "4/13/2026 8:00")))
+        .hasMessageContaining("and others with the month first");
+    assertThatThrownBy(() -> read(form.formatted("28.2.2026 8:00", "30.2.2026 8:00")))
+        .hasMessageContaining("line 3, column submit");
+  }
+
+  @Test
   void otherColumnsGiveSizeAndTimes() throws IOException {
     Trace trace = read("JobID|User|Submit|Start|End|NCPUS|TimelimitRaw\n1|ann|100|110|170|12|2\n");
 
