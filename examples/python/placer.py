@@ -6,13 +6,10 @@ placer/placed/TASK   the task's node, and the copy that placed it
 """
 
 import argparse
-import os
 import random
 import sys
-from contextlib import closing
 
-from client import Client, StoreError
-from ordinal.store.v1 import transaction_pb2 as tx
+from ordinal.store import Client, RefusedError, StoreError, Transaction, Writes
 
 ROOT = "placer"
 NODE_CPUS = 32
@@ -20,28 +17,28 @@ ALTERNATIVES = 3
 TASKS_A_SNAPSHOT = 20
 
 
-def key(kind: str, name: str) -> bytes:
-    return f"{ROOT}/{kind}/{name}".encode()
-
-
-def put(kind: str, name: str, text: str) -> tx.Operation:
-    return tx.Operation(key=key(kind, name), put=tx.Put(value=text.encode()), blind=True)
+def key(kind: str, name: str) -> str:
+    return f"{ROOT}/{kind}/{name}"
 
 
 def fill(client: Client, nodes: int, tasks: int) -> None:
     """Creates empty nodes, and tasks of 1 to 4 CPUs."""
-    room = tx.CreateCounter(initial=NODE_CPUS, low=0, high=NODE_CPUS)
-    operations = [tx.Operation(key=key("free", f"node-{n}"), create_counter=room, blind=True) for n in range(nodes)]
-    operations += [put("waiting", f"task-{n}", str(1 + n % 4)) for n in range(tasks)]
-    if client.commit(tx.Transaction(groups=[tx.Group(alternatives=[tx.Alternative(operations=operations)])])) is None:
-        raise StoreError(f"the nodes exist already; delete the keys under {ROOT}/ first")
+    transaction = Transaction()
+    for n in range(nodes):
+        transaction.create_counter(key("free", f"node-{n}"), NODE_CPUS, low=0, high=NODE_CPUS)
+    for n in range(tasks):
+        transaction.put(key("waiting", f"task-{n}"), str(1 + n % 4))
+    try:
+        client.commit(transaction)
+    except RefusedError:
+        sys.exit(f"placer: the nodes exist already; delete the keys under {ROOT}/ first")
     print(f"nodes: {nodes}, waiting tasks: {tasks}")
 
 
 def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
     """Returns the free CPUs by node, and the needed CPUs by waiting task."""
     free, waiting = {}, {}
-    for row in client.scan(ROOT):
+    for row in client.scan(f"{ROOT}/"):
         match row.key.decode().split("/"):
             case [_, "free", node]:
                 free[node] = row.counter.value
@@ -50,20 +47,10 @@ def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
     return free, waiting
 
 
-def placement(task: str, cpus: int, nodes: list[str], copy: str) -> tx.Transaction:
+def placement(task: str, cpus: int, nodes: list[str], copy: str) -> Transaction:
     """Moves a task that still waits to the first of the nodes that still has room."""
-    alternatives = [
-        tx.Alternative(
-            operations=[
-                tx.Operation(key=key("free", node), add=tx.Add(delta=-cpus)),
-                tx.Operation(key=key("waiting", task), delete=tx.Delete(), blind=True),
-                put("placed", task, f"{node} by {copy}"),
-            ]
-        )
-        for node in nodes
-    ]
-    still_waits = tx.Guard(key=key("waiting", task), exists=True)
-    return tx.Transaction(groups=[tx.Group(guards=[still_waits], alternatives=alternatives)])
+    ways = [Writes().add(key("free", node), -cpus).put(key("placed", task), f"{node} by {copy}") for node in nodes]
+    return Transaction().require_exists(key("waiting", task)).delete(key("waiting", task)).one_of(*ways)
 
 
 def place(client: Client, copy: str) -> None:
@@ -82,11 +69,12 @@ def place(client: Client, copy: str) -> None:
             nodes = sorted((node for node in free if free[node] >= cpus), key=lambda node: free[node])
             if not nodes:
                 continue
-            committed = client.commit(placement(task, cpus, nodes[:ALTERNATIVES], copy))
-            if committed is None:
+            try:
+                committed = client.commit(placement(task, cpus, nodes[:ALTERNATIVES], copy))
+            except RefusedError:
                 refused += 1
                 break  # Another copy was faster, so the snapshot is outdated.
-            node = nodes[committed.groups[0].alternative]
+            node = nodes[committed.choices[0]]
             free[node] -= cpus
             placed += 1
             print(f"{task} on {node} by {copy}", flush=True)
@@ -94,8 +82,7 @@ def place(client: Client, copy: str) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    usual = os.environ.get("ORDINAL_ADDRESSES", "127.0.0.1:7411")
-    parser.add_argument("--addresses", default=usual, help="replicas of the store: HOST:PORT,HOST:PORT")
+    parser.add_argument("--addresses", help="replicas of the store: HOST:PORT,HOST:PORT")
     verbs = parser.add_subparsers(dest="verb", required=True)
     filling = verbs.add_parser("fill", help=fill.__doc__)
     filling.add_argument("--nodes", type=int, default=80)
@@ -103,7 +90,7 @@ def main() -> None:
     verbs.add_parser("place", help=place.__doc__).add_argument("copy", help="the name of this copy")
     options = parser.parse_args()
     try:
-        with closing(Client(options.addresses.split(","), ROOT)) as client:
+        with Client(options.addresses, name=ROOT, timeout=120) as client:
             if options.verb == "fill":
                 fill(client, options.nodes, options.tasks)
             else:

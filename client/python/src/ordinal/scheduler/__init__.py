@@ -9,6 +9,22 @@ from ._space import Space
 from ._state import State
 
 __all__ = [
-    "Action", "Cause", "Instance", "Item", "Job", "ManagerError", "Need", "Phase", "Place", "Plan", "Policy", "Refusal",
-    "Room", "Space", "State", "arrange", "fill", "run",
+    "Action",
+    "Cause",
+    "Instance",
+    "Item",
+    "Job",
+    "ManagerError",
+    "Need",
+    "Phase",
+    "Place",
+    "Plan",
+    "Policy",
+    "Refusal",
+    "Room",
+    "Space",
+    "State",
+    "arrange",
+    "fill",
+    "run",
 ]

@@ -26,8 +26,11 @@ class ManagerError(Exception):
 
 
 def endpoints(variables: Mapping[str, str]) -> list[str]:
-    """Returns the URLs of the managers."""
-    return split(variables.get("AWS_ENDPOINT_URL_ECS") or variables.get("AWS_ENDPOINT_URL", "http://127.0.0.1:7500"))
+    """Returns the URLs of the managers. A profile names one, so its other servers follow with the same port."""
+    urls = split(variables.get("AWS_ENDPOINT_URL_ECS") or variables.get("AWS_ENDPOINT_URL", "http://127.0.0.1:7500"))
+    port = urls[0].rpartition(":")[2] if len(urls) == 1 else ""
+    servers = [f"https://{each.rpartition(':')[0]}:{port}" for each in split(variables.get("ORDINAL_ADDRESSES", ""))]
+    return list(dict.fromkeys(urls + servers)) if port and urls[0] in servers else urls
 
 
 def _aws_profile(variables: Mapping[str, str]) -> dict[str, str]:

@@ -42,7 +42,7 @@ def run(
     """Schedules the jobs that name the scheduler `name`, until the replay ends or the user presses Ctrl-C.
 
     Under `ordinal replay --exec` it gets all jobs of the replay. Otherwise it calls the URLs `managers`. The variables
-    of the AWS CLI give their default, the key and the trusted authority, unless `profile` names the folder of a profile.
+    of the AWS CLI give their default, the key and the trusted authority, unless `profile` names a profile's folder.
     It waits while no manager answers. It raises `ManagerError`, and whatever the policy raises.
     """
     with suppress(KeyboardInterrupt):

@@ -13,12 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The placer in examples/python, with the generators and libraries of Debian. */
+/** The placer in examples/python, with the libraries of Debian. */
 @Tag("manual")
 class PythonExampleIT {
   private static final Path EXAMPLE = Page.PROJECT.resolve("examples/python");
@@ -37,27 +36,22 @@ class PythonExampleIT {
       """
       import sys
       import placer
-      from client import Client, store_pb2
-      send = Client._send
-      def lose(self, store, transaction):
-          result = send(self, store, transaction)
-          if not result.outcome.HasField("committed"):
-              return result
-          Client._send = send
-          print(store.Status(store_pb2.StatusRequest()).node, flush=True)
+      from ordinal.store._replicas import Replicas, message
+      attempt = Replicas._attempt
+      def lose(self, address, method, request, seconds):
+          reply = attempt(self, address, method, request, seconds)
+          if method != "Store/Commit":
+              return reply
+          Replicas._attempt = attempt
+          print(self.call("Store/Status", message("StatusRequest")).node, flush=True)
           sys.stdin.read()
-          return store_pb2.TaggedOutcome(undetermined=store_pb2.Undetermined())
-      Client._send = lose
+          return attempt(self, address, method, request, seconds)
+      Replicas._attempt = lose
       placer.main()
       """;
 
   @TempDir private Path folder;
   private final List<Process> started = new ArrayList<>();
-
-  @BeforeEach
-  void requireGenerators() {
-    Program.require("grpc_python_plugin", "ORDINAL_PROTOC");
-  }
 
   @AfterEach
   void endPlacers() {
@@ -66,6 +60,7 @@ class PythonExampleIT {
 
   @Test
   void everyProtoFileCompiles() throws Exception {
+    Program.require("protoc", "ORDINAL_PROTOC");
     ProcessBuilder protoc =
         Program.of(folder, "protoc", "-I" + PROTOS, "--python_out=.", "--cpp_out=.");
     try (Stream<Path> files = Files.walk(PROTOS)) {
@@ -79,11 +74,9 @@ class PythonExampleIT {
 
   @Test
   void competingPlacersCommitExactlyOnceAcrossAChangeOfLeader() throws Exception {
-    for (String file : List.of("client.py", "placer.py")) {
-      Files.copy(EXAMPLE.resolve(file), folder.resolve(file));
-    }
+    Python.requireDebian();
+    Files.copy(EXAMPLE.resolve("placer.py"), folder.resolve("placer.py"));
     Files.writeString(folder.resolve("losing.py"), LOSING);
-    Program.run(0, Program.of(folder, EXAMPLE.resolve("generate").toString()));
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3);
     try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false);
         OrdinalClient client = Store.connect(cluster.addresses())) {
@@ -124,8 +117,7 @@ class PythonExampleIT {
 
   /** It knows only one replica. */
   private ProcessBuilder python(LocalCluster cluster, String... words) {
-    ProcessBuilder python = Program.of(folder, "/usr/bin/python3");
-    python.command().addAll(List.of(words));
+    ProcessBuilder python = Python.of(folder, Python.DEBIAN, words);
     python.environment().put("ORDINAL_ADDRESSES", cluster.addresses().getFirst());
     return python;
   }

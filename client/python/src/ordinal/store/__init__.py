@@ -1,0 +1,36 @@
+"""The client of the store. `Client` is the entry point."""
+
+from ._client import Client, Transacted
+from ._errors import DeniedError, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
+from ._lease import Lease
+from ._mirror import Mirror
+from ._security import Tls
+from ._subscription import Subscription
+from ._transaction import Transaction, Writes
+from ._values import Committed, Counter, Data, Range, Record, Refusal, Row
+from ._view import View
+
+__all__ = [
+    "Client",
+    "Committed",
+    "Counter",
+    "Data",
+    "DeniedError",
+    "Lease",
+    "Mirror",
+    "NotRetainedError",
+    "OutcomeUnknownError",
+    "Range",
+    "Record",
+    "Refusal",
+    "RefusedError",
+    "Row",
+    "StoreError",
+    "Subscription",
+    "Tls",
+    "Transacted",
+    "Transaction",
+    "UnavailableError",
+    "View",
+    "Writes",
+]

@@ -1,0 +1,76 @@
+"""Leases that renew themselves."""
+
+import logging
+import math
+import threading
+import time
+from contextlib import AbstractContextManager, suppress
+
+from ._errors import StoreError, UnavailableError
+from ._replicas import Replicas
+from ._sessions import random_id
+from ._values import millis
+from ._wire import message
+
+RENEWALS_A_TTL = 4
+
+
+class Lease(AbstractContextManager["Lease"]):
+    """A lease, which a thread renews until it or its client is closed. The event `lost` is set when that has ended."""
+
+    def __init__(self, replicas: Replicas, ttl: float) -> None:
+        self.id = random_id()
+        self.ttl = ttl
+        self.lost = threading.Event()
+        self._replicas = replicas
+        self._lock = threading.Lock()
+        request = message("LeaseGrantRequest", lease=self.id, ttl_millis=millis(ttl))
+        deadline = time.monotonic() + replicas.timeout
+        # The time counts from the request. So a slow grant is repeated, which renews the lease.
+        self._held_until = -math.inf
+        while self._held_until - time.monotonic() < ttl / 2:
+            self._held_until = time.monotonic() + ttl
+            replicas.call("Lease/Grant", request, deadline)
+        threading.Thread(target=self._keep_alive, name="ordinal-lease", daemon=True).start()
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the lease surely still lives. Once it is false, it stays so."""
+        with self._lock:
+            if time.monotonic() >= self._held_until or self._replicas.closed.is_set():
+                self.lost.set()
+            return not self.lost.is_set()
+
+    def close(self) -> None:
+        """Revokes the lease: the store deletes its keys and releases its claims. After an error, it expires."""
+        self.lost.set()
+        try:
+            self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id))
+        except StoreError as error:
+            if error.reason != "LEASE_UNKNOWN":
+                raise
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def _keep_alive(self) -> None:
+        request = message("KeepAliveRequest", leases=[self.id])
+        interval = self.ttl / RENEWALS_A_TTL
+        try:
+            while (
+                not self.lost.wait(max(0.01, self._held_until - self.ttl + interval - time.monotonic()))
+                and self.is_held
+            ):
+                sent = time.monotonic()
+                with suppress(UnavailableError):
+                    # A stream with one request and one reply is the same as a unary call.
+                    reply = self._replicas.call("Lease/KeepAlive", request, min(sent + interval, self._held_until))
+                    if reply.ended_leases:
+                        return
+                    with self._lock:
+                        self._held_until = sent + self.ttl
+        except StoreError as error:
+            if self.is_held:
+                logging.getLogger("ordinal.store").warning("the lease %d cannot be renewed: %s", self.id, error)
+        finally:
+            self.lost.set()

@@ -1,0 +1,134 @@
+"""A copy of some prefixes in memory."""
+
+import threading
+from bisect import bisect_left, insort
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager
+from weakref import WeakSet
+
+from ._errors import NotRetainedError, StoreError
+from ._replicas import Replicas
+from ._subscription import Feed
+from ._values import Data, Range, Record, Row, encode
+from ._view import Position, Snapshot, View
+
+
+class _Table:
+    """The latest rows. Each view that is still in use keeps the rows that have changed since its order ID."""
+
+    def __init__(self, rows: Iterable[Row], lock: threading.Condition) -> None:
+        self.lock = lock
+        self.rows = {row.key: row for row in rows}
+        self.keys = sorted(self.rows)
+        self.views: WeakSet[_MirrorView] = WeakSet()
+
+    def apply(self, record: Record) -> None:
+        for key, row in record.changes.items():
+            old = self.rows.pop(key, None)
+            for view in self.views:
+                view.replaced.setdefault(key, old)
+            if row:
+                self.rows[key] = row
+            if row and not old:
+                insort(self.keys, key)
+            elif old and not row:
+                del self.keys[bisect_left(self.keys, key)]
+
+
+class _MirrorView(View):
+    def __init__(self, table: _Table, scope: Sequence[Range], store: Snapshot) -> None:
+        self.replaced: dict[bytes, Row | None] = {}
+        self._table = table
+        self._scope = scope
+        self._store = store
+        table.views.add(self)
+
+    @property
+    def position(self) -> Position:
+        return self._store.position
+
+    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        wanted = set(map(encode, keys))
+        inside = {key for key in wanted if any(key in range for range in self._scope)}
+        return {row.key: row for row in self._rows(inside)} | self._store.get_all(wanted - inside)
+
+    def scan(self, keys: Range | Data) -> Iterator[Row]:
+        range = Range.of(keys)
+        if not any(each.covers(range) for each in self._scope):
+            return self._store.scan(range)
+        with self._table.lock:
+            known = self._table.keys
+            present = known[bisect_left(known, range.start) : bisect_left(known, range.end) if range.end else None]
+            return iter(self._rows(sorted({*present, *(key for key in self.replaced if key in range)})))
+
+    def _rows(self, keys: Iterable[bytes]) -> list[Row]:
+        with self._table.lock:
+            return [row for key in keys if (row := self.replaced.get(key, self._table.rows.get(key)))]
+
+
+class Mirror(AbstractContextManager["Mirror"]):
+    """Follows some prefixes in a thread. It loads them again if it falls behind the store's retention."""
+
+    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes]) -> None:
+        self._replicas = replicas
+        self._scope = [Range.of(prefix) for prefix in prefixes or [b""]]
+        self._feed = Feed(replicas, prefixes, None)
+        self._changed = threading.Condition()
+        self._table = _Table((), self._changed)
+        self._position = Position(-1, 0)
+        self._end: StoreError | None = None
+        threading.Thread(target=self._follow, name="ordinal-mirror", daemon=True).start()
+        if not self.wait_for(0, replicas.timeout):
+            self.close()
+            failure = self._feed.failure
+            raise replicas.unavailable(failure.text if failure else "the mirror is still loading; raise the timeout")
+
+    def view(self) -> View:
+        """Returns its present state, which may be stale and never changes. Other keys are read from the store."""
+        with self._changed:
+            if self._end:
+                raise self._end
+            return _MirrorView(self._table, self._scope, Snapshot(self._replicas, self._position))
+
+    def wait_for(self, order: int, timeout: float | None = None) -> bool:
+        """Waits until it has reached an order ID. It returns False after `timeout` seconds."""
+        with self._changed:
+            self._changed.wait_for(lambda: self._end or self._position.order >= order, timeout)
+            if self._end:
+                raise self._end
+            return self._position.order >= order
+
+    def close(self) -> None:
+        self._stop(StoreError("the mirror is closed"))
+        self._feed.close()
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def _follow(self) -> None:
+        try:
+            while self._falls_behind():
+                self._feed.position = None
+        except StoreError as error:
+            self._stop(error)
+        finally:
+            self.close()
+
+    def _falls_behind(self) -> bool:
+        try:
+            for position, event in self._feed.events():
+                with self._changed:
+                    if isinstance(event, list):
+                        self._table = _Table(event, self._changed)
+                    elif event:
+                        self._table.apply(event)
+                    self._position = position
+                    self._changed.notify_all()
+        except NotRetainedError:
+            return True
+        return False
+
+    def _stop(self, error: StoreError) -> None:
+        with self._changed:
+            self._end = self._end or error
+            self._changed.notify_all()

@@ -1,0 +1,157 @@
+"""The connections to the replicas, and the retries across them."""
+
+import threading
+import time
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any
+
+import grpc
+
+from .._backoff import pauses
+from ._errors import DeniedError, Failure, StoreError, UnavailableError
+from ._security import Tls, credentials, is_loopback
+from ._wire import Message, message, stub
+
+FIRST_ATTEMPT_SECONDS = 3.0
+MEMBERS_PAUSE_SECONDS = 10
+_HISTORY_HEADER = "ordinal-history"
+_OPTIONS = [
+    ("grpc.max_receive_message_length", 32 << 20),
+    ("grpc.max_metadata_size", 1 << 20),
+    ("grpc.initial_reconnect_backoff_ms", 100),
+    ("grpc.max_reconnect_backoff_ms", 1000),
+    ("grpc.keepalive_time_ms", 10_000),
+    ("grpc.keepalive_timeout_ms", 10_000),
+    ("grpc.http2.max_pings_without_data", 0),
+    ("grpc.use_local_subchannel_pool", 1),
+    ("grpc.enable_http_proxy", 0),
+]
+
+
+class Replicas:
+    """Stays with one replica until it fails or names the leader. It learns the other members from the store."""
+
+    def __init__(self, seeds: Sequence[str], tls: Tls | None, token: Callable[[], str] | None, timeout: float) -> None:
+        self.timeout = timeout
+        self.closed = threading.Event()
+        self.current = seeds[0]
+        self._seeds = list(seeds)
+        self._known = list(seeds)
+        self._turn = 0
+        self._members_due = 0.0
+        self._tls = tls
+        self._token = token
+        # The history that a recovered store has announced. The replicas of earlier histories then refuse this client.
+        self._history = ""
+        self._channels: dict[str, Any] = {}
+        self._lock = threading.Lock()
+
+    def call(
+        self, method: str, request: Message, deadline: float | None = None, failures: list[Failure] | None = None
+    ) -> Message:
+        """Repeats a call until it succeeds, fails for good, or the deadline passes. It appends to `failures`."""
+        deadline = deadline or time.monotonic() + self.timeout
+        failures = [] if failures is None else failures
+        limit, backoff = FIRST_ATTEMPT_SECONDS, pauses(0.01, 0.5)
+        while True:
+            address = self.current
+            try:
+                reply = self._attempt(address, method, request, min(limit, deadline - time.monotonic()))
+            except grpc.RpcError as error:
+                failure = Failure(error)
+            else:
+                self._learn_members(address)
+                return reply
+            failures.append(failure)
+            self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
+            if failure.code == "DEADLINE_EXCEEDED":
+                limit *= 2
+            pause = max(next(backoff), 0 if failure.leader else failure.pause_seconds)
+            if time.monotonic() + pause >= deadline:
+                raise self.unavailable(failure.text, failure.reason)
+            self.closed.wait(pause)
+
+    def stream(self, address: str, method: str, request: Message) -> Any:
+        """Opens a stream of replies."""
+        self._learn_members(address)
+        headers = self._headers(self._history)
+        with self._lock:
+            return stub(self._channel(address).unary_stream, method)(request, metadata=headers)
+
+    def recover(self, address: str, failure: Failure, previous: Failure | None) -> None:
+        """Chooses the replica for the next attempt, or raises the error if a retry does not help."""
+        # A certificate or token may have been renewed since the connection or stream was opened.
+        may_be_renewed = failure.reason == "EXPIRED" and not (previous and previous.reason == "EXPIRED")
+        if not (failure.is_transient or may_be_renewed):
+            raise failure.error()
+        with self._lock:
+            if self._tls and (may_be_renewed or (failure.code == "UNAVAILABLE" and not failure.reason)):
+                # A new channel reads the files again. Calls on the old one go on.
+                self._channels.pop(address, None)
+            if self.current != address or may_be_renewed or failure.reason == "OVERLOADED":
+                return
+            self._turn += not failure.leader
+            self.current = failure.leader or self._known[self._turn % len(self._known)]
+
+    def unavailable(self, cause: str, reason: str = "") -> UnavailableError:
+        tls = "with" if self._tls else "without"
+        text = f"the store at {','.join(self._known)}, {tls} TLS, has not served the request in time: {cause}"
+        return UnavailableError(text, reason)
+
+    def close(self) -> None:
+        with self._lock:
+            self.closed.set()
+            for channel in self._channels.values():
+                channel.close()
+            self._channels.clear()
+
+    def _attempt(self, address: str, method: str, request: Message, seconds: float) -> Message:
+        sent = self._history
+        headers = self._headers(sent)
+        with self._lock:
+            call = stub(self._channel(address).unary_unary, method)
+        try:
+            reply, done = call.with_call(request, timeout=seconds, metadata=headers)
+        except ValueError:
+            self._require_open()
+            raise
+        # The replica has compared its history only with the one that was sent.
+        with self._lock:
+            if self._history == sent:
+                self._history = dict(done.initial_metadata() or ()).get(_HISTORY_HEADER, sent)
+        return reply
+
+    def _learn_members(self, address: str) -> None:
+        if time.monotonic() < self._members_due:
+            return
+        self._members_due = time.monotonic() + MEMBERS_PAUSE_SECONDS
+        try:
+            status = self._attempt(address, "Store/Status", message("StatusRequest"), FIRST_ATTEMPT_SECONDS)
+        except (grpc.RpcError, StoreError):
+            return
+        with self._lock:
+            self._known = list(dict.fromkeys(self._seeds + [each.address for each in status.members if each.address]))
+            for former in self._channels.keys() - {*self._known, self.current}:
+                del self._channels[former]
+
+    def _headers(self, history: str) -> Iterable[tuple[str, str]]:
+        headers = [(_HISTORY_HEADER, history)] if history else []
+        return [*headers, ("authorization", f"Bearer {self._token()}")] if self._token else headers
+
+    def _require_open(self) -> None:
+        if self.closed.is_set():
+            raise StoreError("the client is closed")
+
+    def _channel(self, address: str) -> Any:
+        self._require_open()
+        if address not in self._channels:
+            if self._token and not self._tls and not is_loopback(address):
+                raise DeniedError(
+                    f"a token goes to {address} only with TLS; set ORDINAL_TLS_CA, or give tls=Tls(ca=FILE)"
+                )
+            self._channels[address] = (
+                grpc.secure_channel(address, credentials(self._tls), _OPTIONS)
+                if self._tls
+                else grpc.insecure_channel(address, _OPTIONS)
+            )
+        return self._channels[address]

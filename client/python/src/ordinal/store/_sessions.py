@@ -1,0 +1,100 @@
+"""Commits that take effect at most once."""
+
+import math
+import secrets
+import threading
+import time
+from contextlib import suppress
+from dataclasses import dataclass, field
+
+from ._errors import WITHOUT_EFFECT, Failure, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError
+from ._replicas import Replicas
+from ._values import millis
+from ._wire import Message, message
+
+OUTCOMES_MAX = 256
+IDLE_SECONDS_MAX = 60
+CLOSE_SECONDS = 1
+
+
+def random_id() -> int:
+    return secrets.randbelow(2**63 - 1) + 1
+
+
+@dataclass
+class _Session:
+    id: int
+    used_at: float
+    next: int = 1
+    pending: set[int] = field(default_factory=set)
+
+    @property
+    def settled_through(self) -> int:
+        return min(self.pending, default=self.next) - 1
+
+
+class Sessions:
+    """Numbers the transactions of all threads. It replaces a session that has ended or was idle."""
+
+    def __init__(self, replicas: Replicas, name: str) -> None:
+        self._replicas = replicas
+        self._name = name
+        self._session: _Session | None = None
+        self._opening = threading.Lock()
+        self._settled = threading.Condition()
+
+    def commit(self, request: Message) -> Message:
+        """Sends a `CommitRequest` until its outcome is known, and returns the `Committed`."""
+        deadline = time.monotonic() + self._replicas.timeout
+        while True:
+            session = self._open(deadline)
+            self._number(session, request.transaction, deadline)
+            failures: list[Failure] = []
+            try:
+                reply = self._replicas.call("Store/Commit", request, deadline, failures)
+                session.used_at = time.monotonic()
+                return reply.committed
+            except StoreError as error:
+                has_ended = error.reason in ("SESSION_UNKNOWN", "SEQUENCE_FORGOTTEN")
+                if has_ended:
+                    session.used_at = -math.inf
+                is_refused = isinstance(error, RefusedError | NotRetainedError) and error.reason in WITHOUT_EFFECT
+                if not is_refused and any(each.reason not in WITHOUT_EFFECT for each in failures):
+                    raise OutcomeUnknownError(f"the transaction may have committed: {error}", error.reason) from error
+                if not has_ended:
+                    raise
+            finally:
+                with self._settled:
+                    session.pending.remove(request.transaction.sequence)
+                    self._settled.notify_all()
+
+    def close(self) -> None:
+        if session := self._session:
+            request = message("CloseSessionRequest", session=session.id)
+            with suppress(StoreError):  # The session then expires.
+                self._replicas.call("Store/CloseSession", request, time.monotonic() + CLOSE_SECONDS)
+
+    def _open(self, deadline: float) -> _Session:
+        with self._opening:
+            now = time.monotonic()
+            if self._session is None or now - self._session.used_at > IDLE_SECONDS_MAX:
+                # It outlives the retries of its last transaction, so it needs no keep-alives.
+                ttl = millis(IDLE_SECONDS_MAX + 2 * self._replicas.timeout)
+                request = message(
+                    "OpenSessionRequest", session={"ttl_millis": ttl, "name": self._name, "nonce": random_id()}
+                )
+                self._session = _Session(self._replicas.call("Store/OpenSession", request, deadline).session, now)
+            return self._session
+
+    def _number(self, session: _Session, transaction: Message, deadline: float) -> None:
+        def has_room() -> bool:
+            return session.next - session.settled_through <= OUTCOMES_MAX
+
+        with self._settled:
+            if not self._settled.wait_for(has_room, deadline - time.monotonic()):
+                raise self._replicas.unavailable("an earlier transaction has no outcome yet")
+            transaction.session = session.id
+            transaction.sequence = session.next
+            transaction.acknowledged_through = session.settled_through
+            session.pending.add(session.next)
+            session.next += 1

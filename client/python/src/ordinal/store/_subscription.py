@@ -1,0 +1,114 @@
+"""Follows the journal across replicas."""
+
+import threading
+from collections.abc import Iterator, Sequence
+from contextlib import AbstractContextManager
+from typing import Any
+
+import grpc
+
+from .._backoff import pauses
+from ._errors import Failure, NotRetainedError, StoreError
+from ._replicas import Replicas
+from ._values import Record, Row, read_record, read_row
+from ._view import Position
+from ._wire import message
+
+Event = list[Row] | Record | None
+"""The whole initial state, a record, or mere progress."""
+
+
+class Feed:
+    """A stream that resumes at `position` after each failure. Without a position, it begins with the state."""
+
+    def __init__(
+        self, replicas: Replicas, prefixes: Sequence[bytes], position: Position | None, through: int = 0
+    ) -> None:
+        self.position = position
+        self.failure: Failure | None = None
+        self._replicas = replicas
+        self._prefixes = prefixes if all(prefixes) else []
+        self._through = through
+        self._closed = threading.Event()
+        self._stream: Any = None
+
+    def events(self) -> Iterator[tuple[Position, Event]]:
+        backoff = pauses(0.05, 1)
+        while not self._has_ended():
+            address = self._replicas.current
+            try:
+                for position, event in self._read(address):
+                    self.position = position
+                    self.failure, backoff = None, pauses(0.05, 1)
+                    yield self.position, event
+                    if self._has_ended():
+                        return
+            except grpc.RpcError as error:
+                if self._has_ended():
+                    return
+                previous, self.failure = self.failure, Failure(error)
+                self._replicas.recover(address, self.failure, previous)
+            except StoreError:
+                if not self._has_ended():
+                    raise
+            self._closed.wait(next(backoff))
+
+    def close(self) -> None:
+        self._closed.set()
+        if self._stream is not None:
+            self._stream.cancel()
+
+    def _has_ended(self) -> bool:
+        is_complete = self.position is not None and 0 < self._through <= self.position.order
+        return is_complete or self._closed.is_set() or self._replicas.closed.is_set()
+
+    def _read(self, address: str) -> Iterator[tuple[Position, Event]]:
+        request = message("SubscribeRequest", prefixes=self._prefixes, initial_state=self.position is None)
+        if self.position:
+            request.after_order, request.history = self.position
+            request.through_order = self._through
+        stream = self._stream = self._replicas.stream(address, "Store/Subscribe", request)
+        rows: list[Row] = []
+        try:
+            for reply in () if self._closed.is_set() else stream:
+                rows += (read_row(row, row.modified_at) for row in reply.state.rows)
+                if reply.state.last:
+                    yield Position(reply.state.order, reply.history), rows
+                    rows = []
+                for record in reply.records.records:
+                    yield Position(record.order, reply.history), read_record(record)
+                if reply.HasField("progress") and self.position and reply.progress.order >= self.position.order:
+                    yield Position(reply.progress.order, reply.history), None
+                if reply.HasField("snapshot_required"):
+                    text = f"the store has only the records after {reply.snapshot_required.floor}; take a new snapshot"
+                    raise NotRetainedError(text, "NOT_RETAINED")
+        finally:
+            stream.cancel()
+
+
+class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):
+    """The committed records, in order, without gaps or repeats. It waits while the store does not answer.
+
+    `order` is the order ID through which it has delivered everything. It raises `NotRetainedError` if it falls behind
+    the store's retention. Any thread may close it.
+    """
+
+    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], after: Position, through: int | None) -> None:
+        self.order = after.order
+        self._feed = Feed(replicas, prefixes, after, through or 0)
+        self._events = self._feed.events()
+        if through is not None and through <= after.order:
+            self.close()
+
+    def __next__(self) -> Record:
+        for position, event in self._events:
+            self.order = position.order
+            if isinstance(event, Record):
+                return event
+        raise StopIteration
+
+    def close(self) -> None:
+        self._feed.close()
+
+    def __exit__(self, *_: object) -> None:
+        self.close()

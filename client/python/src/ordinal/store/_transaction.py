@@ -1,0 +1,181 @@
+"""Builds transactions."""
+
+from collections.abc import Iterable, Iterator
+from typing import Self
+
+from ._lease import Lease
+from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
+from ._view import Position, View
+from ._wire import Message, message
+
+INT64_MAX = 2**63 - 1
+
+
+def _id_of(lease: Lease | int) -> int:
+    return lease if isinstance(lease, int) else lease.id
+
+
+class Writes:
+    """Guards, and the writes that take effect together if they hold. Guards see the state before these writes."""
+
+    def __init__(self) -> None:
+        self._alternative = message("Alternative")
+        self._written_keys: set[bytes] = set()
+        self._written_ranges: list[Range] = []
+
+    def put(self, key: Data, value: Data, *, lease: Lease | int | None = None, ttl: float | None = None) -> Self:
+        """Sets a value. The key is deleted when `lease` ends, or after `ttl` seconds."""
+        if lease is not None and ttl is not None:
+            raise ValueError(f"{key!r} has both a lease and a ttl; leave one out")
+        put = message("Put", value=encode(value))
+        if lease is not None:
+            put.lease = _id_of(lease)
+        if ttl is not None:
+            put.ttl_millis = millis(ttl)
+        return self._write(key, put=put)
+
+    def delete(self, key: Data) -> Self:
+        return self._write(key, delete={})
+
+    def delete_range(self, keys: Range | Data) -> Self:
+        """Deletes all keys of a range or prefix."""
+        range = Range.of(keys)
+        self._written_ranges.append(range)
+        return self._write(range.start, delete_range={"end": range.end})
+
+    def create_counter(self, key: Data, value: int = 0, *, low: int = -INT64_MAX - 1, high: int = INT64_MAX) -> Self:
+        """Creates a counter. It is refused if the key exists."""
+        return self._write(key, create_counter={"initial": value, "low": low, "high": high})
+
+    def set_bounds(self, key: Data, low: int, high: int) -> Self:
+        return self._write(key, set_bounds={"low": low, "high": high})
+
+    def add(self, key: Data, delta: int) -> Self:
+        """Changes a counter. Additions do not conflict, and are refused only at a bound."""
+        return self._write(key, add={"delta": delta})
+
+    def claim(self, key: Data, delta: int, lease: Lease | int) -> Self:
+        """Changes a counter until the lease ends."""
+        return self._write(key, claim={"delta": delta, "lease": _id_of(lease)})
+
+    def require_exists(self, key: Data) -> Self:
+        return self._require(key=encode(key), exists=True)
+
+    def require_absent(self, key: Data) -> Self:
+        return self._require(key=encode(key), exists=False)
+
+    def require_value(self, key: Data, value: Data) -> Self:
+        return self._require(key=encode(key), value_equals=encode(value))
+
+    def require_at_least(self, key: Data, value: int) -> Self:
+        return self._require(key=encode(key), counter_at_least=value)
+
+    def require_at_most(self, key: Data, value: int) -> Self:
+        return self._require(key=encode(key), counter_at_most=value)
+
+    def require_lease(self, lease: Lease | int) -> Self:
+        """Requires that the lease has not ended. That fences a holder who was paused."""
+        return self._require(lease_alive=_id_of(lease))
+
+    def _write(self, key: Data, **operation: object) -> Self:
+        # The read set lists every read, so no write needs to count as one.
+        self._alternative.operations.add(key=encode(key), blind=True, **operation)
+        self._written_keys.add(encode(key))
+        return self
+
+    def _require(self, **guard: object) -> Self:
+        self._alternative.guards.add(**guard)
+        return self
+
+
+class Transaction(Writes, View):
+    """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
+
+    It cannot read a key that it has written. With `at_least`, it consists of calls of `one_of`, and commits if so many
+    of them succeed.
+    """
+
+    def __init__(self, view: View | None = None, *, at_least: int | None = None) -> None:
+        super().__init__()
+        self._view = view
+        self._at_least = at_least
+        self._read_keys: set[bytes] = set()
+        self._read_ranges: set[Range] = set()
+        self._choices: list[Message] = []
+        self._labels: dict[str, str] = {}
+
+    @property
+    def position(self) -> Position:
+        return self._source.position
+
+    @property
+    def is_read_only(self) -> bool:
+        return not (self._alternative.guards or self._alternative.operations or self._choices)
+
+    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        wanted = set(map(encode, keys))
+        self._require_unwritten(wanted)
+        self._read_keys |= wanted
+        return self._source.get_all(wanted)
+
+    def scan(self, keys: Range | Data) -> Iterator[Row]:
+        range = Range.of(keys)
+        self._require_unwritten([range.start, *(key for key in self._written_keys if key in range)])
+        self._read_ranges.add(range)
+        return self._source.scan(range)
+
+    def one_of(self, *alternatives: Writes) -> Self:
+        """Takes the first alternative whose guards and bounds hold, after the transaction's own writes."""
+        if any(isinstance(each, Transaction) for each in alternatives):
+            raise TypeError("an alternative cannot be a Transaction; build it with Writes()")
+        self._choices.append(message("Group", alternatives=[each._alternative for each in alternatives]))
+        for each in alternatives:
+            self._written_keys |= each._written_keys
+            self._written_ranges += each._written_ranges
+        return self
+
+    def label(self, name: str, value: str) -> Self:
+        """Adds metadata to its record."""
+        self._labels[name] = value
+        return self
+
+    @property
+    def _source(self) -> View:
+        if self._view is None:
+            raise ValueError("this transaction has no view to read from; use client.transact, or give it a snapshot")
+        return self._view
+
+    def _require_unwritten(self, keys: Iterable[bytes]) -> None:
+        for key in keys:
+            if key in self._written_keys or any(key in range for range in self._written_ranges):
+                raise ValueError(f"the transaction has written {key!r}, and would read its old state; read it first")
+
+
+def write_request(source: Transaction) -> Message:
+    """Returns the `CommitRequest`. The transaction's own reads and writes are its first group."""
+    request = message("CommitRequest")
+    transaction = request.transaction
+    has_read = bool(source._read_keys or source._read_ranges)
+    if has_read:
+        transaction.read_order, transaction.history = source.position
+    if has_read or source._alternative.ByteSize():
+        if source._at_least is not None:
+            raise ValueError("a transaction with at_least cannot read or write by itself; put everything into one_of")
+        transaction.groups.add(
+            read_keys=[{"key": key} for key in source._read_keys],
+            read_ranges=[{"start": each.start, "end": each.end} for each in source._read_ranges],
+            alternatives=[source._alternative],
+        )
+    transaction.groups.extend(source._choices)
+    if source._at_least is not None:
+        transaction.MergeFrom(message("Transaction", policy="AT_LEAST", at_least=source._at_least))
+    for name, value in source._labels.items():
+        transaction.labels.add(name=name, value=value)
+    return request
+
+
+def read_committed(source: Transaction, committed: Message) -> Committed:
+    groups = committed.groups[len(committed.groups) - len(source._choices) :]
+    choices = {at: each.alternative for at, each in enumerate(groups) if each.HasField("alternative")}
+    refusals = {at: read_refusal(each.refusal) for at, each in enumerate(groups) if at not in choices}
+    return Committed(committed.order, choices, refusals)

@@ -1,0 +1,124 @@
+"""Keys, rows, records and outcomes."""
+
+import math
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from ._wire import Message
+
+Data = bytes | str
+"""A key or a value. Text is stored as UTF-8."""
+
+
+def encode(data: Data) -> bytes:
+    if not isinstance(data, Data):
+        raise TypeError(f"{data!r} is no key or value; give bytes or str")
+    return data.encode() if isinstance(data, str) else data
+
+
+def millis(seconds: float) -> int:
+    if not 0 < seconds < math.inf:
+        raise ValueError(f"the time is {seconds}; give seconds above 0")
+    return math.ceil(seconds * 1000)
+
+
+@dataclass(frozen=True, slots=True)
+class Range:
+    """The keys from `start` up to but not including `end`. An empty `end` is no limit."""
+
+    start: bytes
+    end: bytes
+
+    @staticmethod
+    def of(keys: "Range | Data") -> "Range":
+        """Returns the range of a prefix. A range stays as it is."""
+        if isinstance(keys, Range):
+            return keys
+        stem = encode(keys).rstrip(b"\xff")
+        return Range(encode(keys) or b"\0", stem[:-1] + bytes([stem[-1] + 1]) if stem else b"")
+
+    def __contains__(self, key: bytes) -> bool:
+        return self.start <= key and (not self.end or key < self.end)
+
+    def covers(self, other: "Range") -> bool:
+        return self.start <= other.start and (not self.end or b"" < other.end <= self.end)
+
+
+@dataclass(frozen=True, slots=True)
+class Counter:
+    """A number that the store keeps from `low` through `high`."""
+
+    value: int
+    low: int
+    high: int
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A key, its content, and the order ID of its last change."""
+
+    key: bytes
+    content: bytes | Counter
+    modified_at: int
+
+    @property
+    def value(self) -> bytes:
+        if isinstance(self.content, Counter):
+            raise TypeError(f"{self.key!r} is a counter; use row.counter")
+        return self.content
+
+    @property
+    def text(self) -> str:
+        return self.value.decode()
+
+    @property
+    def counter(self) -> Counter:
+        if not isinstance(self.content, Counter):
+            raise TypeError(f"{self.key!r} is no counter; use row.value")
+        return self.content
+
+
+@dataclass(frozen=True, slots=True)
+class Record:
+    """A committed transaction. `changes` has the new row of each key, or None if it was deleted."""
+
+    order: int
+    changes: Mapping[bytes, Row | None]
+    labels: Mapping[str, str]
+
+
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """A check that has failed. `kind` is a name of `Refusal.Kind` in transaction.proto, such as WRITE or BOUND."""
+
+    kind: str
+    key: bytes
+    shortfall: int
+
+
+@dataclass(frozen=True, slots=True)
+class Committed:
+    """A transaction's order ID, and the results of its calls of `one_of`, by their number from 0.
+
+    `choices` has the index of the alternative that a call has taken. With `at_least`, `refusals` has the other calls.
+    """
+
+    order: int
+    choices: Mapping[int, int] = field(default_factory=dict)
+    refusals: Mapping[int, Refusal] = field(default_factory=dict)
+
+
+def read_row(row: Message, modified_at: int) -> Row:
+    if row.HasField("counter"):
+        return Row(row.key, Counter(row.counter.value, row.counter.low, row.counter.high), modified_at)
+    return Row(row.key, row.value, modified_at)
+
+
+def read_record(record: Message) -> Record:
+    changes = {each.key: None if each.HasField("deleted") else read_row(each, record.order) for each in record.effects}
+    return Record(record.order, changes, {label.name: label.value for label in record.labels})
+
+
+def read_refusal(refusal: Message) -> Refusal:
+    kind = refusal.DESCRIPTOR.enum_types_by_name["Kind"].values_by_number.get(refusal.kind)
+    return Refusal(kind.name if kind else "KIND_UNSPECIFIED", refusal.key, refusal.shortfall)
