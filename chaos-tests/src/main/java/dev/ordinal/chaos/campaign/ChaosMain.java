@@ -9,6 +9,7 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.chaos.load.PythonProcess;
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.server.files.Folders;
@@ -111,6 +112,12 @@ public final class ChaosMain extends Verb {
       names = "--etcd",
       description = "Clients use etcd's API on all replicas, instead of the native API.")
   private boolean etcd;
+
+  @Option(
+      names = "--python",
+      paramLabel = "PROGRAM",
+      description = "Clients use the Python package ordinal, in this interpreter, such as python3.")
+  private @Nullable String python;
 
   @Option(
       names = "--image",
@@ -246,13 +253,27 @@ public final class ChaosMain extends Verb {
     if (etcd && (image != null || plantedBugs != null)) {
       throw usage("--etcd does not go with --image or --planted-bugs: leave one out");
     }
+    if (python != null) {
+      checkPython(python);
+    }
     if (image != null) {
       return new Testbed.Containers(image, otherImage, serverOptions);
     }
     if (otherImage != null) {
       throw usage("--other-image needs --image: versions are mixed in containers");
     }
-    return new Testbed.Processes(serverOptions, etcd);
+    return new Testbed.Processes(serverOptions, etcd, python);
+  }
+
+  private void checkPython(String interpreter) {
+    if (etcd || image != null || plantedBugs != null) {
+      throw usage("--python does not go with --etcd, --image or --planted-bugs: leave one out");
+    }
+    try {
+      PythonProcess.check(interpreter);
+    } catch (IllegalStateException unusable) {
+      throw usage("--python needs the package in client/python: " + unusable.getMessage());
+    }
   }
 
   private Scenario scenario(long number, Testbed testbed, ReportFolder reports) {
@@ -279,7 +300,7 @@ public final class ChaosMain extends Verb {
     RunResult result;
     Path page;
     try (ChaosCluster cluster = testbed.start(scenario, folder)) {
-      result = ChaosRun.run(scenario, cluster, step -> out().printf("  %s%n", step));
+      result = ChaosRun.run(scenario, cluster, python, step -> out().printf("  %s%n", step));
       List<Path> outputs = cluster.machines().stream().map(Machine::output).toList();
       if (histories) {
         reports.export(result);

@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionTimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a scenario: clients commit all the time, and faults are injected one after the other, each
@@ -77,16 +78,27 @@ public final class ChaosRun {
    */
   public static RunResult run(Scenario scenario, ChaosCluster cluster, Consumer<String> progress)
       throws InterruptedException {
+    return run(scenario, cluster, null, progress);
+  }
+
+  /** The same with Python clients, if {@code python} names an interpreter. */
+  static RunResult run(
+      Scenario scenario, ChaosCluster cluster, @Nullable String python, Consumer<String> progress)
+      throws InterruptedException {
     long beganNanos = System.nanoTime();
     try (OrdinalClient operator = OrdinalClient.builder(cluster.addresses()).name("chaos").build();
-        RecordedLoad load = startLoad(scenario, cluster)) {
+        RecordedLoad load = startLoad(scenario, cluster, python)) {
       FaultScene scene = new FaultScene(cluster, operator, load, new Random(~scenario.seed()));
       ChaosRun run = new ChaosRun(scenario, progress, beganNanos, load, scene);
       return run.carryOut();
     }
   }
 
-  private static RecordedLoad startLoad(Scenario scenario, ChaosCluster cluster) {
+  private static RecordedLoad startLoad(
+      Scenario scenario, ChaosCluster cluster, @Nullable String python) {
+    if (python != null) {
+      return Load.withPython(python, cluster.addresses(), scenario.clients(), scenario.seed());
+    }
     return cluster.etcdEndpoints().isEmpty()
         ? Load.start(cluster.addresses(), scenario.clients(), scenario.seed())
         : new EtcdLoad(

@@ -37,21 +37,24 @@ sealed interface Testbed {
    *
    * @param serverOptions what replicas are told beside who they are
    * @param etcd whether the clients use etcd's API
+   * @param python the interpreter of the clients; null: they use Java
    */
-  record Processes(List<String> serverOptions, boolean etcd) implements Testbed {
+  record Processes(List<String> serverOptions, boolean etcd, @Nullable String python)
+      implements Testbed {
     public Processes {
       serverOptions = List.copyOf(serverOptions);
     }
 
     @Override
     public String words() {
-      return ((etcd ? "--etcd " : "") + Testbed.words(serverOptions)).strip();
+      String clients = python == null ? "" : "--python " + python + " ";
+      return ((etcd ? "--etcd " : clients) + Testbed.words(serverOptions)).strip();
     }
 
     /** The replicas inherit the patch from the process of the run. */
     @Override
     public Testbed with(PlantedBug bug, Path patch) {
-      return new Processes(bug.serverOptions(), etcd);
+      return new Processes(bug.serverOptions(), etcd, python);
     }
 
     @Override

@@ -48,6 +48,7 @@ public final class Load implements RecordedLoad {
   private final LoadContext context;
   private final LoadClient lastReader;
   private final List<LoadClient> clients = new ArrayList<>();
+  private final List<PythonClient> pythonClients = new ArrayList<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Future<@Nullable Void>> running = new ArrayList<>();
@@ -72,6 +73,38 @@ public final class Load implements RecordedLoad {
             new LoadContext(addresses, workload, new Recorder(), new CountDownLatch(1)), chance);
     load.begin(clients, chance);
     return load;
+  }
+
+  /**
+   * The same with {@code clients} processes of the interpreter {@code python}. One Java client
+   * competes with them, beside the usual subscribers, mirrors and holders of leases.
+   */
+  public static Load withPython(String python, List<String> addresses, int clients, long seed) {
+    Load load = start(addresses, 1, seed);
+    Chance chance = Chance.of(~seed);
+    try {
+      for (int i = 0; i < clients; i++) {
+        load.addPython(python, i, chance.split());
+      }
+    } catch (IllegalStateException failure) {
+      load.close();
+      throw failure;
+    }
+    load.pythonClients.forEach(load::run);
+    return load;
+  }
+
+  private void addPython(String python, int index, Chance chance) {
+    PythonClient.Kind kind = PythonClient.Kind.values()[index % PythonClient.Kind.values().length];
+    boolean hasMirror = kind == PythonClient.Kind.MIRRORING;
+    pythonClients.add(
+        new PythonClient(
+            hasMirror ? nextNumber(ClientRole.PARTIAL_MIRROR) : ++number,
+            kind,
+            hasMirror ? chance.pick(MIRRORED) : List.of(),
+            context,
+            chance,
+            new PythonProcess(python)));
   }
 
   private void begin(int count, Chance chance) {
@@ -174,7 +207,9 @@ public final class Load implements RecordedLoad {
     ClientPlan everything =
         new ClientPlan(ClientPlan.Freshness.CURRENT, List.of(Workload.KEYS), ClientPlan.LOOK);
     long last = read(everything).reading().order();
-    List<Heard> heard = subscribers.stream().map(each -> each.finish(last)).toList();
+    List<Heard> heard = new ArrayList<>();
+    subscribers.forEach(each -> heard.add(each.finish(last)));
+    pythonClients.forEach(each -> each.finish(last).ifPresent(heard::add));
     long known = heard.stream().mapToLong(Heard::through).max().orElse(last);
     Subscriber journal =
         new Subscriber(LAST_READER, Subscriber.EVERYTHING, List.of(lastReader.client()));
@@ -210,6 +245,7 @@ public final class Load implements RecordedLoad {
   public void close() {
     end();
     clients.forEach(LoadClient::close);
+    pythonClients.forEach(PythonClient::close);
     lastReader.close();
   }
 }
