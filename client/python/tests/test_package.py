@@ -1,0 +1,93 @@
+"""The package agrees with the project's protocols and version, and installs."""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+import pytest
+from google.protobuf import descriptor_pb2, descriptor_pool
+
+from ordinal import scheduler
+from ordinal.scheduler._messages import read_instance, read_job, read_refusal
+
+PACKAGE = Path(__file__).parents[1]
+PROJECT = PACKAGE.parents[1]
+needs_protoc = pytest.mark.skipif(
+    not shutil.which("protoc") and os.environ.get("ORDINAL_PROTOC") != "required", reason="needs protoc"
+)
+
+
+def call(*words: str | Path) -> None:
+    subprocess.run(words, check=True)
+
+
+@needs_protoc
+def test_the_descriptors_are_current(tmp_path: Path) -> None:
+    call(PACKAGE / "generate", tmp_path / "new")
+    is_current = (tmp_path / "new").read_bytes() == (PACKAGE / "src/ordinal/store/descriptors.binpb").read_bytes()
+    assert is_current, "run client/python/generate"
+
+
+def sample(message: Any) -> tuple[dict[str, Any], Any]:
+    """Returns a message with a value in every field, as JSON and in the package's type."""
+    json: dict[str, Any] = {}
+    fields: dict[str, Any] = {}
+    for field in message.fields:
+        sent: Any = {field.TYPE_STRING: field.name, field.TYPE_BOOL: True}.get(field.type, field.number)
+        if field.message_type and field.message_type.GetOptions().map_entry:
+            json[field.json_name] = fields[field.name] = {"key": field.name}
+            continue
+        if field.enum_type:
+            names = [each.name for each in field.enum_type.values[1:]]
+            assert [each for each in getattr(scheduler, field.enum_type.name) if "UNSPECIFIED" not in each] == names
+            sent = names[-1]
+        sent, read = sample(field.message_type) if field.message_type else (sent, sent)
+        json[field.json_name], fields[field.name] = ([sent], (read,)) if field.is_repeated else (sent, read)
+    return json, getattr(scheduler, message.name)(**fields)
+
+
+@needs_protoc
+def test_the_types_have_the_fields_of_scheduler_proto(tmp_path: Path) -> None:
+    call(
+        "protoc",
+        "-I",
+        PROJECT / "proto/src/main/protobuf",
+        "-o",
+        tmp_path / "set",
+        "ordinal/scheduler/v1/scheduler.proto",
+    )
+    [file] = descriptor_pb2.FileDescriptorSet.FromString((tmp_path / "set").read_bytes()).file
+    messages = descriptor_pool.DescriptorPool().AddSerializedFile(file.SerializeToString()).message_types_by_name
+    for name, read in (("Job", read_job), ("Instance", read_instance), ("Refusal", read_refusal)):
+        json, expected = sample(messages[name])
+        assert read(json) == expected
+    assert tuple(sample(messages["Item"])[0]) == scheduler.Item._fields
+    source = "".join(each.read_text() for each in (PACKAGE / "src/ordinal/scheduler").glob("*.py"))
+    for name in ("StateRequest", "State", "Plan", "PlanRequest", "PlanResult"):
+        assert [field.name for field in messages[name].fields if f'"{field.json_name}"' not in source] == []
+
+
+def test_it_has_the_version_of_the_project() -> None:
+    version = re.findall("<version>(.*)</version>", (PROJECT / "pom.xml").read_text())[0].replace("-SNAPSHOT", ".dev0")
+    assert f'version = "{version}"' in (PACKAGE / "pyproject.toml").read_text()
+
+
+@pytest.mark.parametrize("way", ["wheel", "git"])
+def test_it_installs(way: str, tmp_path: Path) -> None:
+    repository, target = tmp_path / "repository", tmp_path / "target"
+    shutil.copytree(PACKAGE, repository / "client/python")
+    pip, offline = (sys.executable, "-m", "pip"), ("--no-index", "--no-deps", "--no-build-isolation", "--no-cache-dir")
+    if way == "wheel":
+        call(*pip, "wheel", *offline, "--wheel-dir", tmp_path, repository / "client/python")
+        source = str(next(tmp_path.glob("ordinal-*-py3-none-any.whl")))
+    else:
+        for command in ("init", "add .", "-c user.name=test -c user.email=test@localhost commit --no-gpg-sign -m test"):
+            call("git", "-C", repository, *command.split())
+        source = f"git+{repository.as_uri()}#subdirectory=client/python"
+    call(*pip, "install", *offline, "--target", target, source)
+    subprocess.run([sys.executable, "-c", "import ordinal.scheduler, ordinal.store"], cwd=target, env={}, check=True)
+    assert (target / "ordinal/py.typed").exists()

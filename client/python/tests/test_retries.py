@@ -1,0 +1,139 @@
+"""The client against a scripted replica, for the failures that a real one seldom shows."""
+
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+import grpc
+import pytest
+
+from ordinal.store import Client, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, _replicas
+from ordinal.store._wire import Message, message, message_type
+
+LOST = ""
+CODES = {LOST: "UNAVAILABLE", "NOT_LEADER": "UNAVAILABLE", "CONFLICT": "ABORTED", "EXPIRED": "UNAUTHENTICATED"}
+
+
+class Replica:
+    """Fails commits with `reasons`, and then lets them commit. Each of `streams` breaks after its replies."""
+
+    def __init__(self) -> None:
+        self.reasons: list[str] = []
+        self.streams: list[list[dict[str, Any]]] = []
+        self.numbers: list[tuple[int, int, int]] = []
+        self.headers: list[dict[str, str]] = []
+        self.resumed: list[int | None] = []
+        self.sessions = count(1)
+
+    def open(self, request: bytes, context: Any) -> Message:
+        context.send_initial_metadata([("ordinal-history", "recovered")])
+        return message("OpenSessionReply", session=next(self.sessions)).SerializeToString()
+
+    def commit(self, request: bytes, context: Any) -> Message:
+        sent = message_type("CommitRequest").FromString(request).transaction
+        self.numbers.append((sent.session, sent.sequence, sent.acknowledged_through))
+        self.headers.append(dict(context.invocation_metadata()))
+        if self.reasons:
+            if reason := self.reasons.pop(0):
+                info = message("ErrorInfo", reason=reason, domain="ordinal.dev").SerializeToString()
+                status = message("RpcStatus", details=[{"type_url": "google.rpc.ErrorInfo", "value": info}])
+                context.set_trailing_metadata([("grpc-status-details-bin", status.SerializeToString())])
+            context.abort(grpc.StatusCode[CODES.get(reason, "FAILED_PRECONDITION")], "scripted")
+        return message("CommitReply", committed={"order": 7}).SerializeToString()
+
+    def subscribe(self, request: bytes, context: Any) -> Iterator[bytes]:
+        sent = message_type("SubscribeRequest").FromString(request)
+        self.resumed.append(None if sent.initial_state else sent.after_order)
+        for reply in self.streams.pop(0) if self.streams else ():
+            yield message("SubscribeReply", **reply).SerializeToString()
+        context.abort(grpc.StatusCode.UNAVAILABLE, "scripted")
+
+
+@pytest.fixture
+def replica() -> Replica:
+    return Replica()
+
+
+@pytest.fixture
+def client(replica: Replica, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Client]:
+    # On a busy machine, a timeout would add a failure to the script.
+    monkeypatch.setattr(_replicas, "FIRST_ATTEMPT_SECONDS", 300)
+    calls = {
+        "OpenSession": grpc.unary_unary_rpc_method_handler(replica.open),
+        "Commit": grpc.unary_unary_rpc_method_handler(replica.commit),
+        "Subscribe": grpc.unary_stream_rpc_method_handler(replica.subscribe),
+    }
+    server = grpc.server(ThreadPoolExecutor(2), [grpc.method_handlers_generic_handler("ordinal.store.v1.Store", calls)])
+    port = server.add_insecure_port("127.0.0.1:0")
+    server.start()
+    (tmp_path / "token").write_text("first\n")
+    (tmp_path / "env").write_text(
+        f'export ORDINAL_ADDRESSES=127.0.0.1:{port}\nexport ORDINAL_TOKEN_FILE="$ordinal_profile/token"\n'
+    )
+    with Client(profile=tmp_path, timeout=300) as client:
+        yield client
+    server.stop(0).wait()
+
+
+def test_a_retry_has_the_same_numbers(replica: Replica, client: Client) -> None:
+    replica.reasons = [LOST, "UNDETERMINED", "NOT_LEADER", "EXPIRED"]
+    assert client.put("k", "v").order == client.put("k", "w").order == 7
+    assert replica.numbers == [(1, 1, 0)] * 5 + [(1, 2, 1)]
+
+
+def test_an_ended_session_is_replaced_if_nothing_is_in_doubt(replica: Replica, client: Client) -> None:
+    replica.reasons = ["SESSION_UNKNOWN"]
+    client.put("k", "v")
+    assert replica.numbers == [(1, 1, 0), (2, 1, 0)]
+
+
+@pytest.mark.parametrize(
+    ("reasons", "expected"),
+    [
+        (["NOT_LEADER", "STORE_FULL"], StoreError),
+        ([LOST, "STORE_FULL"], OutcomeUnknownError),
+        ([LOST, "SESSION_UNKNOWN"], OutcomeUnknownError),
+        (["OF_A_LATER_RELEASE"], OutcomeUnknownError),
+        ([LOST, "CONFLICT"], RefusedError),
+    ],
+)
+def test_only_a_refusal_ends_a_doubt(replica: Replica, client: Client, reasons: list[str], expected: type) -> None:
+    replica.reasons = reasons
+    with pytest.raises(StoreError) as raised:
+        client.put("k", "v")
+    assert raised.type is expected
+
+
+def test_calls_carry_the_present_token_and_the_announced_history(
+    replica: Replica, client: Client, tmp_path: Path
+) -> None:
+    client.put("k", "v")
+    (tmp_path / "token").write_text("second")
+    client.put("k", "v")
+    assert [each["authorization"] for each in replica.headers] == ["Bearer first", "Bearer second"]
+    assert replica.headers[0]["ordinal-history"] == "recovered"
+
+
+def test_a_subscription_resumes_and_reports_a_gap(replica: Replica, client: Client) -> None:
+    replica.streams = [
+        [{"records": {"records": [{"order": 3}]}}, {"progress": {"order": 5}}],
+        [{"snapshot_required": {"floor": 9}}],
+    ]
+    records = client.subscribe("k", after=1)
+    assert next(records).order == 3
+    with pytest.raises(NotRetainedError):
+        next(records)
+    assert replica.resumed == [1, 5]
+
+
+def test_a_mirror_reloads_after_a_gap_and_drops_a_partial_state(replica: Replica, client: Client) -> None:
+    replica.streams = [
+        [{"state": {"order": 1, "rows": [{"key": b"old"}], "last": True}}, {"snapshot_required": {"floor": 5}}],
+        [{"state": {"order": 8, "rows": [{"key": b"partial"}]}}],
+        [{"state": {"order": 9, "rows": [{"key": b"new"}], "last": True}}],
+    ]
+    with client.mirror() as mirror:
+        assert mirror.wait_for(9, 300)
+        assert [row.key for row in mirror.view().scan("")] == [b"new"]

@@ -1,0 +1,153 @@
+"""The client against a real store. These tests delete all keys under t/ of the store at ORDINAL_TEST_ADDRESSES."""
+
+import os
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from ordinal.store import Client, Counter, NotRetainedError, RefusedError, StoreError, Transaction, View, Writes
+from ordinal.store._wire import message
+
+PATIENCE = 300
+
+
+@pytest.fixture
+def client() -> Iterator[Client]:
+    addresses = os.environ.get("ORDINAL_TEST_ADDRESSES") or pytest.skip("needs ORDINAL_TEST_ADDRESSES")
+    with Client(addresses, timeout=PATIENCE) as client:
+        client.commit(Transaction().delete_range("t/"))
+        yield client
+
+
+def contents(view: View | Client, prefix: str = "t/") -> dict[bytes, bytes | Counter]:
+    return {row.key: row.content for row in view.scan(prefix)}
+
+
+def increment(transaction: Transaction) -> int:
+    row = transaction.get("t/n")
+    number = int(row.text) + 1 if row else 1
+    transaction.put("t/n", str(number))
+    return number
+
+
+def test_a_snapshot_stays_as_it_was(client: Client) -> None:
+    first = client.put("t/a", "1").order
+    snapshot = client.snapshot()
+    client.commit(Transaction().delete("t/a").put(b"t/\xff", ""))
+    assert contents(snapshot) == contents(client.snapshot(first)) == {b"t/a": b"1"}
+    assert [row.value for row in client.scan(b"t/\xff")] == [b""]
+    assert client.get("t/a") is None
+    with pytest.raises(NotRetainedError):
+        client.snapshot(first + 10**9)
+
+
+def test_large_reads_come_in_pages(client: Client) -> None:
+    keys = [f"t/{at:03}" for at in range(300)]
+    for part in range(6):
+        transaction = Transaction()
+        for key in keys[part::6]:
+            transaction.put(key, bytes(8000))
+        client.commit(transaction)
+    assert [row.key.decode() for row in client.scan("t/")] == keys
+    assert len(client.snapshot().get_all([*keys, "t/missing"])) == len(keys)
+
+
+def test_competing_threads_lose_no_update(client: Client) -> None:
+    with ThreadPoolExecutor(4) as threads:
+        assert sorted(threads.map(lambda _: client.transact(increment).value, range(40))) == list(range(1, 41))
+
+
+def test_a_phantom_conflicts(client: Client) -> None:
+    transaction = Transaction(client.snapshot())
+    transaction.put("t/count", str(len(contents(transaction, "t/set/"))))
+    client.put("t/set/x", "")
+    with pytest.raises(RefusedError) as raised:
+        client.commit(transaction)
+    assert (raised.value.reason, raised.value.refusals[0].kind) == ("CONFLICT", "PHANTOM")
+
+
+def test_a_transaction_cannot_read_what_it_has_written(client: Client) -> None:
+    with pytest.raises(ValueError, match="read it first"):
+        client.transact(lambda transaction: increment(transaction) + increment(transaction))
+    with pytest.raises(ValueError, match="read it first"):
+        client.transact(lambda transaction: transaction.delete_range("t/").scan("t/a"))
+    assert contents(client) == {}
+
+
+def test_counters_keep_their_bounds_and_alternatives_are_tried_in_order(client: Client) -> None:
+    client.commit(Transaction().create_counter("t/a", 1, low=0).create_counter("t/b", 3).set_bounds("t/b", 0, 3))
+    ways = Writes().add("t/a", -2), Writes().add("t/b", -2)
+    done = client.commit(Transaction(at_least=1).one_of(*ways).one_of(*ways))
+    assert (done.choices, done.refusals[1].kind) == ({0: 1}, "BOUND")
+    assert contents(client)[b"t/b"] == Counter(1, 0, 3)
+    with pytest.raises(RefusedError) as raised:
+        client.add("t/a", -4)
+    assert raised.value.refusals[0].shortfall == 3
+
+
+def test_guards_choose_an_alternative(client: Client) -> None:
+    client.commit(Transaction().put("t/k", "v").create_counter("t/c", 5))
+    wrong = [Writes().require_absent("t/k"), Writes().require_exists("t/x"), Writes().require_value("t/k", "w")]
+    wrong += [Writes().require_at_least("t/c", 6), Writes().require_at_most("t/c", 4)]
+    right = Writes().require_value("t/k", "v").require_at_least("t/c", 5).require_at_most("t/c", 5).delete("t/k")
+    done = client.transact(lambda transaction: (transaction.get("t/k"), transaction.one_of(*wrong, right)))
+    assert done.committed.choices == {0: 5}
+
+
+def test_a_subscription_has_its_prefix_and_ends(client: Client) -> None:
+    before = client.snapshot()
+    client.commit(Transaction().put("t/in", "1").put("t/out", "1").label("by", "test"))
+    client.delete("t/in")
+    last = client.delete("t/out").order
+    records = client.subscribe("t/in", after=before, through=last)
+    put, delete = records
+    assert (list(put.changes), put.labels, delete.changes) == ([b"t/in"], {"by": "test"}, {b"t/in": None})
+    assert records.order == last
+
+
+def test_another_thread_ends_a_subscription(client: Client) -> None:
+    with ThreadPoolExecutor(1) as thread, client.subscribe("t/") as records:
+        assert client.put("t/a", "").order == next(records).order
+        rest = thread.submit(lambda: list(records))
+    assert rest.result() == []
+
+
+def test_the_views_of_a_mirror_never_change_and_read_other_keys_from_the_store(client: Client) -> None:
+    first = client.commit(Transaction().put("t/m/a", "1").put("t/n", "41")).order
+    with client.mirror("t/m/") as mirror:
+        assert mirror.wait_for(first, PATIENCE)
+        old = mirror.view()
+        assert client.transact(increment, mirror=mirror).value == 42
+        assert client.transact(contents, mirror=mirror).value[b"t/n"] == b"42"
+        assert mirror.wait_for(client.commit(Transaction().delete("t/m/a").put("t/m/b", "2")).order, PATIENCE)
+        assert contents(mirror.view(), "t/m/") == {b"t/m/b": b"2"}
+        assert contents(old, "t/m/") == {b"t/m/a": b"1"}
+        assert contents(old) == {b"t/m/a": b"1", b"t/n": b"41"}
+    with pytest.raises(StoreError, match="closed"):
+        mirror.view()
+
+
+def test_the_end_of_a_lease_deletes_its_keys_and_releases_its_claims(client: Client) -> None:
+    client.commit(Transaction().create_counter("t/c", 1, low=0, high=1))
+    with client.lease(3600) as lease:
+        client.commit(Transaction().put("t/k", "", lease=lease).claim("t/c", -1, lease))
+        assert (lease.is_held, contents(client)) == (True, {b"t/c": Counter(0, 0, 1), b"t/k": b""})
+    assert (lease.is_held, contents(client)) == (False, {b"t/c": Counter(1, 0, 1)})
+    with pytest.raises(RefusedError):
+        client.commit(Transaction().require_lease(lease).put("t/k", ""))
+    lease.close()
+
+
+def test_a_holder_learns_from_its_renewal_that_the_lease_has_ended(
+    client: Client, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("ordinal.store._lease.RENEWALS_A_TTL", 1200)
+    lease = client.lease(3600)
+    client._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=lease.id))
+    assert lease.lost.wait(PATIENCE)
+
+
+def test_a_key_expires(client: Client) -> None:
+    with client.subscribe("t/", after=client.put("t/k", "", ttl=0.1).order) as records:
+        assert next(records).changes == {b"t/k": None}

@@ -1,0 +1,51 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.local.LocalCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Python package uses real replicas. */
+class PythonClientIT {
+  @TempDir private Path folder;
+
+  @Test
+  void itsTestsPassWithOldAndNewLibraries() throws Exception {
+    Python.requireDebian();
+    List<String> interpreters = List.of(Python.DEBIAN, Python.recent());
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
+    try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false)) {
+      for (String interpreter : interpreters) {
+        ProcessBuilder pytest =
+            Python.of(Python.PACKAGE, interpreter, "-m", "pytest", "-q", "tests/test_store.py");
+        pytest.environment().put("ORDINAL_TEST_ADDRESSES", cluster.addresses().getFirst());
+        assertThat(Program.run(0, pytest)).contains(" passed").doesNotContain(" skipped");
+      }
+    }
+  }
+
+  @Test
+  @Tag("chaos")
+  @Tag("long")
+  @Tag("alone")
+  void itPassesTheCheckersOfChaos() throws Exception {
+    Path python = folder.resolve("python");
+    Program.script(python, Python.EXPORT + "exec '%s' \"$@\"".formatted(Python.recent()));
+    String said =
+        LabScript.run(
+            "ordinal",
+            "chaos",
+            "--python=" + python,
+            "--seed=1",
+            "--nodes=3",
+            "--clients=4",
+            "--seconds=20",
+            "--faults=kill-leader,pause-leader,cut-leader",
+            "--report=" + folder.resolve("report"));
+    assertThat(said).contains("--python " + python);
+  }
+}
