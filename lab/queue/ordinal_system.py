@@ -44,7 +44,7 @@ class Ordinal:
         self._processes.start(f"manager-{port - self._port}", "manager", *options)
         self._processes.until(lambda: socket.create_connection(("127.0.0.1", port))).close()
 
-    def _call(self, operation: str, **body: object) -> Any:
+    def call(self, operation: str, **body: object) -> Any:
         headers = {
             "X-Amz-Target": f"AmazonEC2ContainerServiceV20141113.{operation}",
             "Content-Type": "application/x-amz-json-1.1",
@@ -53,7 +53,7 @@ class Ordinal:
 
     def begin_round(self, name: str) -> None:
         self._cluster = name
-        self._processes.until(lambda: self._call("CreateCluster", clusterName=name))
+        self._processes.until(lambda: self.call("CreateCluster", clusterName=name))
 
     def _where(self) -> list[str]:
         return [self._store, f"--cluster={self._cluster}"]
@@ -61,14 +61,17 @@ class Ordinal:
     def add_node(self, node: Size) -> None:
         amounts = {"CPU": node.cpu, "MEMORY": node.memory}
         resources = [{"name": name, "type": "INTEGER", "integerValue": amount} for name, amount in amounts.items()]
-        answer = self._call("RegisterContainerInstance", cluster=self._cluster, totalResources=resources)
+        answer = self.call("RegisterContainerInstance", cluster=self._cluster, totalResources=resources)
         next(self._agents).connect(self._cluster, answer["containerInstance"]["containerInstanceArn"])
 
     def submit(self, jobs: list[Size]) -> None:
-        container = {"name": "t", "image": "x", "memory": 10}
-        self._call("RegisterTaskDefinition", family="pod", containerDefinitions=[container])
-        lines = "\n".join(json.dumps(job._asdict() | {"definition": "pod"}) for job in jobs)
         self._processes.run("cluster", "pause", "jobs", *self._where())
+        self._submit(jobs)
+
+    def _submit(self, jobs: list[Size], **fields: str) -> None:
+        container = {"name": "t", "image": "x", "memory": 10}
+        self.call("RegisterTaskDefinition", family="pod", containerDefinitions=[container])
+        lines = "\n".join(json.dumps(job._asdict() | {"definition": "pod"} | fields) for job in jobs)
         self._processes.run("batch", "submit-file", "-", *self._where(), given=lines)
 
     def schedule(self) -> None:
@@ -83,7 +86,7 @@ class Ordinal:
         return self.placed()
 
     def placed(self) -> int:
-        return int(self._call("DescribeClusters", clusters=[self._cluster])["clusters"][0]["pendingTasksCount"])
+        return int(self.call("DescribeClusters", clusters=[self._cluster])["clusters"][0]["pendingTasksCount"])
 
 
 class Agents:

@@ -3,17 +3,15 @@
 
 import argparse
 import csv
-import resource
-import socket
 import sys
 import time
 from collections.abc import Iterator
 from pathlib import Path
 
 from ordinal_system import Ordinal
-from rig import Processes, Size, System, for_each, positive, print_rounds
+from python_system import OrdinalWithPython
+from rig import PORTS, Processes, Size, System, claim_ports, for_each, positive, print_rounds
 
-PORTS = 300
 POLL_SECONDS = 0.1
 
 # A run ends when nothing was placed for so long.
@@ -29,7 +27,7 @@ CPU_MIN, MEMORY_MIN = 1, 10
 
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("system", choices=["nomad", "ordinal"])
+    parser.add_argument("system", choices=["nomad", "ordinal", "python"], help="python: Ordinal with first_fit.py")
     parser.add_argument("program", type=Path, help="the system's executable")
     parser.add_argument("nodes", type=Path, help="a node list of the trace")
     parser.add_argument("pods", type=Path, help="a pod list of the trace")
@@ -60,8 +58,9 @@ def read_sizes(file: Path, name_column: str, options: argparse.Namespace) -> lis
 
 
 def start_system(options: argparse.Namespace, processes: Processes, nodes: int) -> System:
-    for port in range(options.port, options.port + PORTS):  # No request may reach another server.
-        socket.create_server(("127.0.0.1", port)).close()
+    claim_ports(options.port)
+    if options.system == "python":
+        return OrdinalWithPython(processes, options.port, options.schedulers, nodes)
     if options.system == "ordinal":
         return Ordinal(processes, options.port, options.schedulers, nodes)
     from nomad_system import Nomad  # Only this needs msgpack.
@@ -116,8 +115,6 @@ def measure(options: argparse.Namespace, processes: Processes) -> Iterator[dict[
 
 def main() -> None:
     options = parse_options()
-    files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
-    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
     print_rounds(options.program, lambda processes: measure(options, processes))
 
 

@@ -3,7 +3,9 @@
 import argparse
 import json
 import os
+import resource
 import signal
+import socket
 import subprocess
 import sys
 import tempfile
@@ -16,6 +18,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, Protocol, TypeVar
 
 T = TypeVar("T")
+PORTS = 300
 COMMAND_SECONDS_MAX = 1800
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -65,8 +68,11 @@ class Processes:
         self._started: dict[str, subprocess.Popen[bytes]] = {}
 
     def start(self, name: str, *arguments: str) -> None:
+        self.start_other(name, [str(self.program), *arguments])
+
+    def start_other(self, name: str, command: list[str]) -> None:
         with (self.folder / f"{name}.log").open("w") as log:
-            self._started[name] = subprocess.Popen([self.program, *arguments], cwd=self.folder, stdout=log, stderr=log)
+            self._started[name] = subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log)
 
     def run(self, *arguments: str, given: str = "") -> str:
         """Runs a command to its end, and returns its output."""
@@ -111,6 +117,14 @@ class Processes:
             except subprocess.TimeoutExpired:
                 process.kill()
                 process.wait()
+
+
+def claim_ports(first: int) -> None:
+    """Checks that no request can reach another server, and allows a connection for each node."""
+    for port in range(first, first + PORTS):
+        socket.create_server(("127.0.0.1", port)).close()
+    files_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
 
 
 def positive(text: str) -> int:
