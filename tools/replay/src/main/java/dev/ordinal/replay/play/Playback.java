@@ -207,6 +207,7 @@ final class Playback implements AutoCloseable {
       cluster.store().update(draft -> some.forEach(write -> write.accept(draft)));
     }
     placed.committed();
+    schedulers.tasksChanged();
   }
 
   private void evict(String instance) {

@@ -100,6 +100,10 @@ final class PlayedSchedulers implements AutoCloseable {
     return !timed.isEmpty();
   }
 
+  void tasksChanged() {
+    timed.values().forEach(TimedPolicy::tasksChanged);
+  }
+
   /** Lets the custom job schedulers plan on one state, and returns whether any has. */
   boolean plan() {
     planners.forEach(PlannerCopy::plan);

@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class TimedPolicy implements Policy {
   /** After so many calls in vain, it is no longer called each second. */
   private static final int CALLS_MAX = 7_200;
+
+  /** New wishes cause a pass. If that changes no task, it counts as so many calls in vain. */
+  private static final int CALLS_A_PASS = 100;
 
   /** Then a policy that has waited for a time before is late by this part of its wait at most. */
   private static final int LATENESS_DIVISOR = 100;
@@ -34,13 +39,15 @@ final class TimedPolicy implements Policy {
   private final Multiset<Boolean> calls = HashMultiset.create();
 
   private @Nullable Input last;
-  private List<String> lastWishes = List.of();
+  private Set<String> lastWishes = Set.of();
 
   /** The wishes for the next pass. A policy with state might not repeat them. */
   private @Nullable List<Wish> found;
 
   private boolean hasWaited;
-  private long passedAt;
+  private long changedAt;
+  private long foundAt;
+  private long pauseBeforeFound;
   private long calledAt;
   private long longestPause;
 
@@ -70,12 +77,19 @@ final class TimedPolicy implements Policy {
     found = null;
     last = input;
     lastWishes = names(wishes);
-    passedAt = clock.now();
-    calledAt = passedAt;
+    return wishes;
+  }
+
+  /** Notes that a task has arrived, started or ended. */
+  void tasksChanged() {
+    changedAt = clock.now();
+    if (changedAt - foundAt <= TraceClock.SECOND) {
+      longestPause = Math.max(longestPause, pauseBeforeFound);
+    }
+    calledAt = changedAt;
     if (hasWaited) {
       calls.clear();
     }
-    return wishes;
   }
 
   @Override
@@ -91,7 +105,7 @@ final class TimedPolicy implements Policy {
     long pause =
         calls.count(last.waiting().isEmpty()) < CALLS_MAX
             ? 0
-            : (calledAt - passedAt) / TraceClock.SECOND / (hasWaited ? LATENESS_DIVISOR : 1);
+            : (calledAt - changedAt) / TraceClock.SECOND / (hasWaited ? LATENESS_DIVISOR : 1);
     return Math.max(calledAt, clock.now()) + Math.max(1, pause) * TraceClock.SECOND;
   }
 
@@ -107,7 +121,9 @@ final class TimedPolicy implements Policy {
     }
     found = wishes;
     hasWaited = true;
-    longestPause = Math.max(longestPause, pause);
+    foundAt = calledAt;
+    pauseBeforeFound = pause;
+    calls.add(input.waiting().isEmpty(), CALLS_A_PASS);
     return true;
   }
 
@@ -129,13 +145,13 @@ final class TimedPolicy implements Policy {
                 .formatted(name, longestPause / TraceClock.SECOND));
   }
 
-  private static List<String> names(List<Wish> wishes) {
+  private static Set<String> names(List<Wish> wishes) {
     return wishes.stream()
         .map(wish ->
             switch (wish) {
               case Wish.Run run -> run.name();
               case Wish.Stop stop -> stop.task().taskArn();
             })
-        .toList();
+        .collect(Collectors.toSet());
   }
 }
