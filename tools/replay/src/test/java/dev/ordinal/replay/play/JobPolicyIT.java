@@ -53,6 +53,7 @@ class JobPolicyIT {
     compare(5, 25);
   }
 
+  @Tag("demo")
   @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {4, 9, 16})
@@ -91,6 +92,7 @@ class JobPolicyIT {
     assertThat(run.tasks().getFirst().attempts().getLast().held()).isEqualTo(new Period(50_000, 150_000));
   }
 
+  @Tag("demo")
   @Tag("long")
   @Test
   void skippedTimeCountsForTheLimitOnSuspensions() {
@@ -100,6 +102,7 @@ class JobPolicyIT {
         .allSatisfy(each -> assertThat(each.attempts()).hasSize(150));
   }
 
+  @Tag("demo")
   @Tag("long")
   @Test
   void slicesWithoutAnEndAreStopped() {
