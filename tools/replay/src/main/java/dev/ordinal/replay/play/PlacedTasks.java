@@ -156,9 +156,12 @@ final class PlacedTasks {
     Task task = draft.task(cluster.name(), id).orElseThrow().value();
     Placement placement = Objects.requireNonNull(live.get(id));
     boolean isCutShort = task.progress().isToStop() || clock.now() < placement.end();
-    if (placement.played().task().isPinned()) {
-      // It only stands for room that was taken, so it gets no further attempt.
-      new TaskQueue(cluster.name(), Player.PINNED).withdraw(draft, placement.played().name());
+    PlayedTask played = placement.played();
+    // A pinned task only stands for room that was taken, so it gets no further attempt. After a
+    // success the scheduler would delete the same row, at the cost of a transaction and a pass.
+    if (played.owner() instanceof Contender.OfPolicy(String scheduler, _)
+        && (played.task().isPinned() || (!isCutShort && placement.tasks().size() == 1))) {
+      new TaskQueue(cluster.name(), scheduler).withdraw(draft, played.name());
     }
     Moment now = new Moment(cluster.now().toEpochMilli());
     Task.Progress stopped =
