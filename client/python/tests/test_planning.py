@@ -91,6 +91,11 @@ def test_a_displaced_job_moves_unless_it_is_constrained() -> None:
     assert arranged(hosts, job("x", 2), job("y", 1, "a", constrained=True)) == ["SUSPEND y", "START x a"]
 
 
+def test_a_job_that_needs_another_gpu_of_its_instance_is_suspended() -> None:
+    halves = [job(f"h{at}", on="a", need=gpus(1, 500), places=[{"instance": "a", "gpus": [at]}]) for at in (0, 1)]
+    assert arranged([instance("a", gpus=2)], job("whole", need=gpus(1)), *halves) == ["SUSPEND h1", "START whole a"]
+
+
 def test_a_job_stays_on_a_closed_instance_and_an_unlisted_one_is_suspended() -> None:
     state = state_of([instance("a", open=False)], [job("x", 1, "a"), job("y", 1, "a")])
     assert words(arrange(state, state.jobs[:1])) == ["SUSPEND y"]

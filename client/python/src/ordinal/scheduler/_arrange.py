@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
 from ._messages import Cause, Instance, Job, Need, Room
-from ._plan import Plan
+from ._plan import Plan, ids_of
 from ._space import Space, capacity
 from ._state import State
 
@@ -47,6 +47,8 @@ def arrange(state: State, jobs: Iterable[Job]) -> Plan:
         elif _is_barred(state, job):
             placed[job] = []
         elif instances := layout.place(job):
+            if sorted(ids_of(instances)) == sorted(place.instance for place in job.places):
+                continue  # No move changes only the GPUs. It is suspended, and the next plan starts it.
             placed[job] = [] if job.constrained else instances
     plan = Plan()
     # The suspensions come first, so that a plan which is cut still frees room.

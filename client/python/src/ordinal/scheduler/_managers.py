@@ -16,7 +16,8 @@ from .._settings import split
 from ._messages import Json
 
 LOG = logging.getLogger("ordinal.scheduler")
-CALL_SECONDS = 30
+CONNECT_SECONDS = 10
+ANSWER_SECONDS = 30
 WARNING_PAUSE_SECONDS = 60
 ANY_REGION = "us-east-1"
 
@@ -120,11 +121,12 @@ class Managers:
         parts = urlsplit(url)
         if self._connection is None:
             self._connection = (
-                HTTPSConnection(parts.netloc, timeout=CALL_SECONDS, context=_tls(self._variables))
+                HTTPSConnection(parts.netloc, timeout=CONNECT_SECONDS, context=_tls(self._variables))
                 if parts.scheme == "https"
-                else HTTPConnection(parts.netloc, timeout=CALL_SECONDS)
+                else HTTPConnection(parts.netloc, timeout=CONNECT_SECONDS)
             )
         self._connection.request("POST", parts.path, body, self._headers(url, operation, body))
+        self._connection.sock.settimeout(ANSWER_SECONDS)
         response = self._connection.getresponse()
         text = response.read().decode(errors="replace")
         if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:

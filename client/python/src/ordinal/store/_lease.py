@@ -1,7 +1,6 @@
 """Leases that renew themselves."""
 
 import logging
-import math
 import threading
 import time
 from contextlib import AbstractContextManager, suppress
@@ -13,6 +12,7 @@ from ._values import millis
 from ._wire import message
 
 RENEWALS_A_TTL = 4
+GRANTS_MAX = 3
 
 
 class Lease(AbstractContextManager["Lease"]):
@@ -27,10 +27,11 @@ class Lease(AbstractContextManager["Lease"]):
         request = message("LeaseGrantRequest", lease=self.id, ttl_millis=millis(ttl))
         deadline = time.monotonic() + replicas.timeout
         # The time counts from the request. So a slow grant is repeated, which renews the lease.
-        self._held_until = -math.inf
-        while self._held_until - time.monotonic() < ttl / 2:
+        for _ in range(GRANTS_MAX):
             self._held_until = time.monotonic() + ttl
             replicas.call("Lease/Grant", request, deadline)
+            if self._held_until - time.monotonic() >= ttl / 2:
+                break
         threading.Thread(target=self._keep_alive, name="ordinal-lease", daemon=True).start()
 
     @property
