@@ -46,6 +46,7 @@ class PythonClientIT {
             "--seconds=20",
             "--faults=kill-leader,pause-leader,cut-leader",
             "--report=" + folder.resolve("report"));
-    assertThat(said).contains("--python " + python);
+    System.out.print(said);
+    assertThat(said).contains("--python " + python, "1 passed");
   }
 }
