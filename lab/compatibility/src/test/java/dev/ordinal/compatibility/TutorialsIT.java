@@ -26,6 +26,7 @@ class TutorialsIT {
 
   private static final Path WITH_BOTO3 = TUTORIALS.resolve("first-jobs.md");
 
+  private static final Path WITH_PYTHON = TUTORIALS.resolve("python-scheduler.md");
   private static final TutorialPorts PORTS = TutorialPorts.reserve();
   private static final String CLOUD = "./ordinal cloud up";
   private static final String STORE =
@@ -48,6 +49,7 @@ class TutorialsIT {
   static List<Page> ofAClusterWithTheAwsCli() throws IOException {
     return pagesIn(TUTORIALS)
         .filter(page -> page.text().contains(CLOUD) && !page.path().equals(WITH_BOTO3))
+        .filter(page -> !page.path().equals(WITH_PYTHON))
         .toList();
   }
 
@@ -95,6 +97,15 @@ class TutorialsIT {
   @Test
   void theTutorialOfJobsPrintsWhatItShows() throws Exception {
     follow("```console\n$ " + ProgramsIT.programs() + "\n```\n", Page.read(WITH_BOTO3));
+  }
+
+  @Tag("long")
+  @Test
+  void theTutorialOfAPythonSchedulerPrintsWhatItShows() throws Exception {
+    String examples = "cp -r '%s' .".formatted(Page.PROJECT.resolve("examples"));
+    follow(
+        "```console\n$ " + ProgramsIT.programs() + Python.EXPORT + examples + "\n```\n",
+        Page.read(WITH_PYTHON));
   }
 
   static boolean isInstalled(String... programs) {
