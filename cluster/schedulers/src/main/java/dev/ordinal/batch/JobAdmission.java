@@ -83,7 +83,8 @@ final class JobAdmission {
     return resolved;
   }
 
-  private @Nullable String customScheduler(JobRequest request) {
+  /** Returns the custom scheduler of a job that joins the queue now, or null. */
+  @Nullable String customScheduler(JobRequest request) {
     String name =
         queues
             .computeIfAbsent(request.cluster(), cluster -> Queue.of(seen, cluster))

@@ -33,7 +33,10 @@ public record JobChanges(Jobs jobs) {
     return DirectStore.beside(jobs.store())
         .change(draft -> {
           JobState state = writable(draft, name);
-          Job job = Dependencies.identified(draft, state.job());
+          Job job =
+              Dependencies.identified(draft, state.job())
+                  .withCustomScheduler(
+                      new JobAdmission(seen, jobs.rights()).customScheduler(state.job().request()));
           requireRetryable(draft, state);
           requireDependencies(draft, job, state);
           Schedules.requireNoOverlap(draft, List.of(job));

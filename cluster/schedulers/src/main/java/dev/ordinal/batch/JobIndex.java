@@ -49,12 +49,9 @@ final class JobIndex {
     return takeover;
   }
 
-  /** How many tasks of a job the shipped scheduler has started, and have not ended. */
+  /** How many tasks of a job have started and not ended. */
   int present(String job) {
-    return job(job)
-        .filter(each -> each.job().customScheduler() == null)
-        .map(each -> each.state().present())
-        .orElse(0);
+    return job(job).map(each -> each.state().present()).orElse(0);
   }
 
   /** Reads a slice again; all of its job if the job's own row has changed. */

@@ -70,11 +70,16 @@ final class QueueRunner {
     return index;
   }
 
-  /** Reads a changed slice. Own changes are known already, so a new start is a rival's. */
+  /**
+   * Reads a changed slice. Own changes are known already, so a new start is a rival's. A custom
+   * scheduler starts its jobs itself, so there a recorded end is.
+   */
   void changed(Catalog seen, Slice.Id slice) {
     int before = index.present(slice.job());
     index.refresh(seen, slice);
-    if (index.present(slice.job()) > before) {
+    int after = index.present(slice.job());
+    boolean isCustom = index.job(slice.job()).map(each -> each.job().customScheduler()).isPresent();
+    if (isCustom ? after < before : after > before) {
       duty.rivalActed();
     }
   }
@@ -100,8 +105,8 @@ final class QueueRunner {
     boolean hasDeleted = expire() || archive(now);
     boolean hasStarted = false;
     if (!index.agenda().hasLate(now)) {
-      hasStarted = successors.advance(now);
-      hasStarted |= plan();
+      hasStarted = plan();
+      hasStarted |= successors.advance(now);
     }
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
   }

@@ -1,5 +1,8 @@
 package dev.ordinal.batch;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.UnitStatus;
@@ -29,6 +32,9 @@ final class Successors {
   /** A large plan writes its reservations first, and has this time to stop its tasks. */
   private static final long GRACE_MILLIS = 10_000;
 
+  /** The successors of one slice commit one after the other, and other jobs wait meanwhile. */
+  private static final int SLICE_STARTS_MAX = 10;
+
   private final Engine engine;
   private final String cluster;
   private final Preemption preemption;
@@ -42,7 +48,7 @@ final class Successors {
     this.launcher = new UnitLauncher(engine, clock, cluster);
   }
 
-  /** Uses, renews or releases each reservation, and returns whether it has tried a start. */
+  /** Uses, renews or releases each reservation, and returns whether a job has started. */
   boolean advance(Moment now) {
     Catalog seen = engine.store().latest();
     Reservations all = ReservationRows.in(seen, cluster);
@@ -78,18 +84,20 @@ final class Successors {
   private boolean start(List<UnitStatus> starting, Moment now) {
     PolicyPlanner planner =
         new PolicyPlanner(CatalogView.of(engine.store().latest(), cluster, now), engine.chance());
+    Multiset<Slice.Id> ofSlices = HashMultiset.create();
     List<UnitLauncher.Start> ready = new ArrayList<>();
     for (UnitStatus status : starting) {
       JobUnit unit = status.unit();
       UnitLauncher.Start start = new UnitLauncher.Start(unit, status.instances());
       if (!planner.next(unit.entry(unit.resolved().arrival(), start.instances())).isBlocked()) {
-        ready.add(start);
+        if (ofSlices.add(unit.slice(), 1) < SLICE_STARTS_MAX) {
+          ready.add(start);
+        }
       } else if (isPastGrace(Objects.requireNonNull(status.reservation()), now)) {
         boolean _ = preemption.reserve(start.request(), PreemptionOptions.NONE);
       }
     }
-    var _ = launcher.launch(ready);
-    return !ready.isEmpty();
+    return !launcher.launch(ready).isEmpty();
   }
 
   private static boolean isPastGrace(Reservation reservation, Moment now) {

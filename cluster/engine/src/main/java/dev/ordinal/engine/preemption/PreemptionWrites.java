@@ -4,6 +4,7 @@ import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.engine.preemption.plan.Allocation;
 import dev.ordinal.engine.preemption.plan.PreemptionPlan;
+import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
@@ -52,7 +53,7 @@ record PreemptionWrites(
         plan.victims().stream().skip(count).map(Allocation::id).collect(Collectors.toSet());
     plan.dropped().forEach(each -> ReservationWrites.delete(draft, cluster, each));
     for (Reservation each : plan.written()) {
-      ReservationWrites.put(draft, cluster, each.withoutVictims(spared));
+      ReservationWrites.put(draft, cluster, byRank(each).withoutVictims(spared));
     }
     plan.written().stream()
         .filter(each -> !each.waits())
@@ -70,6 +71,15 @@ record PreemptionWrites(
     if (count > 0) {
       guardShares(draft, stopped);
     }
+  }
+
+  /** The ranks of a gang start in the order of its slots. */
+  private Reservation byRank(Reservation room) {
+    return request.together()
+            && !room.waits()
+            && request.where() instanceof Where.On(List<String> ids)
+        ? room.inOrderOf(ids)
+        : room;
   }
 
   private void readInstance(Draft draft, String id, boolean withTasks) {

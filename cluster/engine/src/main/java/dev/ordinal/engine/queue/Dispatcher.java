@@ -107,7 +107,10 @@ public final class Dispatcher {
                 starter.start(
                     turns.stream().filter(turn -> !turn.places().isEmpty()).toList(), hasRivals),
             requests);
-    publish(backlog.head(queue.backfill()));
+    // A head that is certain to be held back is not worth its cost.
+    if (!publisher.holdsBack() || !backlog.wantsRoomThroughout()) {
+      publish(backlog.head(queue.backfill()));
+    }
     return hasActed;
   }
 

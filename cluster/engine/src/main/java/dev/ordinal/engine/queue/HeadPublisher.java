@@ -47,13 +47,23 @@ final class HeadPublisher {
     }
 
     Set<String> present = QueueHeadRows.in(store.latest(), cluster).keySet();
-    // Each new request is a rival of the waiting ones.
-    boolean isAlone =
-        !scheduler.equals(Entitlement.RUN_TASK) && present.stream().allMatch(scheduler::equals);
-    if ((!head.equals(published) || !present.contains(scheduler)) && (!isAlone || takeWrite())) {
+
+    if ((!head.equals(published) || !present.contains(scheduler))
+        && (!isAlone(present) || takeWrite())) {
       store.queueHeads().publish(cluster, scheduler, encoded(HeadRow.of(head)));
       published = head;
     }
+  }
+
+  /** Returns whether only an empty head would be published now. */
+  boolean holdsBack() {
+    return store.host().nanoTime() - nextWriteNanos < 0
+        && isAlone(QueueHeadRows.in(store.latest(), cluster).keySet());
+  }
+
+  /** Each new request is a rival of the waiting ones. */
+  private boolean isAlone(Set<String> present) {
+    return !scheduler.equals(Entitlement.RUN_TASK) && present.stream().allMatch(scheduler::equals);
   }
 
   private boolean takeWrite() {

@@ -5,6 +5,7 @@ import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.TaskIndex;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
 import java.util.ArrayList;
@@ -68,7 +69,7 @@ public final class ShareTotals {
           task.gpuIds().isEmpty() ? Charges.size(seen, task) : Charges.of(seen, task).amount();
       byShare.merge(task.entitlement().share(), new Total(used, 1), Total::plus);
     }
-    if (task.progress().wasPreempted()) {
+    if (Preemptor.hasDisplaced(task)) {
       victims.add(task);
     }
   }

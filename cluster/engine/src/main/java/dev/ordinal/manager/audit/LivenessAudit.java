@@ -2,6 +2,7 @@ package dev.ordinal.manager.audit;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
 import java.util.List;
@@ -26,7 +27,7 @@ public record LivenessAudit(long order, List<Task> tasks) {
     Findings found = new Findings(order);
     for (Task task : tasks) {
       Moment told = task.progress().times().stoppingAt();
-      if (task.progress().wasPreempted() && told != null && told.millis() > since.millis()) {
+      if (Preemptor.hasDisplaced(task) && told != null && told.millis() > since.millis()) {
         found.add(
             RuleViolation.Kind.STABLE,
             "task %s of %s: %s",

@@ -43,8 +43,10 @@ public final class PlanReasons implements AutoCloseable {
   }
 
   /** Writes the reasons if they have changed and the pause is over. Repeat the call. */
-  public void publish(SequencedMap<String, String> byJob) {
-    if (host.nanoTime() - writtenNanos < PAUSE_NANOS || byJob.equals(written)) {
+  public void publish(SequencedMap<String, String> byJob, Catalog seen) {
+    boolean isStored =
+        byJob.equals(written) && (byJob.isEmpty() || seen.view().get(key).isPresent());
+    if (isStored || host.nanoTime() - writtenNanos < PAUSE_NANOS) {
       return;
     }
     written = byJob;

@@ -34,6 +34,11 @@ public record Preemptor(String group, String share, int precedence) {
     return PREFIX + group + " (share " + share + ", precedence " + precedence + ")";
   }
 
+  /** Returns whether the task was preempted, and not just suspended by its own scheduler. */
+  public static boolean hasDisplaced(Task task) {
+    return task.progress().wasPreempted() && of(task).filter(Preemptor::isSuspension).isEmpty();
+  }
+
   /** Empty if the task was not preempted. */
   public static Optional<Preemptor> of(Task task) {
     return in(task.progress().stoppedReason());

@@ -1,13 +1,16 @@
 package dev.ordinal.manager.reservation;
 
+import com.google.common.collect.Iterables;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.share.Resources;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +54,11 @@ public record Reservation(
           .thenComparing(Reservation::owner)
           .thenComparing(Reservation::id);
 
+  /** An owner in a custom scheduler is this text, followed by {@code SCHEDULER/JOB[:INDEX]}. */
+  public static final String PLAN_OWNERS = "plan:";
+
+  private static final Pattern OF_PLAN = Pattern.compile("^" + PLAN_OWNERS + "[^/]+/([^:]+).*");
+
   /** Says where the resources come from. */
   public enum Purpose {
     /** A task of the owner has freed them, or the instance is new and the owner is a daemon. */
@@ -76,6 +84,11 @@ public record Reservation(
         .forEach(Objects::requireNonNull);
     slots = List.copyOf(slots);
     victims = List.copyOf(victims);
+  }
+
+  /** Returns the group of the job that a plan has reserved for, or else the owner itself. */
+  public static String groupOf(String owner) {
+    return OF_PLAN.matcher(owner).replaceFirst("job:$1");
   }
 
   /** Keeps a slot for the next task of a service or daemon. */
@@ -126,6 +139,20 @@ public record Reservation(
   public Reservation with(@Nullable Estimate other) {
     return new Reservation(
         id, owner, entitlement, purpose, since, expiresAt, amount, slots, victims, other);
+  }
+
+  /** Returns it with its slots in the order of these instances, as far as they are named. */
+  public Reservation inOrderOf(List<String> instances) {
+    List<Slot> rest = new ArrayList<>(slots);
+    List<Slot> ordered = new ArrayList<>();
+    for (String id : instances) {
+      int found = Iterables.indexOf(rest, slot -> slot.instance().equals(id));
+      if (found >= 0) {
+        ordered.add(rest.remove(found));
+      }
+    }
+    ordered.addAll(rest);
+    return withSlots(ordered);
   }
 
   Reservation withSlots(List<Slot> others) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.waiting;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gang;
 import dev.ordinal.scheduler.chain.Instance;
@@ -111,7 +112,7 @@ public sealed interface WaitReason {
    */
   record Behind(String job) implements WaitReason {
     public static Behind owner(String owner) {
-      return new Behind(owner.replaceFirst("^(?:job:|plan:[^/]+/)([^:]*).*", "$1"));
+      return new Behind(Reservation.groupOf(owner).replaceFirst("^job:", ""));
     }
   }
 

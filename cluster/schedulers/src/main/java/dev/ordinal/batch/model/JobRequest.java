@@ -1,6 +1,5 @@
 package dev.ordinal.batch.model;
 
-import dev.ordinal.batch.model.JobRequestBuilder;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Entitlement;

@@ -10,6 +10,7 @@ import dev.ordinal.engine.queue.plan.Backlog;
 import dev.ordinal.engine.queue.plan.QueueSpec;
 import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.engine.queue.plan.WaitingWork;
+import dev.ordinal.manager.reservation.Reservation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
  */
 public record JobUnit(ResolvedJob resolved, int number) {
   /** The owners of the reservations of units begin with this text. */
-  public static final String OWNERS = "plan:";
+  public static final String OWNERS = Reservation.PLAN_OWNERS;
 
   private static final Pattern OWNER = Pattern.compile(OWNERS + "[^/]+/([^:]+)(?::(\\d{1,4}))?");
 
@@ -88,6 +89,11 @@ public record JobUnit(ResolvedJob resolved, int number) {
         && later.job().submittedAt().equals(job().submittedAt())
         && later.job().scheduler().equals(job().scheduler())
         && later.part(number).starts() == parts().getFirst().starts();
+  }
+
+  /** Returns whether it has had an attempt that no failure, fault or preemption has ended. */
+  public boolean wasSuspended() {
+    return parts().getFirst().starts() > parts().getFirst().attempts().total();
   }
 
   public Shape shape() {

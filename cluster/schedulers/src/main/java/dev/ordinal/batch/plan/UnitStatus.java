@@ -5,6 +5,7 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,10 +42,10 @@ public record UnitStatus(
   public static Optional<UnitStatus> of(
       JobUnit unit, Function<String, Optional<Task>> tasks, Reservations reservations) {
     List<JobTask> parts = unit.parts();
+    long recorded = parts.stream().mapToLong(JobTask::attainedMillis).max().orElseThrow();
     if (unit.isReady()) {
       return Optional.of(
-          new UnitStatus(unit, Phase.WAITING, List.of(), null, parts.getFirst().attainedMillis())
-              .with(reservations));
+          new UnitStatus(unit, Phase.WAITING, List.of(), null, recorded).with(reservations));
     } else if (!unit.job().isOpen()
         || parts.getFirst().cancellation() != null
         || parts.stream().noneMatch(JobTask::isPresent)) {
@@ -55,7 +56,11 @@ public record UnitStatus(
             .flatMap(part -> Optional.ofNullable(part.task()).flatMap(tasks).stream())
             .toList();
     List<Task> live = attempt.stream().filter(task -> !task.progress().isStopped()).toList();
-    JobTask present = parts.stream().filter(JobTask::isPresent).findFirst().orElseThrow();
+    JobTask present =
+        parts.stream()
+            .filter(JobTask::isPresent)
+            .max(Comparator.comparingLong(JobTask::attainedMillis))
+            .orElseThrow();
     if (attempt.stream().anyMatch(task -> task.progress().wasPreempted())) {
       long attained =
           Optional.ofNullable(present.task())
@@ -63,7 +68,8 @@ public record UnitStatus(
               .map(present::attainedMillisWith)
               .orElse(present.attainedMillis());
       return Optional.of(
-          new UnitStatus(unit, Phase.STOPPING, live, null, attained).with(reservations));
+          new UnitStatus(unit, Phase.STOPPING, live, null, Math.max(recorded, attained))
+              .with(reservations));
     }
     return live.stream().allMatch(task -> task.progress().isToStop())
         ? Optional.empty()

@@ -3,6 +3,7 @@ package dev.ordinal.batch.policy;
 import dev.ordinal.common.Internal;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
+import dev.ordinal.proto.scheduler.v1.Limits;
 import dev.ordinal.proto.scheduler.v1.Refusal;
 import dev.ordinal.proto.scheduler.v1.State;
 import java.util.ArrayList;
@@ -34,6 +35,7 @@ public final class SchedulerState {
   private final SortedSet<Job> jobs = new TreeSet<>(BY_ARRIVAL);
   private final List<State> changes = new ArrayList<>();
   private State last = State.getDefaultInstance();
+  private Limits limits = Limits.getDefaultInstance();
   private List<Refusal> refusals = List.of();
 
   public long order() {
@@ -64,6 +66,11 @@ public final class SchedulerState {
   public double attained(Job job) {
     return job.getAttainedSeconds()
         + (job.hasRunningSince() ? Math.max(0, time() - job.getRunningSince()) : 0);
+  }
+
+  /** Returns the minimum run time, and the ceilings of the jobs' shares. */
+  public Limits limits() {
+    return limits;
   }
 
   /** Returns the refused items of the last plan. */
@@ -98,6 +105,7 @@ public final class SchedulerState {
       byId.put(job.getId(), job);
       jobs.add(job);
     }
+    limits = part.hasLimits() ? part.getLimits() : limits;
     changes.add(part);
     last = part;
   }

@@ -5,8 +5,10 @@ import dev.ordinal.batch.UnitLauncher;
 import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.batch.plan.UnitStatus;
 import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.plan.Allocation;
 import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.engine.preemption.plan.SuccessorPlanner;
+import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Keys;
@@ -33,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  * reservations commit no later than the stops, so no other scheduler sees that room as free.
  */
 final class Handover {
-  /** A plan may search in vain for so many successors. Each search may look at all instances. */
+  /** A plan may search in vain for so many shapes. Each search may look at all instances. */
   private static final int FAILURES_MAX = 100;
+
+  private static final int ROUNDS_MAX = 10;
 
   private final ClusterStore store;
   private final String cluster;
@@ -65,15 +69,26 @@ final class Handover {
   void plan(
       List<Decision> suspensions, List<Decision> moves, List<Decision> starts, List<Task> earlier) {
     List<Decision> moving = new ArrayList<>(moves);
-    SuccessorPlanner planner = planner(suspensions, moving, earlier);
+    SuccessorPlanner planner = planner(suspensions, moving, starts, earlier);
     // A job that cannot move stays, so the others must be planned again without its room.
-    while (!reserveAll(planner, moving)) {
-      planner = planner(suspensions, moving, earlier);
+    for (int round = 1; !reserveAll(planner, moving); round++) {
+      if (round == ROUNDS_MAX) {
+        moving.forEach(move ->
+            refusals.add(
+                move.id(),
+                Refusal.Cause.LIMIT,
+                "Too many moves of the plan depend on others that lack room."));
+        moving.clear();
+      }
+      planner = planner(suspensions, moving, starts, earlier);
     }
-    int failures = 0;
+    Set<Shape> failed = new HashSet<>();
     for (Decision start : starts) {
-      if (failures < FAILURES_MAX && !reserve(planner, start)) {
-        failures++;
+      boolean searches = start.instances().isEmpty();
+      boolean isHopeless =
+          searches && (failed.size() >= FAILURES_MAX || failed.contains(start.unit().shape()));
+      if (!isHopeless && !reserve(planner, start) && searches) {
+        failed.add(start.unit().shape());
       }
     }
     Stream.concat(suspensions.stream(), moving.stream())
@@ -81,12 +96,14 @@ final class Handover {
   }
 
   private SuccessorPlanner planner(
-      List<Decision> suspensions, List<Decision> moves, List<Task> earlier) {
+      List<Decision> suspensions, List<Decision> moves, List<Decision> starts, List<Task> earlier) {
     List<Task> leaving = new ArrayList<>(earlier);
     Stream.concat(suspensions.stream(), moves.stream())
         .forEach(each -> leaving.addAll(each.status().live()));
     return new SuccessorPlanner(
-        snapshot, leaving, moves.stream().map(each -> each.unit().owner()).toList());
+        snapshot,
+        leaving,
+        Stream.concat(moves.stream(), starts.stream()).map(each -> each.unit().owner()).toList());
   }
 
   /** Removes the moves that lack room, and returns whether there was none. */
@@ -151,7 +168,25 @@ final class Handover {
     return UnitLauncher.goesOn(draft, status.unit())
         && (status.phase() != UnitStatus.Phase.RUNNING
             || status.live().stream().allMatch(task -> canStop(draft, task)))
-        && (step.reservation == null || hasSameReservations(draft, status));
+        && (step.reservation == null
+            || (hasSameReservations(draft, status) && keepsTarget(draft, step.decision)));
+  }
+
+  /** A job that has room gives it up only if no other task has come to its target meanwhile. */
+  private boolean keepsTarget(Draft draft, Decision move) {
+    return !move.status().isPlaced()
+        || move.instances().stream().distinct().allMatch(id -> hasNoNewTask(draft, id));
+  }
+
+  private boolean hasNoNewTask(Draft draft, String instance) {
+    Set<String> known =
+        snapshot.instance(instance).orElseThrow().tasks().stream()
+            .map(Allocation::id)
+            .collect(Collectors.toSet());
+    return draft
+        .view()
+        .scan(Keys.PLACED.under(cluster, instance))
+        .allMatch(row -> known.contains(Keys.last(row.key())));
   }
 
   private boolean canStop(Draft draft, Task task) {

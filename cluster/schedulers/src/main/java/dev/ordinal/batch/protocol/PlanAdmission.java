@@ -84,6 +84,13 @@ final class PlanAdmission {
               ? "One of its tasks is protected."
               : "It is younger than the minimum run time of %d s."
                   .formatted(snapshot.policy().minRunSeconds()));
+    } else if (Optional.ofNullable(decision.status().reservation())
+        .filter(room -> !room.victims().isEmpty())
+        .isPresent()) {
+      refusals.add(
+          decision.id(),
+          Refusal.Cause.PROTECTED,
+          "It has preempted other tasks, so it must use their room.");
     } else if (!limits.tasks().tryTake(decision.unit().tasks())) {
       refusals.add(
           decision.id(),

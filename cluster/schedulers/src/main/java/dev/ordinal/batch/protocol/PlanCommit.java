@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Carries out one plan; {@link #run} shows the steps. */
 final class PlanCommit {
@@ -61,13 +60,18 @@ final class PlanCommit {
   PlanResult run() {
     ListMultimap<Item.Action, Decision> items =
         new PlanAdmission(feed, limits, now, refusals).admit(plan);
-    release(items.get(Item.Action.SUSPEND));
+    items.get(Item.Action.SUSPEND).forEach(this::release);
     launch(items.get(Item.Action.START));
+    var _ =
+        withoutRivals(
+            items.get(Item.Action.START).stream()
+                .filter(each -> each.status().phase() == UnitStatus.Phase.STOPPING)
+                .toList());
     handOver(
         items.get(Item.Action.SUSPEND).stream()
             .filter(each -> each.status().phase() == UnitStatus.Phase.RUNNING)
             .toList(),
-        items.get(Item.Action.MOVE));
+        withoutRivals(items.get(Item.Action.MOVE)));
     boolean hasReserved = !blocked.isEmpty() && preempt();
     blocked
         .values()
@@ -76,16 +80,9 @@ final class PlanCommit {
     return refusals.result(plan, now, hasReserved && !blocked.isEmpty());
   }
 
-  private Reservations reservations() {
-    return ReservationRows.in(engine.store().latest(), feed.cluster());
-  }
-
-  /**
-   * Ends the reservations of suspended jobs, and the waiting ones of starts that the plan does not
-   * repeat.
-   */
-  private void release(List<Decision> suspensions) {
-    Reservations all = reservations();
+  /** Ends the waiting reservations of the starts that the plan does not repeat. */
+  void releaseUnasked() {
+    Reservations all = ReservationRows.in(feed.seen(), feed.cluster());
     QueueSpec queue = JobUnit.queueOf(feed.scheduler());
     Set<String> holders = queue.holders(all);
     plan.getItemsList().stream()
@@ -94,13 +91,49 @@ final class PlanCommit {
     ReservationWrites.deleteAll(
         engine.store(),
         feed.cluster(),
-        Stream.concat(
-                holders.stream()
-                    .flatMap(owner -> all.of(owner).stream())
-                    .filter(Reservation::waits),
-                suspensions.stream()
-                    .flatMap(each -> Stream.ofNullable(each.status().reservation())))
+        holders.stream()
+            .flatMap(owner -> all.of(owner).stream())
+            .filter(Reservation::waits)
             .toList());
+  }
+
+  /** Suspends a job that has only reserved its room so far. */
+  private void release(Decision suspension) {
+    Reservation room = suspension.status().reservation();
+    if (room != null
+        && !engine
+            .store()
+            .changeIf(
+                seen -> UnitLauncher.goesOn(seen, suspension.unit()),
+                draft -> ReservationWrites.delete(draft, feed.cluster(), room))) {
+      refusals.addConflict(suspension.id());
+    }
+  }
+
+  private PolicyPlanner planner() {
+    return new PolicyPlanner(
+        CatalogView.of(engine.store().latest(), feed.cluster(), now), engine.chance());
+  }
+
+  /**
+   * Refuses the jobs that would reserve free room which a rival is about to take, and returns the
+   * others.
+   */
+  private List<Decision> withoutRivals(List<Decision> leaving) {
+    PolicyPlanner planner = planner();
+    List<Decision> others = new ArrayList<>();
+    for (Decision each : leaving) {
+      Turn turn =
+          planner.next(
+              each.unit().entry(each.unit().resolved().arrival(), each.instances()).afterStops());
+      if (turn.shortage() == Turn.Shortage.RIVAL) {
+        blocked.remove(each.unit().owner());
+        refusals.add(each.id(), turn.reason().orElseThrow());
+      } else {
+        others.add(each);
+      }
+    }
+    return others;
   }
 
   /** Starts the jobs for which room is free. */
@@ -108,9 +141,7 @@ final class PlanCommit {
     if (starts.isEmpty()) {
       return;
     }
-    PolicyPlanner planner =
-        new PolicyPlanner(
-            CatalogView.of(engine.store().latest(), feed.cluster(), now), engine.chance());
+    PolicyPlanner planner = planner();
     // A policy keeps its own order, so each start counts as the oldest of its rank and share.
     Map<Entitlement, Arrival> oldest = new HashMap<>();
     feed.units()
@@ -175,14 +206,15 @@ final class PlanCommit {
    * Reserves and preempts as for any waiting work, and returns whether that has changed anything.
    */
   private boolean preempt() {
+    PlanPreemption requests = new PlanPreemption(engine.store(), feed.cluster(), limits);
     boolean hasChanged =
         dispatcher.reserve(
             JobUnit.queueOf(feed.scheduler()),
             blocked.values().stream().map(Blocked::turn).toList(),
             work ->
-                Optional.ofNullable(blocked.get(work.owner())).map(each -> each.start.request()));
-    Reservations all = reservations();
-    blocked.keySet().removeIf(owner -> !all.of(owner).stream().allMatch(Reservation::waits));
+                Optional.ofNullable(blocked.get(work.owner()))
+                    .flatMap(each -> requests.request(each.start, each.turn)));
+    requests.finish().forEach(blocked::remove);
     return hasChanged;
   }
 

@@ -19,7 +19,7 @@ public final class ProtocolJson {
 
   private ProtocolJson() {}
 
-  /** Returns one line. It leaves out the fields that are 0, false or empty. */
+  /** Returns one line. */
   public static String write(Message message) {
     try {
       return PRINTER.print(message);

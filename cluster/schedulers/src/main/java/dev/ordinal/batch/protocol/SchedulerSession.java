@@ -6,19 +6,15 @@ import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.queue.CatalogView;
 import dev.ordinal.engine.queue.Dispatcher;
 import dev.ordinal.engine.queue.plan.PolicyHead;
-import dev.ordinal.engine.queue.plan.QueueHead;
-import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.ClusterStore;
-import dev.ordinal.manager.catalog.PlanReasons;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.proto.scheduler.v1.Plan;
 import dev.ordinal.proto.scheduler.v1.PlanResult;
 import dev.ordinal.proto.scheduler.v1.State;
-import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.Random;
-import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +30,13 @@ public final class SchedulerSession implements AutoCloseable {
   private final Engine engine;
   private final Dispatcher dispatcher;
   private final PlanLimits limits;
-  private final Announcement announcement;
-  private final PlanReasons reasonRow;
+
   private final PendingChanges changes = new PendingChanges();
-  private SequencedMap<String, String> reasons = new LinkedHashMap<>();
+  private @Nullable SchedulerPresence presence;
+
+  /** The highest order ID that a plan has answered. */
+  private long plannedOrder;
+
   private @Nullable StateFeed feed;
   private volatile int hiddenJobs;
 
@@ -52,8 +51,7 @@ public final class SchedulerSession implements AutoCloseable {
             store, realm, new StoreClock(store), new Random(store.host().random().nextLong()));
     this.dispatcher = engine.dispatcher(cluster, scheduler);
     this.limits = new PlanLimits(store.host()::nanoTime);
-    this.announcement = store.announcement(scheduler);
-    this.reasonRow = new PlanReasons(store.client(), cluster, scheduler);
+
     store.watch(change -> changes.add(change, store.latest()));
   }
 
@@ -82,26 +80,44 @@ public final class SchedulerSession implements AutoCloseable {
    */
   public PlanResult commit(Plan plan) {
     PlanSyntax.check(plan);
-    return lock.call(() -> {
-      PlanCommit commit = new PlanCommit(engine, caughtUp(), dispatcher, limits, plan);
-      PlanResult result = commit.run();
-      reasons = commit.reasons();
-      StateFeed after = caughtUp();
-      PolicyHead head =
-          new PolicyHead(
-              CatalogView.of(after.seen(), cluster, new Moment(engine.clock().millis())),
-              commit.asked(),
-              id -> after.log().isUnchangedSince(StateLog.Subject.instance(id), plan.getOrder()));
-      dispatcher.publish(head.of(after.units().backlog()));
-      return result;
-    });
+    return lock.call(() -> commitChecked(plan));
+  }
+
+  private PlanResult commitChecked(Plan plan) {
+    SchedulerPresence present =
+        presence == null ? new SchedulerPresence(store, cluster, scheduler, dispatcher) : presence;
+    presence = present;
+    StateFeed before = caughtUp();
+    PlanCommit commit = new PlanCommit(engine, before, dispatcher, limits, plan);
+    // Only the newest plan speaks for the jobs that it leaves out. A copy that lags may not know
+    // them.
+    if (plan.getOrder() < plannedOrder || plan.getOrder() > before.seen().order()) {
+      return commit.run();
+    }
+    plannedOrder = plan.getOrder();
+    commit.releaseUnasked();
+    PlanResult result = commit.run();
+    StateFeed after = caughtUp();
+    PolicyHead head =
+        new PolicyHead(
+            CatalogView.of(after.seen(), cluster, new Moment(engine.clock().millis())),
+            commit.asked(),
+            id -> after.log().isUnchangedSince(StateLog.Subject.instance(id), plan.getOrder()));
+    present.planned(head.of(after.units().backlog()), commit.reasons());
+    return result;
   }
 
   /** Publishes that the scheduler runs, and why its jobs wait. Call it about once a second. */
   void announce() {
     lock.run(() -> {
-      announcement.tell(store.figures(scheduler, cluster), caughtUp().seen());
-      reasonRow.publish(reasons);
+      StateFeed _ = caughtUp();
+      SchedulerPresence known = presence;
+      if (known != null && known.hasExpired()) {
+        presence = null;
+        known.close();
+      } else if (known != null) {
+        known.publish();
+      }
     });
   }
 
@@ -118,6 +134,7 @@ public final class SchedulerSession implements AutoCloseable {
     if (current == null
         || (batch != null
             && !batch.seen().view().history().equals(current.seen().view().history()))) {
+      plannedOrder = 0;
       current =
           new StateFeed(
               batch == null ? store.latest() : batch.seen(),
@@ -136,9 +153,7 @@ public final class SchedulerSession implements AutoCloseable {
   public void close() {
     lock.run(() -> {
       store.close();
-      dispatcher.publish(QueueHead.EMPTY);
-      reasonRow.close();
-      announcement.close();
+      Optional.ofNullable(presence).ifPresent(SchedulerPresence::close);
     });
   }
 }

@@ -22,8 +22,8 @@ public final class SessionTable implements AutoCloseable {
   static final int CALLS_A_SECOND = 200;
   static final int ITEMS_A_SECOND = 20_000;
 
-  /** A scheduler that makes no call for this time is absent. */
-  static final Duration IDLE_MAX = Duration.ofSeconds(30);
+  /** A session ends after so long without a call. A plan that takes longer is stale. */
+  static final Duration IDLE_MAX = Duration.ofMinutes(15);
 
   private static final Duration TICK = Duration.ofSeconds(1);
 

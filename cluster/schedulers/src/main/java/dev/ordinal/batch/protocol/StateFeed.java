@@ -6,8 +6,12 @@ import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.proto.scheduler.v1.Limits;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.Collection;
@@ -33,6 +37,7 @@ final class StateFeed {
     this.units = new UnitIndex(cluster, scheduler, log);
     readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
     units.readAll(first);
+    readLimits();
   }
 
   String cluster() {
@@ -81,6 +86,7 @@ final class StateFeed {
       units.update(seen, batch.changes(), reservations.stream().map(Reservation::owner));
     }
     readInstances(instances);
+    readLimits();
   }
 
   private static Set<Reservation> changed(Reservations before, Reservations after) {
@@ -102,5 +108,21 @@ final class StateFeed {
               .orElse(null),
           seen.order());
     }
+  }
+
+  private void readLimits() {
+    SharingPolicy policy = Sharing.policy(seen, cluster);
+    Limits.Builder limits = Limits.newBuilder().setMinRunSeconds((double) policy.minRunSeconds());
+    units
+        .usage()
+        .forEach((share, own) -> {
+          Resources ceiling = policy.quota(share).ceiling();
+          if (!ceiling.equals(Resources.UNLIMITED)) {
+            limits.addCeilings(
+                StateMessages.ceiling(
+                    share, ceiling, Sharing.usage(seen, cluster, share).minus(own)));
+          }
+        });
+    log.put(StateLog.Subject.LIMITS, limits.build(), seen.order());
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.batch.protocol;
 import com.google.protobuf.Message;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
+import dev.ordinal.proto.scheduler.v1.Limits;
 import dev.ordinal.proto.scheduler.v1.State;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -36,8 +37,10 @@ final class StateLog {
   private long lastSequence;
   private long forgottenThrough;
 
-  /** Names a job or an instance. */
+  /** Names a job, an instance, or the limits. */
   record Subject(boolean isJob, String id) {
+    static final Subject LIMITS = new Subject(false, "");
+
     static Subject job(String id) {
       return new Subject(true, id);
     }
@@ -125,6 +128,8 @@ final class StateLog {
       state.addJobs(job);
     } else if (entry.value instanceof Instance instance) {
       state.addInstances(instance);
+    } else if (entry.value instanceof Limits limits) {
+      state.setLimits(limits);
     } else if (entry.subject.isJob) {
       state.addRemovedJobs(entry.subject.id);
     } else {

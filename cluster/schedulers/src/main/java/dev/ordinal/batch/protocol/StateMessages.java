@@ -10,6 +10,8 @@ import dev.ordinal.engine.preemption.plan.InstanceAllocations;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.proto.scheduler.v1.Ceiling;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
 import dev.ordinal.proto.scheduler.v1.Need;
@@ -125,5 +127,20 @@ final class StateMessages {
         .setInstance(slot.instance())
         .addAllGpus(slot.gpus().stream().filter(devices::contains).map(devices::indexOf).toList())
         .build();
+  }
+
+  static Ceiling ceiling(String share, Resources ceiling, Resources usedByOthers) {
+    Ceiling.Builder message = Ceiling.newBuilder().setShare(share);
+    for (Resources.Kind kind : Resources.Kind.values()) {
+      double left = (double) Math.max(0, ceiling.get(kind) - usedByOthers.get(kind));
+      if (ceiling.get(kind) < Resources.NO_LIMIT) {
+        switch (kind) {
+          case CPU -> message.setCpu(left);
+          case MEMORY -> message.setMemory(left);
+          case GPU -> message.setGpuMilli(left);
+        }
+      }
+    }
+    return message.build();
   }
 }

@@ -13,9 +13,9 @@ final class TokenBucket {
   /** The time at which the bucket was empty, or will have paid its debt. */
   private long emptyNanos;
 
-  TokenBucket(LongSupplier nanoTime, int perSecond, int burst) {
+  TokenBucket(LongSupplier nanoTime, double perSecond, int burst) {
     this.nanoTime = nanoTime;
-    this.tokenNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
+    this.tokenNanos = Math.round((double) TimeUnit.SECONDS.toNanos(1) / perSecond);
     this.burstNanos = burst * tokenNanos;
     this.emptyNanos = nanoTime.getAsLong() - burstNanos;
   }
@@ -27,8 +27,12 @@ final class TokenBucket {
     return Duration.ofNanos(Math.max(0, emptyNanos - now));
   }
 
+  synchronized boolean has(int tokens) {
+    return Math.min(nanoTime.getAsLong() - emptyNanos, burstNanos) >= tokens * tokenNanos;
+  }
+
   /** Takes tokens only if the bucket has them. */
   synchronized boolean tryTake(int tokens) {
-    return nanoTime.getAsLong() - emptyNanos >= tokens * tokenNanos && take(tokens).isZero();
+    return has(tokens) && take(tokens).isZero();
   }
 }

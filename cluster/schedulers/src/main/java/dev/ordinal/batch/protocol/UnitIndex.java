@@ -1,7 +1,9 @@
 package dev.ordinal.batch.protocol;
 
 import com.google.common.collect.HashBasedTable;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Table;
 import dev.ordinal.batch.JobResolver;
@@ -16,6 +18,8 @@ import dev.ordinal.engine.queue.plan.Backlog;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.share.Resources;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,6 +30,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,6 +62,9 @@ final class UnitIndex {
   /** Holds the names of the jobs with hidden slices, the oldest first. */
   private final SequencedSet<String> hidden = new LinkedHashSet<>();
 
+  private final Multiset<String> unitsByShare = HashMultiset.create();
+  private final SortedMap<String, Resources> usage = new TreeMap<>();
+
   UnitIndex(String cluster, String scheduler, StateLog log) {
     this.cluster = cluster;
     this.scheduler = scheduler;
@@ -72,6 +81,11 @@ final class UnitIndex {
 
   List<Task> stopping() {
     return List.copyOf(stopping.values());
+  }
+
+  /** Returns what the units use, for each share that has any. */
+  SortedMap<String, Resources> usage() {
+    return Collections.unmodifiableSortedMap(usage);
   }
 
   int hiddenJobs() {
@@ -193,6 +207,7 @@ final class UnitIndex {
   private void add(UnitStatus status) {
     JobUnit unit = status.unit();
     byId.put(unit.id(), status);
+    count(status, 1);
     status.live().forEach(task -> byTask.put(task.id(), unit.slice()));
     if (status.phase() == UnitStatus.Phase.WAITING) {
       backlog.put(unit.entry(unit.resolved().arrival(), List.of()));
@@ -203,10 +218,23 @@ final class UnitIndex {
 
   private void remove(UnitStatus status) {
     byId.remove(status.unit().id());
+    count(status, -1);
     backlog.remove(status.unit().owner());
     for (Task task : status.live()) {
       byTask.remove(task.id());
       stopping.remove(task.id());
+    }
+  }
+
+  private void count(UnitStatus status, int sign) {
+    String share = status.unit().job().request().share();
+    unitsByShare.setCount(share, unitsByShare.count(share) + sign);
+    usage.merge(
+        share,
+        Resources.of(status.unit().resolved().need()).times(status.live().size()).times(sign),
+        Resources::plus);
+    if (!unitsByShare.contains(share)) {
+      usage.remove(share);
     }
   }
 }

@@ -34,7 +34,7 @@ public final class SuccessorPlanner {
 
   private Reservations respected;
 
-  /** The owners in {@code released} give up their reservations. */
+  /** The owners in {@code released} have no claim by their reservations. */
   public SuccessorPlanner(
       ClusterSnapshot snapshot, Collection<Task> suspended, Collection<String> released) {
     this.snapshot = snapshot;
@@ -150,7 +150,10 @@ public final class SuccessorPlanner {
     leaving.get(host.id()).forEach(task -> task.releaseTo(free));
     others.on(host.id()).stream()
         .filter(each -> each.binds(successor.entitlement()))
-        .forEach(each -> each.slotsOn(host.id()).forEach(free::take));
+        .forEach(each -> {
+          each.slotsOn(host.id()).forEach(free::take);
+          free.countTasks(Reservation.groupOf(each.owner()), 1);
+        });
     free.preferBusyGpus();
     return free.instance();
   }

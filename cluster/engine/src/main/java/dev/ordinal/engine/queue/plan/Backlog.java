@@ -34,6 +34,7 @@ public final class Backlog {
   private final Map<Need, Integer> sizes = new LinkedHashMap<>();
   private final Set<String> holders = new TreeSet<>();
   private final Set<String> changedInstances = new TreeSet<>();
+  private int stopping;
 
   /** The instances as the last pass left them. */
   private @Nullable Fleet planned;
@@ -51,6 +52,16 @@ public final class Backlog {
     public Entry(WaitingWork work, Rules rules, String definition, int stopping) {
       this(work, rules, definition, stopping, List.of());
     }
+
+    /** Returns it as it is when its earlier tasks have stopped. */
+    public Entry afterStops() {
+      return new Entry(work, rules, definition, 0, instances);
+    }
+  }
+
+  /** Returns whether it has work, and none of that waits for its earlier tasks to stop. */
+  public boolean wantsRoomThroughout() {
+    return !entries.isEmpty() && stopping == 0;
   }
 
   public boolean has(String owner) {
@@ -66,6 +77,7 @@ public final class Backlog {
     WaitingWork work = entry.work;
     remove(work.owner());
     entries.put(work.owner(), entry);
+    stopping += entry.stopping;
     sizes.merge(work.shape().need(), work.tasks(), Integer::sum);
     shares.computeIfAbsent(work.share(), _ -> new ShareQueue()).add(key(entry), work);
   }
@@ -79,6 +91,7 @@ public final class Backlog {
     WaitingWork work = entry.work;
     sizes.merge(work.shape().need(), -work.tasks(), Integer::sum);
     sizes.remove(work.shape().need(), 0);
+    stopping -= entry.stopping;
     ShareQueue share = Objects.requireNonNull(shares.get(work.share()));
     share.remove(key(entry), work);
     if (share.isEmpty()) {
