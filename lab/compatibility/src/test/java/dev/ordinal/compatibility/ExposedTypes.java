@@ -30,6 +30,7 @@ final class ExposedTypes {
           "dev.ordinal.client.",
           "dev.ordinal.embedded.",
           "dev.ordinal.kit.",
+          "dev.ordinal.batch.policy.",
           "dev.ordinal.manager.catalog.Archive",
           "dev.ordinal.scheduler.chain.",
           "dev.ordinal.testkit.");

@@ -40,7 +40,8 @@ final class Python {
   }
 
   static ProcessBuilder of(Path folder, String interpreter, String... words) {
-    ProcessBuilder python = Program.of(folder, "sh", "-c", EXPORT + "exec \"$0\" \"$@\"", interpreter);
+    ProcessBuilder python =
+        Program.of(folder, "sh", "-c", EXPORT + "exec \"$0\" \"$@\"", interpreter);
     python.command().addAll(List.of(words));
     return python;
   }

@@ -27,7 +27,8 @@ class PythonSchedulersIT {
     String python = Python.recent();
     String user =
         ProgramsIT.programs()
-            + "timeout 900 python '%s' ".formatted(Page.PROJECT.resolve("lab/programs/with_teams.py"));
+            + "timeout 900 python '%s' "
+                .formatted(Page.PROJECT.resolve("lab/programs/with_teams.py"));
     try (Lan lan = new Lan(folder)) {
       List<Computer> servers = List.of(lan.add("s1"), lan.add("s2"), lan.add("s3"));
       Computer worker = lan.add("w1");

@@ -1,5 +1,6 @@
 package dev.ordinal.testkit.reference;
 
+import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.history.UnrecordedEnds;
@@ -224,6 +225,12 @@ record Operating(World world, Product product, Reference model, Reference.Settin
                 world.oneOf(List.of(Kind.JOB, Kind.JOB, Kind.WISH, Kind.SUBMISSION, Kind.SERVICE)));
     if (settings.paused.add(kind)) {
       product.verb("cluster pause " + kind.scheduler).accepted();
+      if (kind == Kind.JOB
+          && !ReservationRows.in(world.cluster.catalog(), "default")
+              .owners(JobUnit.OWNERS)
+              .isEmpty()) {
+        world.disturb(RESERVATION_SECONDS); // Nobody starts the successors of a custom scheduler.
+      }
     } else {
       product.verb("cluster resume " + kind.scheduler).accepted();
       comeBack(() -> settings.paused.remove(kind));
@@ -259,6 +266,13 @@ record Operating(World world, Product product, Reference model, Reference.Settin
       scheduler.restart();
       comeBack(() -> settings.crashed.remove(kind));
     }
+  }
+
+  void sendRoguePlans() {
+    if (world.rogue == null) {
+      world.rogue = new Rogue(world);
+    }
+    world.rogue.burst();
   }
 
   void setWrongClock() {

@@ -44,7 +44,9 @@ enum Operation {
   RECOVER(12),
   DRAIN(1),
   REPLACE_MACHINE(1),
-  BREAK_REGISTRY(1);
+  BREAK_REGISTRY(1),
+  /** It is not drawn, but added to some scenarios. */
+  ROGUE_PLANS(0);
 
   final int weight;
 
@@ -99,6 +101,7 @@ enum Operation {
       case DRAIN -> operator.drain();
       case REPLACE_MACHINE -> operator.replaceMachine();
       case BREAK_REGISTRY -> operator.breakRegistry();
+      case ROGUE_PLANS -> operator.sendRoguePlans();
     }
   }
 }

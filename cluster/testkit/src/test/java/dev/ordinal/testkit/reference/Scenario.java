@@ -17,6 +17,11 @@ public record Scenario(long seed, List<Step> steps) {
   /** An operation with at least this weight is part of every scenario. */
   private static final int COMMON_WEIGHT = 5;
 
+  /** One of so many seeds has a {@link Rogue}, which sends its plans after every few steps. */
+  private static final int ROGUE_SEEDS = 8;
+
+  private static final int ROGUE_STEPS = 4;
+
   private static final int SHRINKING_RUNS_MAX = 150;
 
   /** A step draws its arguments from its own seed, so it can run without the steps before it. */
@@ -43,12 +48,18 @@ public record Scenario(long seed, List<Step> steps) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Operation> lots =
         Stream.of(Operation.values())
+            .filter(each -> each.weight > 0)
             .filter(each -> each.weight >= COMMON_WEIGHT || random.nextBoolean())
             .flatMap(each -> Collections.nCopies(each.weight, each).stream())
             .toList();
     List<Step> steps = new ArrayList<>();
     while (steps.size() < STEPS) {
       steps.add(new Step(lots.get(random.nextInt(lots.size())), random.nextLong()));
+    }
+    if (seed % ROGUE_SEEDS == 0) {
+      for (int index = STEPS; index >= 0; index -= ROGUE_STEPS) {
+        steps.add(index, new Step(Operation.ROGUE_PLANS, random.nextLong()));
+      }
     }
     steps.add(new Step(Operation.RECOVER, 0));
     steps.add(new Step(Operation.ASK, 0));

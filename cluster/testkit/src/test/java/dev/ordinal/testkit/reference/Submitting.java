@@ -138,6 +138,8 @@ record Submitting(World world) {
     Work job = newJob("j" + world.random.nextInt(JOB_NAMES), terms, "job");
     StringBuilder line =
         new StringBuilder("batch submit %s %s ".formatted(job.name, job.definition));
+    job.hasCustomScheduler = world.rogue != null && !world.oneIn(3);
+    line.append(job.hasCustomScheduler ? "--scheduler " + Rogue.NAME + " " : "");
     dependencies(terms)
         .forEach((other, byIndex) -> {
           job.dependOn(other, byIndex);

@@ -73,6 +73,9 @@ final class World implements AutoCloseable {
 
   boolean hadRandomFaults;
 
+  /** Null unless the scenario has a custom scheduler. */
+  @Nullable Rogue rogue;
+
   /** The choices of the current step. */
   RandomGenerator random = new SplittableRandom(0);
 

@@ -193,6 +193,7 @@ public final class Reference {
             || attempt.isStoppedByUser
             || attempt.overLimit(now) >= 0
             || own.mayEnd()
+            || own.hasCustomScheduler
             || own.is(Kind.SERVICE)
             || own.terms.form() == Form.GANG
             || settings.preempts
@@ -216,6 +217,7 @@ public final class Reference {
             isCalm()
                 || !(settings.givesUpMachines
                     || settings.preempts
+                    || own.hasCustomScheduler
                     || own.mayEnd()
                     || attempt.overLimit(now) >= 0));
     if (byItself && code == 0 && !own.is(Kind.SERVICE)) {
@@ -230,7 +232,8 @@ public final class Reference {
     } else if (byItself || attempt.isStoppedByUser) {
       boolean mayBeExcused =
           byMachine
-              || (own.terms.form() == Form.GANG && (settings.preempts || !isServed(Kind.JOB)));
+              || (own.terms.form() == Form.GANG
+                  && (settings.preempts || own.hasCustomScheduler || !isServed(Kind.JOB)));
       own.fail(attempt.number, isHeard.and(Known.between(true, !mayBeExcused)));
     } else if (attempt.overLimit(now) >= 0) {
       own.fail(attempt.number, Known.MAYBE);

@@ -30,6 +30,9 @@ final class StartOrder {
   /** Holds the waiting work that has outlasted the patience, and so may have a reservation. */
   private final Set<Work> overdue = new HashSet<>();
 
+  /** Whether a suspended job has ended since then, whose room is kept for its successor. */
+  private boolean hadSuspension;
+
   private int exits;
   private int comparisons;
 
@@ -60,6 +63,7 @@ final class StartOrder {
 
   void exited(Attempt attempt) {
     exits++;
+    hadSuspension |= attempt.isToldToStop && attempt.work.hasCustomScheduler;
     if (attempt.work.is(Kind.SERVICE)) {
       replacingUntil.put(attempt.work, model.now() + REPLACEMENT);
     }
@@ -84,6 +88,7 @@ final class StartOrder {
     }
     starts.clear();
     exits = 0;
+    hadSuspension = false;
     waited.clear();
     waited.addAll(waiting);
   }
@@ -97,6 +102,7 @@ final class StartOrder {
     Terms terms = work.terms;
     return terms.cluster().equals("default")
         && model.isServed(terms.kind())
+        && !work.hasCustomScheduler
         && work.waiting(Known.YES) > 0
         && work.pausedUntil < model.now()
         && (model.settings.hasBackfill || !work.is(Kind.JOB));
@@ -140,10 +146,14 @@ final class StartOrder {
             .anyMatch(other -> other.terms.precedence() < work.terms.precedence());
   }
 
-  /** Work that has preempted keeps its room until its victims have ended. */
+  /**
+   * Work that has preempted, or succeeds a suspended job, keeps its room until its victims have
+   * ended.
+   */
   private boolean awaitsVictim() {
-    return model.settings.preempts
-        && model.attempts.values().stream().anyMatch(Attempt::isToldToStop);
+    return model.attempts.values().stream()
+        .anyMatch(
+            each -> each.isToldToStop && (model.settings.preempts || each.work.hasCustomScheduler));
   }
 
   private void compare(Work started, Work passed, Map<String, Double> loads) {
@@ -158,6 +168,7 @@ final class StartOrder {
         first.kind() == other.kind() && (started.is(Kind.WISH) || started.is(Kind.SUBMISSION));
     if (!couldUseTheRoom
         || isOfOnePolicy
+        || (hadSuspension && started.hasCustomScheduler)
         || model.settings.preempts
         || replacingUntil.containsKey(started)
         || first.limitSeconds() > 0) {
@@ -172,6 +183,7 @@ final class StartOrder {
         passed);
     if (first.precedence() > other.precedence()
         || overdue.contains(started)
+        || started.hasCustomScheduler
         || starts.size() > 1
         || exits > 1) {
       return;

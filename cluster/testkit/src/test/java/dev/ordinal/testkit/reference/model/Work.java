@@ -24,6 +24,9 @@ public final class Work {
   /** The revision of its task definition. */
   public String definition = "";
 
+  /** Whether a custom scheduler decides when it starts, and may suspend it. */
+  public boolean hasCustomScheduler;
+
   public int desiredCount;
   public @Nullable Cron schedule;
 
