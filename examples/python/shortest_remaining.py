@@ -10,8 +10,11 @@ DEFAULT_SECONDS = 3600
 
 def policy(state: State) -> Plan:
     def remaining(job: Job) -> float:
-        # A job beyond its estimate is expected to need as much again as it is late.
-        return abs(job.number("duration", DEFAULT_SECONDS) - state.attained(job))
+        # The estimate of a late job doubles, so late jobs take ever longer turns.
+        estimate = max(1, job.number("duration", DEFAULT_SECONDS))
+        while estimate < state.attained(job):
+            estimate *= 2
+        return estimate - state.attained(job)
 
     plan = arrange(state, sorted(state.jobs, key=remaining))
     for job in state.waiting[:100]:

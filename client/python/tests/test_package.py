@@ -67,7 +67,7 @@ def test_the_types_have_the_fields_of_scheduler_proto(tmp_path: Path) -> None:
         assert read(json) == expected
     assert tuple(sample(messages["Item"])[0]) == scheduler.Item._fields
     source = "".join(each.read_text() for each in (PACKAGE / "src/ordinal/scheduler").glob("*.py"))
-    for name in ("StateRequest", "State", "Plan", "PlanRequest", "PlanResult"):
+    for name in ("StateRequest", "State", "Limits", "Ceiling", "Plan", "PlanRequest", "PlanResult"):
         assert [field.name for field in messages[name].fields if f'"{field.json_name}"' not in source] == []
 
 

@@ -139,3 +139,23 @@ def test_random_orders_of_gangs_with_shares_never_overbook() -> None:
                     before, rooms[id] = rooms[id], rooms[id].without(need)
                     taken = [at for at in range(3) if before.gpus[at] != rooms[id].gpus[at]]
                     jobs[item.job]["places"].append({"instance": id, "gpus": taken})
+
+
+def test_a_job_takes_the_place_of_a_later_one_below_their_ceiling() -> None:
+    jobs = [job("huge", 3, share="s"), job("short", 2, share="s"), job("long", 1, "a", share="s"), job("other", 1)]
+    state = state_of([instance("a", 9)], jobs)
+    state.apply({"limits": {"ceilings": [{"share": "s", "cpu": 2}]}})
+    assert words(arrange(state, state.jobs)) == ["SUSPEND long", "START short a", "START other a"]
+    assert words(fill(state, state.jobs)) == ["START other a"]
+
+
+def test_a_job_within_the_minimum_run_time_is_no_victim() -> None:
+    jobs = [job("x", 1), job("old", 1, "a", runningSince=0), job("young", 1, "a", runningSince=90)]
+    state = state_of([instance("a", 2)], jobs)
+    state.apply({"time": 100, "limits": {"minRunSeconds": 60}})
+    plan = arrange(state, state.jobs)
+    assert (words(plan), plan.wake_time) == (["SUSPEND old", "START x a"], 150)
+
+
+def test_nothing_is_suspended_for_a_constrained_job() -> None:
+    assert arranged([instance("a", 1)], job("x", 1, constrained=True), job("y", 1, "a")) == []

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 
+from ._headroom import Headroom
 from ._messages import Cause, Instance, Job, Need, Room
 from ._plan import Plan, ids_of
 from ._space import Space, capacity
@@ -15,15 +16,18 @@ def fill(state: State, jobs: Iterable[Job], *, passing: bool = True) -> Plan:
 
     Without `passing`, the first job that does not fit holds back all later ones.
     """
-    plan, space = Plan(), Space.free(state)
+    plan, space, headroom = Plan(), Space.free(state), Headroom(state)
+    for job in state.running if state.ceilings else ():
+        headroom.take(job)
     for job in jobs:
         if job.is_placed:
             continue
-        instances = space.first_fit(job)
+        instances = space.first_fit(job) if headroom.holds(job) else None
         if instances:
             plan.start(job, () if job.constrained else instances)
         if instances and not _is_barred(state, job):
             space.take(job, instances)
+            headroom.take(job)
         elif not passing:
             break
     return plan
@@ -33,24 +37,32 @@ def arrange(state: State, jobs: Iterable[Job]) -> Plan:
     """Lets these jobs run, in this order and as far as they fit, and suspends all others.
 
     A waiting job takes unused room if it can, and else that of the last jobs in the order. A running job stays where it
-    is unless an earlier one takes its room. Then it moves if it fits elsewhere.
+    is unless an earlier one takes its room or its part of a ceiling. Then it moves if it fits elsewhere.
+    Jobs that are younger than the minimum run time stay in any case.
     """
-    order = list(dict.fromkeys(jobs))
+    plan, headroom = Plan(), Headroom(state)
+    staying: dict[Job, None] = {}
+    for job in state.running if state.min_run_seconds else ():
+        if job.running_since is not None and (until := job.running_since + state.min_run_seconds) > state.time:
+            staying[job] = None
+            plan.wake_at(until)
+    order = list(staying | dict.fromkeys(jobs))
     layout = _Layout(state, order)
-    staying: set[Job] = set()
     placed: dict[Job, list[Instance]] = {}
     for job in order:
-        if job.is_placed and layout.keep(job):
-            staying.add(job)
-        elif job.is_placed and job.constrained:
-            continue  # A move must name its instances.
+        is_allowed = job in staying or headroom.holds(job)
+        if job.is_placed and (layout.keep(job, is_allowed) or job in staying):
+            staying[job] = None
+            headroom.take(job)
+        elif not is_allowed or (job.is_placed and job.constrained):  # A move must name its instances.
+            continue
         elif _is_barred(state, job):
             placed[job] = []
         elif instances := layout.place(job):
+            headroom.take(job)
             if sorted(ids_of(instances)) == sorted(place.instance for place in job.places):
                 continue  # No move changes only the GPUs. It is suspended, and the next plan starts it.
             placed[job] = [] if job.constrained else instances
-    plan = Plan()
     # The suspensions come first, so that a plan which is cut still frees room.
     for job in state.running:
         if job not in staying and job not in placed:
@@ -116,11 +128,11 @@ class _Layout:
         self._unused = Space.usable(state)  # what the later running jobs leave of that
         self._update_unused(self._hosts.values())
 
-    def keep(self, job: Job) -> bool:
-        """Lets a running job stay if the earlier ones leave its room."""
+    def keep(self, job: Job, may_stay: bool) -> bool:
+        """Lets a running job stay if it may, and the earlier ones leave its room."""
         hosts = self._undecided.pop(job)
         rooms = [(host, host.without(host.beside_staying, job)) for host in hosts]
-        stays = all(host.packed(room) for host, room in rooms)
+        stays = may_stay and all(host.packed(room) for host, room in rooms)
         for host, room in rooms:
             host.undecided.remove(job)
             if stays:
@@ -132,6 +144,9 @@ class _Layout:
 
     def place(self, job: Job) -> list[Instance] | None:
         """Finds and takes new room for a job."""
+        # The state does not show where a constrained job can run, so a suspension for it could be in vain.
+        if job.constrained and self._unused.first_fit(job) is None:
+            return None
         anywhere = self._available.first_fit(job)
         if anywhere is None:
             return None

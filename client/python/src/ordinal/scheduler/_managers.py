@@ -20,6 +20,7 @@ CONNECT_SECONDS = 10
 ANSWER_SECONDS = 30
 WARNING_PAUSE_SECONDS = 60
 ANY_REGION = "us-east-1"
+_PASSING = (HTTPStatus.REQUEST_TIMEOUT, HTTPStatus.TOO_MANY_REQUESTS)
 
 
 class ManagerError(Exception):
@@ -129,8 +130,10 @@ class Managers:
         self._connection.sock.settimeout(ANSWER_SECONDS)
         response = self._connection.getresponse()
         text = response.read().decode(errors="replace")
-        if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+        if response.status >= HTTPStatus.INTERNAL_SERVER_ERROR or response.status in _PASSING:
             raise HTTPException(f"status {response.status}, {text[:200]!r}")
+        if response.status != HTTPStatus.OK and not text.startswith("{"):
+            raise ManagerError(f"{url} answers with status {response.status}, {text[:200]!r}; is it a manager?")
         answer: Json = json.loads(text)
         if response.status != HTTPStatus.OK:
             raise ManagerError(f"{answer.get('__type', response.status)}: {answer.get('message', text)}")

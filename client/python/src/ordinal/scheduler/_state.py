@@ -2,6 +2,7 @@
 
 from bisect import bisect_left, insort
 from collections.abc import Mapping
+from math import inf
 
 from ._messages import Instance, Job, Json, Refusal, read_instance, read_job
 
@@ -15,12 +16,16 @@ class State:
 
     `order` is its order ID, and `time` the present time in seconds since 1970. A policy must use no other clock.
     `refusals` has the refused items of the last plan, by the ID of their job.
+    `ceilings` has the CPU, memory and thousandths of GPUs that its jobs may use, for each share with a ceiling.
+    No job can be suspended for `min_run_seconds` after its launch.
     """
 
     def __init__(self) -> None:
         self.order = 0
         self.time = 0.0
         self.refusals: Mapping[str, Refusal] = {}
+        self.ceilings: Mapping[str, tuple[float, ...]] = {}
+        self.min_run_seconds = 0.0
         self._instances: dict[str, Instance] = {}
         self._by_id: dict[str, Job] = {}
         self._all: list[Job] = []
@@ -66,6 +71,12 @@ class State:
                 each.clear()
         self.order = int(message.get("order", 0))
         self.time = message.get("time", 0.0)
+        if (limits := message.get("limits")) is not None:
+            self.min_run_seconds = limits.get("minRunSeconds", 0.0)
+            self.ceilings = {
+                each["share"]: tuple(each.get(name, inf) for name in ("cpu", "memory", "gpuMilli"))
+                for each in limits.get("ceilings", ())
+            }
         for id in message.get("removedInstances", ()):
             self._instances.pop(id, None)
         for instance in map(read_instance, message.get("instances", ())):

@@ -103,10 +103,10 @@ class Client(AbstractContextManager["Client"]):
             return done
         while True:
             transaction = Transaction(Snapshot(self._replicas))
-            value = body(transaction)
-            if transaction.is_read_only:
-                return Transacted(value, Committed(transaction.order))
             try:
+                value = body(transaction)
+                if transaction.is_read_only:
+                    return Transacted(value, Committed(transaction.order))
                 return Transacted(value, self.commit(transaction))
             except StoreError as error:
                 pause = next(backoff)

@@ -60,7 +60,7 @@ class Replicas:
             except grpc.RpcError as error:
                 failure = Failure(error)
             else:
-                self._learn_members(address)
+                self._learn_members(address, min(limit, deadline - time.monotonic()))
                 return reply
             failures.append(failure)
             self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
@@ -73,7 +73,7 @@ class Replicas:
 
     def stream(self, address: str, method: str, request: Message) -> Any:
         """Opens a stream of replies."""
-        self._learn_members(address)
+        self._learn_members(address, FIRST_ATTEMPT_SECONDS)
         headers = self._headers(self._history)
         with self._lock:
             return stub(self._channel(address).unary_stream, method)(request, metadata=headers)
@@ -121,13 +121,17 @@ class Replicas:
                 self._history = dict(done.initial_metadata() or ()).get(_HISTORY_HEADER, sent)
         return reply
 
-    def _learn_members(self, address: str) -> None:
+    def _learn_members(self, address: str, seconds: float) -> None:
         if time.monotonic() < self._members_due:
             return
         self._members_due = time.monotonic() + MEMBERS_PAUSE_SECONDS
         try:
-            status = self._attempt(address, "Store/Status", message("StatusRequest"), FIRST_ATTEMPT_SECONDS)
-        except (grpc.RpcError, StoreError):
+            status = self._attempt(address, "Store/Status", message("StatusRequest"), seconds)
+        except grpc.RpcError as error:
+            if Failure(error).is_transient:
+                self._members_due = 0.0  # Without the members, it could not leave its only seed.
+            return
+        except StoreError:
             return
         with self._lock:
             self._known = list(dict.fromkeys(self._seeds + [each.address for each in status.members if each.address]))

@@ -101,10 +101,14 @@ class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):
             self.close()
 
     def __next__(self) -> Record:
-        for position, event in self._events:
-            self.order = position.order
-            if isinstance(event, Record):
-                return event
+        try:
+            for position, event in self._events:
+                self.order = position.order
+                if isinstance(event, Record):
+                    return event
+        except BaseException:
+            self._events = self._feed.events()  # The next call tries again. A failed generator would seem complete.
+            raise
         raise StopIteration
 
     def close(self) -> None:
