@@ -64,11 +64,16 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
     this.python = python;
     python.ask(
         Map.of(
-            "verb", "connect",
-            "addresses", context.addresses(),
-            "timeout", kind.timeoutSeconds,
-            "mirrored", mirrored,
-            "subscribes", kind == Kind.SUBSCRIBING));
+            "verb",
+            "connect",
+            "addresses",
+            context.addresses(),
+            "timeout",
+            kind.timeoutSeconds,
+            "mirrored",
+            mirrored,
+            "subscribes",
+            kind == Kind.SUBSCRIBING));
   }
 
   @Override
@@ -96,7 +101,11 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
   private void commit(@Nullable SeenTransaction transaction) {
     if (transaction != null) {
       long began = System.nanoTime();
-      record(began, transaction, List.of(), python.ask(Map.of("verb", "commit", "writes", transaction)));
+      record(
+          began,
+          transaction,
+          List.of(),
+          python.ask(Map.of("verb", "commit", "writes", transaction)));
     }
   }
 

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,7 +42,6 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /** {@code ordinal replay}. */
 @Command(
@@ -59,7 +59,11 @@ public final class ReplayMain extends Verb {
 
   /** No custom job scheduler can have one of these names. */
   private static final List<String> OF_THE_CLUSTER =
-      List.of(Job.SCHEDULER, Entitlement.RUN_TASK, Entitlement.OF_SERVICE.scheduler(), Entitlement.OF_DAEMON.scheduler());
+      List.of(
+          Job.SCHEDULER,
+          Entitlement.RUN_TASK,
+          Entitlement.OF_SERVICE.scheduler(),
+          Entitlement.OF_DAEMON.scheduler());
 
   @SuppressWarnings("NullAway.Init") // picocli sets it before call()
   @Spec
@@ -68,7 +72,9 @@ public final class ReplayMain extends Verb {
   @Parameters(
       paramLabel = "FILE.java",
       arity = "0..*",
-      description = "Your schedulers. Each has a method 'static Policy policy()'" + " or 'static JobPolicy policy()'.")
+      description =
+          "Your schedulers. Each has a method 'static Policy policy()'"
+              + " or 'static JobPolicy policy()'.")
   private List<Path> sources = List.of();
 
   @Option(
@@ -178,7 +184,8 @@ public final class ReplayMain extends Verb {
           "%s is for a trace in files, and %s for a real cluster; leave one out"
               .formatted(ofFiles.get(), ofSpan.get()));
     }
-    if (programs.isEmpty() && command.commandLine().getParseResult().hasMatchedOption("--exec-timeout")) {
+    if (programs.isEmpty()
+        && command.commandLine().getParseResult().hasMatchedOption("--exec-timeout")) {
       throw usage("--exec-timeout has no effect without --exec; leave it out");
     } else if (timeout.toSeconds() < 1) {
       throw usage("--exec-timeout is 1s or more, not %dms".formatted(timeout.toMillis()));
@@ -220,7 +227,9 @@ public final class ReplayMain extends Verb {
     if (contenders.isEmpty() && runs.isEmpty()) {
       throw usage("there is no scheduler to run; name a Java file or a shipped one, or use --exec");
     }
-    Player player = new Player(trace, new Conditions(sharing.settings(trace), restartCost, faults), seed, progress);
+    Player player =
+        new Player(
+            trace, new Conditions(sharing.settings(trace), restartCost, faults), seed, progress);
     // The user's schedulers run first, so that a mistake in them shows at once.
     int first = runs.size();
     contenders.reversed().forEach(each -> runs.add(first, player.play(each.name(), List.of(each))));
@@ -243,7 +252,8 @@ public final class ReplayMain extends Verb {
     }
     Set<String> taken = new HashSet<>(List.of(COMPETING, RecordedSpan.ACTUAL, Player.PINNED));
     all.replaceAll(each -> {
-      boolean isReserved = each instanceof Contender.OfPlanner && OF_THE_CLUSTER.contains(each.name());
+      boolean isReserved =
+          each instanceof Contender.OfPlanner && OF_THE_CLUSTER.contains(each.name());
       String name = isReserved ? each.name() + "-2" : each.name();
       for (int copy = 2; !taken.add(name); copy++) {
         name = each.name() + "-" + copy;

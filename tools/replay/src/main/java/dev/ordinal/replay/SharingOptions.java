@@ -5,6 +5,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.replay.play.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.terminal.Within;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,13 @@ final class SharingOptions {
   @Option(names = "--preemption", description = "Stop tasks for higher ranks and for guarantees.")
   private boolean preempts;
 
+  @Within(min = 0, max = Long.MAX_VALUE / 1000)
+  @Option(
+      names = "--patience",
+      paramLabel = "SECONDS",
+      description = "The age at which waiting work reserves room (default: ${DEFAULT-VALUE}).")
+  private long patienceSeconds = SharingSettings.NONE.patienceSeconds();
+
   /**
    * Throws {@link IllegalArgumentException} for an option that would have no effect on the trace.
    */
@@ -53,7 +61,7 @@ final class SharingOptions {
       String share = share(text, shares);
       quotas.put(share, quotas.getOrDefault(share, Quota.NONE).changed(amounts(text), Map.of()));
     }
-    return new SharingSettings(quotas, preempts);
+    return new SharingSettings(quotas, preempts, patienceSeconds);
   }
 
   private static String share(String text, Set<String> known) {
@@ -63,6 +71,11 @@ final class SharingOptions {
     }
     String share = text.substring(0, text.indexOf(':'));
     if (!known.contains(share)) {
+      // A trace of Slurm has one spelling for names that differ only in letter case.
+      List<String> alike = known.stream().filter(share::equalsIgnoreCase).toList();
+      if (alike.size() == 1) {
+        return alike.getFirst();
+      }
       throw new IllegalArgumentException(
           "the trace has no share %s; it has %s"
               .formatted(share, known.isEmpty() ? "none" : Phrases.some(List.copyOf(known))));

@@ -45,9 +45,13 @@ class ExecIT {
             }
             """);
 
-    Report report = replay("sh '" + script + "'", "10m", source, "--compete", "--checkpoint=0", "--json").report();
+    Report report =
+        replay("sh '" + script + "'", "10m", source, "--compete", "--checkpoint=0", "--json")
+            .report();
 
-    assertThat(report.runs()).extracting(Report.Run::name).containsExactly("Mine", "jobs-2", "competing");
+    assertThat(report.runs())
+        .extracting(Report.Run::name)
+        .containsExactly("Mine", "jobs-2", "competing");
     assertThat(report.runs())
         .allSatisfy(run -> assertThat(run.tasks().completionSeconds().mean()).isEqualTo(15));
   }

@@ -29,7 +29,7 @@ class OpenbReplayIT {
             .filter(row -> row.text("queue").equals("skip-blocked"))
             .findFirst()
             .orElseThrow();
-    // The reference has no priorities.
+    // The reference has no priorities, and reserves nothing.
     Path pods =
         Files.writeString(
             folder.resolve("pods.csv"),
@@ -41,6 +41,7 @@ class OpenbReplayIT {
                     "--nodes=" + openb.resolve(reference.text("nodes")),
                     "--pods=" + pods,
                     "--skip=9437497s",
+                    "--patience=1000000000",
                     "--compress=" + reference.text("compress"),
                     "--scheduler=" + reference.text("policy"),
                     "--json"))

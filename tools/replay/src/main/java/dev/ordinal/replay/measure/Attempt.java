@@ -28,7 +28,11 @@ public record Attempt(List<String> instances, Period held, End end, long lost) {
 
   /** Of a single task without checkpoints. */
   public Attempt(String instance, Period held, boolean preempted) {
-    this(List.of(instance), held, endOf(held, preempted), preempted ? held.until() - held.from() : 0);
+    this(
+        List.of(instance),
+        held,
+        endOf(held, preempted),
+        preempted ? held.until() - held.from() : 0);
   }
 
   private static End endOf(Period held, boolean preempted) {

@@ -55,7 +55,8 @@ public final class Measures {
         trace.scheduled().size(),
         seconds(measures.window),
         seconds(measures.step),
-        Stream.concat(trace.notes().stream(), runs.stream().flatMap(run -> run.notes().stream())).distinct()
+        Stream.concat(trace.notes().stream(), runs.stream().flatMap(run -> run.notes().stream()))
+            .distinct()
             .toList(),
         runs.stream().map(measures::run).toList());
   }
@@ -164,7 +165,8 @@ public final class Measures {
 
   private static Report.Tasks tasks(List<TaskHistory> tasks, long end) {
     long[] waits = tasks.stream().mapToLong(each -> each.waited(end)).sorted().toArray();
-    long[] completions = tasks.stream().flatMapToLong(each -> each.completion().stream()).sorted().toArray();
+    long[] completions =
+        tasks.stream().flatMapToLong(each -> each.completion().stream()).sorted().toArray();
     return new Report.Tasks(
         tasks.size(),
         LongStream.of(waits).filter(wait -> wait >= SECOND).count(),

@@ -59,9 +59,9 @@ public record Report(
       double lostSeconds,
       double meanSlowdown,
       Times waitSeconds,
- long completed,
- long givenUp,
- Times completionSeconds) {}
+      long completed,
+      long givenUp,
+      Times completionSeconds) {}
 
   /**
    * A time of each of some tasks. Without tasks, all values are 0.

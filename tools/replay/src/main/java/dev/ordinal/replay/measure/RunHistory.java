@@ -25,7 +25,8 @@ public record RunHistory(
   }
 
   public RunHistory noting(String note) {
-    return new RunHistory(name, tasks, conflicts, end, Stream.concat(notes.stream(), Stream.of(note)).toList());
+    return new RunHistory(
+        name, tasks, conflicts, end, Stream.concat(notes.stream(), Stream.of(note)).toList());
   }
 
   /** The tasks that schedulers placed, or should have. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param restartCost the time that a task needs to resume from its checkpoint; null: it has none
  */
-public record Conditions(SharingSettings sharing, @Nullable Duration restartCost, boolean hasFaults) {
+public record Conditions(
+    SharingSettings sharing, @Nullable Duration restartCost, boolean hasFaults) {
   public static final Conditions PLAIN = new Conditions(SharingSettings.NONE, null, false);
 }

@@ -51,6 +51,7 @@ final class Ending {
 
   /** The time until which waits count. */
   long time() {
-    return Math.max(placed.lastChange(), trace.end() == Trace.NEVER ? trace.lastArrival() : trace.end());
+    return Math.max(
+        placed.lastChange(), trace.end() == Trace.NEVER ? trace.lastArrival() : trace.end());
   }
 }

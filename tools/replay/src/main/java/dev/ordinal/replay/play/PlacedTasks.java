@@ -58,7 +58,11 @@ final class PlacedTasks {
   /** One attempt of a task or gang. Its tasks end together. */
   private record Placement(PlayedTask played, List<String> tasks, long end) {}
 
-  PlacedTasks(SimulatedCluster cluster, TraceClock clock, Timetable timetable, Consumer<PlayedTask> onRetry) {
+  PlacedTasks(
+      SimulatedCluster cluster,
+      TraceClock clock,
+      Timetable timetable,
+      Consumer<PlayedTask> onRetry) {
     this.onRetry = onRetry;
     this.cluster = cluster;
     this.clock = clock;
@@ -167,7 +171,8 @@ final class PlacedTasks {
     Task.Progress stopped =
         isCutShort && lost.contains(id)
             ? Overruns.lost(task.with(running(task)), Task.DEREGISTERED, now)
-            : running(task).after(report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0), now);
+            : running(task)
+                .after(report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0), now);
     ending.put(id, AttemptEnd.of(task.with(stopped)));
     draft.update(task, stopped);
   }

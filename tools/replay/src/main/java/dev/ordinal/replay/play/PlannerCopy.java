@@ -100,14 +100,16 @@ final class PlannerCopy implements SchedulerCopy {
     sent = null;
     SchedulerSession session = running.session();
     // The session has another clock, so it gets a wake-up only to refuse it.
-    Plan timeless = Double.isFinite(plan.getWakeAt()) ? plan.toBuilder().clearWakeAt().build() : plan;
+    Plan timeless =
+        Double.isFinite(plan.getWakeAt()) ? plan.toBuilder().clearWakeAt().build() : plan;
     PlanResult result = blaming(() -> session.commit(timeless));
     if (losesAnswer && plan.getItemsCount() > 0) {
       losesAnswer = false;
       result = session.commit(timeless);
     }
     note(result.getRefusalsList());
-    wakeAt = Math.min(retryAt(result), plan.hasWakeAt() ? times.wakeUp(plan.getWakeAt()) : Trace.NEVER);
+    wakeAt =
+        Math.min(retryAt(result), plan.hasWakeAt() ? times.wakeUp(plan.getWakeAt()) : Trace.NEVER);
     restAfter(plan);
     return true;
   }
@@ -116,7 +118,8 @@ final class PlannerCopy implements SchedulerCopy {
     if (!result.hasWakeAt()) {
       return Trace.NEVER;
     }
-    boolean isDue = Math.round(result.getWakeAt() * TraceClock.SECOND) <= cluster.now().toEpochMilli();
+    boolean isDue =
+        Math.round(result.getWakeAt() * TraceClock.SECOND) <= cluster.now().toEpochMilli();
     return clock.now() + (isDue ? 0 : TraceClock.SECOND);
   }
 
@@ -125,7 +128,8 @@ final class PlannerCopy implements SchedulerCopy {
     Set<String> refused = refusals.stream().map(Refusal::getJob).collect(Collectors.toSet());
     long tasks =
         plan.getItemsList().stream()
-            .filter(item -> item.getAction() == Item.Action.SUSPEND || item.getAction() == Item.Action.MOVE)
+            .filter(item ->
+                item.getAction() == Item.Action.SUSPEND || item.getAction() == Item.Action.MOVE)
             .filter(item -> !refused.contains(item.getJob()))
             .mapToLong(item -> times.byName().apply(item.getJob()).task().terms().count())
             .sum();

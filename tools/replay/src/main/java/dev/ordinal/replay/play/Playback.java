@@ -60,7 +60,8 @@ final class Playback implements AutoCloseable {
 
   private CompletableFuture<Boolean> hasChanges = new CompletableFuture<>();
 
-  Playback(SimulatedCluster cluster, Trace trace, Conditions conditions, Consumer<String> progress) {
+  Playback(
+      SimulatedCluster cluster, Trace trace, Conditions conditions, Consumer<String> progress) {
     this.cluster = cluster;
     this.trace = trace;
     this.conditions = conditions;
@@ -72,7 +73,9 @@ final class Playback implements AutoCloseable {
     this.placed = new PlacedTasks(cluster, clock, timetable, submitter::expectAttempt);
     this.ending = new Ending(trace, clock, placed);
     this.faults =
-        conditions.hasFaults() ? new SeededFaults(cluster, clock, timetable, schedulers, instances) : null;
+        conditions.hasFaults()
+            ? new SeededFaults(cluster, clock, timetable, schedulers, instances)
+            : null;
     this.placedRows = Keys.PLACED.under(cluster.name()).start();
   }
 
@@ -126,7 +129,7 @@ final class Playback implements AutoCloseable {
               tasks.size(),
               task,
               task.isPinned() ? pinning : contenders.get(turn % contenders.size()),
- conditions.restartCost()));
+              conditions.restartCost()));
     }
     return tasks;
   }
@@ -166,7 +169,8 @@ final class Playback implements AutoCloseable {
 
   private void playEvents() {
     Timetable.Due due =
-        timetable.takeThrough(isInLockstep() ? clock.now() : Math.min(clock.elapsed(), trace.end()));
+        timetable.takeThrough(
+            isInLockstep() ? clock.now() : Math.min(clock.elapsed(), trace.end()));
     clock.moveTo(due.time());
     due.changes().forEach(Runnable::run);
     commit(due.ends(), due.arrivals());

@@ -58,9 +58,7 @@ final class PlayedInstances {
     }
   }
 
-  /**
-   * Adds the instances that are there from the start, and gives all changes to {@code later}.
-   */
+  /** Adds the instances that are there from the start, and gives all changes to {@code later}. */
   void plan(BiConsumer<Long, Runnable> later) {
     add(Maps.filterValues(byId, each -> each.registered().from() == 0));
     byId.forEach((id, instance) -> {

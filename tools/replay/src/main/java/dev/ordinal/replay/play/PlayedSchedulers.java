@@ -54,7 +54,9 @@ final class PlayedSchedulers implements AutoCloseable {
               new ProgramCopy(
                   cluster.schedule(
                       name,
-                      () -> new UnexplainedPolicy(isFirst ? watched(name, policy.get()) : policy.get())));
+                      () ->
+                          new UnexplainedPolicy(
+                              isFirst ? watched(name, policy.get()) : policy.get())));
           case Contender.Batch(_, boolean preempts) -> startBatch(preempts);
           case Contender.OfPlanner custom -> {
             planners.add(new PlannerCopy(cluster, custom, times));
@@ -70,7 +72,9 @@ final class PlayedSchedulers implements AutoCloseable {
         new Jobs(cluster.store(), cluster::now)
             .change(
                 cluster.name(),
-                usual -> new Queue(usual.backfill(), usual.patienceSeconds(), preempts, usual.weights()));
+                usual ->
+                    new Queue(
+                        usual.backfill(), usual.patienceSeconds(), preempts, usual.weights()));
     return new ProgramCopy(cluster.batchScheduler());
   }
 
@@ -123,7 +127,8 @@ final class PlayedSchedulers implements AutoCloseable {
   /** Finds the first time before {@code limit} at which a policy of the kit has other wishes. */
   OptionalLong nextWishes(long limit) {
     while (!timed.isEmpty()) {
-      TimedPolicy first = Collections.min(timed.values(), Comparator.comparingLong(TimedPolicy::nextCall));
+      TimedPolicy first =
+          Collections.min(timed.values(), Comparator.comparingLong(TimedPolicy::nextCall));
       long time = first.nextCall();
       if (time >= limit) {
         break;

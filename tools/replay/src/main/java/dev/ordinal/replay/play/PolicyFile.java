@@ -72,7 +72,9 @@ public final class PolicyFile {
           failure);
     }
     throw new IllegalArgumentException(
-        file + " has no policy; give its class a method 'static Policy policy()'" + " or 'static JobPolicy policy()'");
+        file
+            + " has no policy; give its class a method 'static Policy policy()'"
+            + " or 'static JobPolicy policy()'");
   }
 
   private static @Nullable Object create(Class<?> type) throws ReflectiveOperationException {

@@ -41,7 +41,8 @@ final class RunAudit {
       List<Attempt> attempts = each.attempts();
       if (!attempts.reversed().stream().skip(1).allMatch(Attempt::preempted)) {
         throw broken(run, each.task().name() + " ran twice");
-      } else if (attempts.stream().anyMatch(one -> one.instances().size() != each.task().terms().count())) {
+      } else if (attempts.stream()
+          .anyMatch(one -> one.instances().size() != each.task().terms().count())) {
         throw broken(run, "only a part of " + each.task().name() + " started");
       }
     }

@@ -19,7 +19,8 @@ final class RunNotes {
       String hint =
           " A policy's Wish.stop of its own task is final, as in a cluster."
               + " To run a task again later, write a JobPolicy and suspend it.";
-      return List.of(run + " gave up tasks before their end: " + givenUp + "." + (isOfKit ? hint : ""));
+      return List.of(
+          run + " gave up tasks before their end: " + givenUp + "." + (isOfKit ? hint : ""));
     }
     return List.of();
   }

@@ -86,7 +86,8 @@ final class SeededFaults {
 
   private void inject(Strike strike, Duration time) {
     SchedulerCopy copy = schedulers.firstCopy(strike.target());
-    Consumer<Runnable> afterwards = end -> timetable.at(clock.now() + time.toMillis()).changes().add(end);
+    Consumer<Runnable> afterwards =
+        end -> timetable.at(clock.now() + time.toMillis()).changes().add(end);
     switch (strike.kind()) {
       case CRASHES -> {
         copy.crash();
@@ -106,7 +107,8 @@ final class SeededFaults {
     cluster
         .loop()
         .world()
-        .schedule(Duration.ofMillis(random.nextInt(REACTION_MILLIS)), () -> cluster.loseLeader(election));
+        .schedule(
+            Duration.ofMillis(random.nextInt(REACTION_MILLIS)), () -> cluster.loseLeader(election));
   }
 
   /** Names each kind with its count. */

@@ -80,7 +80,8 @@ final class Submitter {
     if (played.owner() instanceof Contender.OfPolicy(String scheduler, _)) {
       Scheduler.Identity owner = new Scheduler.Identity(scheduler, cluster.realm(), cluster.name());
       IntStream.range(0, played.task().terms().count())
-          .forEach(index -> byTaskId.put(owner.taskId(played.name(), index, played.starts()), played));
+          .forEach(
+              index -> byTaskId.put(owner.taskId(played.name(), index, played.starts()), played));
     }
   }
 
@@ -100,10 +101,11 @@ final class Submitter {
             null,
             terms.precedence(),
             new TaskLimits(terms.limitSeconds(), null),
- scheduler == null ? null : JobOptions.NONE.withTags(tags(played.task())));
+            scheduler == null ? null : JobOptions.NONE.withTags(tags(played.task())));
     Job job =
         Job.submitted(
-            played.name(), request, new Moment(cluster.now().toEpochMilli()), byJob.size()).withCustomScheduler(scheduler);
+                played.name(), request, new Moment(cluster.now().toEpochMilli()), byJob.size())
+            .withCustomScheduler(scheduler);
     byJob.put(job.name(), played);
     return draft -> draft.put(Job.SHELF, job.name(), job);
   }
@@ -120,7 +122,8 @@ final class Submitter {
             definitions.arnOf(task), task.terms().count(), task.priority(), on(task.terms(), spec));
     expectAttempt(played);
     Instant now = cluster.now();
-    return draft -> new TaskQueue(cluster.name(), scheduler).put(draft, played.name(), submission, now);
+    return draft ->
+        new TaskQueue(cluster.name(), scheduler).put(draft, played.name(), submission, now);
   }
 
   private static List<Tag> tags(TraceTask task) {

@@ -16,8 +16,7 @@ final class Timetable {
    * @param changes of instances and schedulers
    * @param ends the IDs of tasks
    */
-  record Due(
-      long time, List<Runnable> changes, List<String> ends, List<PlayedTask> arrivals) {
+  record Due(long time, List<Runnable> changes, List<String> ends, List<PlayedTask> arrivals) {
     Due(long time) {
       this(time, new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }

@@ -191,7 +191,11 @@ final class Comparison {
     return new Section(
         "Completion times",
         List.of(
-            line("tasks completed", Unit.COUNT, Better.HIGHER, run -> (double) run.tasks().completed()),
+            line(
+                "tasks completed",
+                Unit.COUNT,
+                Better.HIGHER,
+                run -> (double) run.tasks().completed()),
             completion("mean", Report.Times::mean),
             completion("median", times -> times.percentiles().get(50)),
             completion("p99", times -> times.percentiles().get(99))));

@@ -92,7 +92,8 @@ final class FileDates {
   }
 
   private static IllegalArgumentException unknown() {
-    return new IllegalArgumentException("a time such as 2026-03-01T09:30:00, or seconds since 1970");
+    return new IllegalArgumentException(
+        "a time such as 2026-03-01T09:30:00, or seconds since 1970");
   }
 
   private static List<DateTimeFormatter> formats(String... patterns) {

@@ -119,10 +119,7 @@ public final class SacctTrace {
     String name = "job-" + row.text(column(ID)).replace('/', '_');
     Terms terms =
         new Terms(
-            count,
-            name(row, SHARE).map(Terms::shareOf).orElse(null),
-            null,
-            limitSeconds(row));
+            count, name(row, SHARE).map(Terms::shareOf).orElse(null), null, limitSeconds(row));
     return Optional.of(
         new TraceTask(
             names.add(name) ? name : name + "-" + trace.size(),

@@ -53,7 +53,9 @@ final class TaskLog {
 
     void endAttempt(long until, boolean preempted) {
       Attempt last = attempts.removeLast();
-      attempts.add(new Attempt(last.instances().getFirst(), new Period(last.held().from(), until), preempted));
+      attempts.add(
+          new Attempt(
+              last.instances().getFirst(), new Period(last.held().from(), until), preempted));
     }
 
     long duration() {
@@ -82,7 +84,8 @@ final class TaskLog {
       lives.remove(life);
       withdrawn++;
     } else if (life != null) {
-      life.endAttempt(life.attempts.getLast().held().until(), false);
+      Attempt last = life.attempts.removeLast();
+      life.attempts.add(new Attempt(last.instances(), last.held(), Attempt.End.GIVEN_UP, 0));
     }
   }
 

@@ -15,7 +15,8 @@ import java.util.Set;
 
 /** Reads training jobs in the columns of Tiresias's simulator. They need only GPUs. */
 public final class TiresiasTrace {
-  private static final List<String> COLUMNS = List.of("job_id", "num_gpu", "submit_time", "duration");
+  private static final List<String> COLUMNS =
+      List.of("job_id", "num_gpu", "submit_time", "duration");
 
   private TiresiasTrace() {}
 

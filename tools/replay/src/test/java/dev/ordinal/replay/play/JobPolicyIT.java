@@ -39,14 +39,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JobPolicyIT {
   private static final JobPolicy SLICES_OF_TEN =
       state -> {
-        JobPlan plan =
-            state.time() % 10 == 0 ? inOrder(state, state::attained) : new JobPlan();
+        JobPlan plan = state.time() % 10 == 0 ? inOrder(state, state::attained) : new JobPlan();
         return plan.wakeAt(Math.floor(state.time() / 10) * 10 + 10);
       };
 
   private static final JobPolicy SHORTEST =
       state ->
-          inOrder(state, job -> Double.parseDouble(job.getTagsOrThrow("duration")) - state.attained(job));
+          inOrder(
+              state,
+              job -> Double.parseDouble(job.getTagsOrThrow("duration")) - state.attained(job));
 
   @Test
   void shortestRemainingTimeEndsEachJobAsAPlainSimulatorDoes() {
@@ -89,7 +90,8 @@ class JobPolicyIT {
   void withoutCheckpointsASuspendedJobRunsFromItsStart() {
     RunHistory run = play(trace(1, List.of(job(1, 0, 100), job(1, 30, 20))), null, SHORTEST);
 
-    assertThat(run.tasks().getFirst().attempts().getLast().held()).isEqualTo(new Period(50_000, 150_000));
+    assertThat(run.tasks().getFirst().attempts().getLast().held())
+        .isEqualTo(new Period(50_000, 150_000));
   }
 
   @Tag("demo")
@@ -126,13 +128,20 @@ class JobPolicyIT {
 
   @Test
   void rivalsCompleteAllJobsUnderFaultsAndTheSeedRepeatsIt() {
-    Trace trace = trace(2, IntStream.range(0, 12).mapToObj(index -> job(2, index * 50L, 120 - index * 5L)).toList());
-    Player player = new Player(trace, new Conditions(SharingSettings.NONE, Duration.ZERO, true), 1, _ -> {});
+    Trace trace =
+        trace(
+            2,
+            IntStream.range(0, 12)
+                .mapToObj(index -> job(2, index * 50L, 120 - index * 5L))
+                .toList());
+    Player player =
+        new Player(trace, new Conditions(SharingSettings.NONE, Duration.ZERO, true), 1, _ -> {});
     List<Contender> rivals = List.of(mine(SHORTEST), Contender.shipped("batch", trace));
 
     RunHistory run = player.play("both", rivals);
 
-    assertThat(run.tasks()).allMatch(each -> each.attempts().getLast().end() == Attempt.End.COMPLETED);
+    assertThat(run.tasks())
+        .allMatch(each -> each.attempts().getLast().end() == Attempt.End.COMPLETED);
     assertThat(run.notes().getFirst()).startsWith("Faults in both: crashes").doesNotContain(" 0");
     assertThat(run.notes().getLast()).startsWith("Audit of both");
     assertThat(player.play("both", rivals)).isEqualTo(run);
@@ -161,7 +170,8 @@ class JobPolicyIT {
     List<Integer> running = List.of();
     for (long time = 0; LongStream.of(left).sum() > 0; time += 1_000) {
       long now = time;
-      if (jobs.stream().anyMatch(job -> job.arrival() == now) || running.stream().anyMatch(job -> left[job] == 0)) {
+      if (jobs.stream().anyMatch(job -> job.arrival() == now)
+          || running.stream().anyMatch(job -> left[job] == 0)) {
         running = shortest(jobs.stream().filter(job -> job.arrival() <= now).toList(), left, gpus);
       }
       for (int job : running) {
@@ -174,7 +184,10 @@ class JobPolicyIT {
 
   private static List<Integer> shortest(List<TraceTask> arrived, long[] left, int gpus) {
     List<Integer> order =
-        IntStream.range(0, arrived.size()).boxed().sorted(Comparator.comparingLong(job -> left[job])).toList();
+        IntStream.range(0, arrived.size())
+            .boxed()
+            .sorted(Comparator.comparingLong(job -> left[job]))
+            .toList();
     List<Integer> running = new ArrayList<>();
     int free = gpus;
     for (int job : order) {
@@ -192,18 +205,27 @@ class JobPolicyIT {
     Random random = new Random(gpus);
     return trace(
         gpus,
-        Stream.generate(() -> job(random.nextInt(1, 5), random.nextInt(jobs), random.nextInt(1, 12)))
+        Stream.generate(
+                () -> job(random.nextInt(1, 5), random.nextInt(jobs), random.nextInt(1, 12)))
             .limit(jobs)
             .toList());
   }
 
   private static TraceTask job(int gpus, long second, long seconds) {
     return new TraceTask(
-        "job", "any", 0, new Demand(1, 1, GpuNeed.whole(gpus)), second * 1_000, seconds * 1_000, null, Terms.PLAIN);
+        "job",
+        "any",
+        0,
+        new Demand(1, 1, GpuNeed.whole(gpus)),
+        second * 1_000,
+        seconds * 1_000,
+        null,
+        Terms.PLAIN);
   }
 
   private static Trace trace(int gpus, List<TraceTask> jobs) {
-    TraceInstance only = new TraceInstance("a", new Resources(1_000, 1_000, gpus * 1_000L), List.of());
+    TraceInstance only =
+        new TraceInstance("a", new Resources(1_000, 1_000, gpus * 1_000L), List.of());
     return new Trace("test", List.of(only), jobs, Trace.NEVER, List.of());
   }
 

@@ -62,7 +62,9 @@ class PlayerTest {
           return wishes;
         });
 
-    RunHistory run = new Player(URGENT_COMES_LATER, Conditions.PLAIN, 1, _ -> {}).play("mine", List.of(mine(preempting)));
+    RunHistory run =
+        new Player(URGENT_COMES_LATER, Conditions.PLAIN, 1, _ -> {})
+            .play("mine", List.of(mine(preempting)));
 
     assertThat(run.tasks()).extracting(TaskHistory::isGivenUp).containsExactly(true, false);
     assertThat(run.notes()).singleElement().asString().contains("is final", "suspend");
@@ -72,9 +74,13 @@ class PlayerTest {
   void aPreemptedJobResumesFromItsCheckpoint() {
     Conditions checkpoints = new Conditions(SharingSettings.NONE, Duration.ofSeconds(5), false);
 
-    RunHistory run = new Player(URGENT_COMES_LATER, checkpoints, 1, _ -> {}).play("batch", List.of(new Contender.Batch("batch", true)));
+    RunHistory run =
+        new Player(URGENT_COMES_LATER, checkpoints, 1, _ -> {})
+            .play("batch", List.of(new Contender.Batch("batch", true)));
 
-    assertThat(run.tasks().getFirst().attempts()).map(PlayerTest::text).containsExactly("a 0-30 preempted", "a 50-125");
+    assertThat(run.tasks().getFirst().attempts())
+        .map(PlayerTest::text)
+        .containsExactly("a 0-30 preempted", "a 50-125");
   }
 
   @Test
@@ -85,7 +91,8 @@ class PlayerTest {
                 .filter(task -> Duration.between(task.submittedAt(), input.now()).toSeconds() >= 60)
                 .map(task -> task.run(FIRST))
                 .toList());
-    List<String> played = play(trace(List.of(ONLY), task(0, 500, 10), task(0, 90_000, 10)), mine(aged));
+    List<String> played =
+        play(trace(List.of(ONLY), task(0, 500, 10), task(0, 90_000, 10)), mine(aged));
     assertThat(played).containsExactly("a 560-570", "a 90060-90070");
   }
 

@@ -83,8 +83,10 @@ class SacctTraceTest {
 
   @Test
   void datesHeadersAndLetterCaseMayDiffer() throws IOException {
-    String form = "Job ID|Submit|Elapsed|Alloc CPUS|QOS\n1|%s|01:00|1|NORMAL\n2|%s|01:00|1|normal\n";
-    List<TraceTask> clean = read(form.formatted("2026-03-04T08:00:00", "2026-03-14T20:05:00")).tasks();
+    String form =
+        "Job ID|Submit|Elapsed|Alloc CPUS|QOS\n1|%s|01:00|1|NORMAL\n2|%s|01:00|1|normal\n";
+    List<TraceTask> clean =
+        read(form.formatted("2026-03-04T08:00:00", "2026-03-14T20:05:00")).tasks();
 
     assertThat(clean).extracting(TraceTask::taskClass).containsOnly("normal");
     for (List<String> dates :
