@@ -82,6 +82,7 @@ tests:
       - {series: 'ordinal_instance_broken_path{cluster="bad",container_instance="a",peer="b",cause="silent"}', values: 1+0x40}
       - {series: 'ordinal_instance_without_network{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_quarantines{cluster="bad",container_instance="a"}', values: 1+0x40}
+      - {series: 'ordinal_queue_jobs_without_scheduler{cluster="bad",scheduler="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_disconnected{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_unknown_tasks{cluster="bad",container_instance="a"}', values: 1+0x40}
       - {series: 'ordinal_instance_draining_tasks{cluster="good",container_instance="b"}', values: 0+0x40}
@@ -89,7 +90,7 @@ tests:
       - expr: count by (cluster) (ALERTS{alertstate="firing"})
         eval_time: 35m
         exp_samples:
-          - {labels: '{cluster="bad"}', value: 13}
+          - {labels: '{cluster="bad"}', value: 14}
   - name: nodes
     interval: 5m
     input_series:

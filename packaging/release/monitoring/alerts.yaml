@@ -189,6 +189,13 @@ groups:
         annotations:
           summary: "Tasks fail to start on instance {{ $labels.container_instance }} of {{ $labels.cluster }}, or on one of its GPUs."
           manual: ../containers/instance-health.md
+      - alert: OrdinalSchedulerAbsent
+        expr: max by (cluster, scheduler) (ordinal_queue_jobs_without_scheduler) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Jobs of {{ $labels.cluster }} wait for the scheduler {{ $labels.scheduler }}, which does not run."
+          manual: ../develop/job-schedulers.md
       - alert: OrdinalInstanceDisconnected
         expr: max by (cluster, container_instance) (ordinal_instance_disconnected) > 0
         for: 5m
