@@ -95,7 +95,8 @@ public final class Load implements RecordedLoad {
   }
 
   private void addPython(String python, int index, Chance chance) {
-    PythonClient.Kind kind = PythonClient.Kind.values()[index % PythonClient.Kind.values().length];
+    List<PythonClient.Kind> kinds = List.of(PythonClient.Kind.values());
+    PythonClient.Kind kind = kinds.get(index % kinds.size());
     boolean hasMirror = kind == PythonClient.Kind.MIRRORING;
     pythonClients.add(
         new PythonClient(

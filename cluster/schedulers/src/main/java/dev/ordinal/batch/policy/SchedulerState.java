@@ -13,9 +13,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -30,9 +31,9 @@ public final class SchedulerState {
           .thenComparingInt(Job::getIndex)
           .thenComparing(Job::getId);
 
-  private final SortedMap<String, Instance> instances = new TreeMap<>();
+  private final NavigableMap<String, Instance> instances = new TreeMap<>();
   private final Map<String, Job> byId = new HashMap<>();
-  private final SortedSet<Job> jobs = new TreeSet<>(BY_ARRIVAL);
+  private final NavigableSet<Job> jobs = new TreeSet<>(BY_ARRIVAL);
   private final List<State> changes = new ArrayList<>();
   private State last = State.getDefaultInstance();
   private Limits limits = Limits.getDefaultInstance();

@@ -335,15 +335,15 @@ class PlanTest {
             "{'job':'b','action':'START','on':['x']}", "field: on",
             "{'job':'b','action':'START','reason':'x'}", "only WAIT",
             "{'action':'START'}", "needs the ID");
-    String request =
-        "{'scheduler':'mine','plan':{'order':%d,'items':[{'job':'a','action':'START'},%s]}}";
 
-    messages.forEach((item, message) ->
-        assertThatThrownBy(() ->
-                cluster.call(
-                    ProtocolJson.COMMIT_PLAN,
-                    request.formatted(mine.state().order(), item).replace('\'', '"')))
-            .hasMessageContaining(message));
+    messages.forEach((item, message) -> {
+      String request =
+          "{'scheduler':'mine','plan':{'order':%d,'items':[{'job':'a','action':'START'},%s]}}"
+              .formatted(mine.state().order(), item)
+              .replace('\'', '"');
+      assertThatThrownBy(() -> cluster.call(ProtocolJson.COMMIT_PLAN, request))
+          .hasMessageContaining(message);
+    });
     assertThat(cluster.tasks()).isEmpty();
   }
 

@@ -82,7 +82,7 @@ final class QueuePlacement implements Rivals.Launches {
 
   /** Creates the placement for work that comes in a policy's order. */
   static QueuePlacement ofPolicy(ClusterView view, RandomGenerator chance) {
-    QueuePlacement placement = new QueuePlacement(view, new HashMap<>(), Map.of(), chance);
+    QueuePlacement placement = new QueuePlacement(view, new HashMap<>(), new HashMap<>(), chance);
     placement.followsPolicy = true;
     return placement;
   }
