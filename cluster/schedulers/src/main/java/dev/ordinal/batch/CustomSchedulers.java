@@ -11,9 +11,15 @@ import dev.ordinal.manager.catalog.PlanReasons;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.reservation.Reservations;
+import dev.ordinal.manager.share.Quota;
+import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.WaitReason;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Says which custom schedulers run in a cluster, and why their jobs wait. */
 public record CustomSchedulers(Catalog seen, String cluster) {
@@ -22,14 +28,48 @@ public record CustomSchedulers(Catalog seen, String cluster) {
         .anyMatch(each -> each.scheduler().equals(scheduler) && cluster.equals(each.cluster()));
   }
 
+  /** Returns a warning for each custom scheduler of these new jobs that does not run. */
+  List<String> warnings(List<Job> jobs) {
+    return jobs.stream()
+        .flatMap(job -> Stream.ofNullable(job.customScheduler()))
+        .distinct()
+        .filter(name -> !isPresent(name))
+        .map("The scheduler %s is not running."::formatted)
+        .toList();
+  }
+
+  /** Describes the jobs that wait for a custom scheduler, if there are any. */
+  Optional<Diagnosis> diagnoseQueue(String scheduler) {
+    List<JobState> waiting =
+        JobRows.all(seen, "")
+            .filter(state ->
+                waits(state)
+                    && state.job().scheduler().equals(scheduler)
+                    && state.job().request().cluster().equals(cluster))
+            .toList();
+    return waiting.stream()
+        .min(Comparator.comparingLong(state -> state.job().submittedAt().millis()))
+        .map(oldest ->
+            reason(oldest)
+                .after(
+                    "Scheduler %s has %s. The oldest is %s."
+                        .formatted(
+                            scheduler,
+                            Phrases.count(waiting.size(), "waiting job"),
+                            oldest.job().name())));
+  }
+
+  private static boolean waits(JobState state) {
+    return state.job().customScheduler() != null
+        && state.job().isOpen()
+        && state.count(JobTask.State.WAITING) > state.paused();
+  }
+
   /** Returns why a job waits for its custom scheduler; empty for any other job. */
   static Optional<Diagnosis> diagnose(Catalog seen, JobState state) {
-    Job job = state.job();
-    return job.customScheduler() == null
-            || !job.isOpen()
-            || state.count(JobTask.State.WAITING) == state.paused()
-        ? Optional.empty()
-        : Optional.of(new CustomSchedulers(seen, job.request().cluster()).diagnose(job));
+    return Optional.of(state)
+        .filter(CustomSchedulers::waits)
+        .map(new CustomSchedulers(seen, state.job().request().cluster())::reason);
   }
 
   /** The same in one line. */
@@ -37,7 +77,25 @@ public record CustomSchedulers(Catalog seen, String cluster) {
     return diagnose(seen, state).map(found -> Printable.line(String.join(" ", found.sentences())));
   }
 
-  private Diagnosis diagnose(Job job) {
+  private Diagnosis reason(JobState state) {
+    return ceilingInTheWay(state)
+        .map(Diagnosis::of)
+        .orElseGet(() -> reasonOfScheduler(state.job()));
+  }
+
+  /** Returns the ceiling that the job alone exceeds, so that no plan can start it. */
+  private Optional<WaitReason> ceilingInTheWay(JobState state) {
+    String share = state.job().request().share();
+    Quota quota = Sharing.policy(seen, cluster).quota(share);
+    return quota.ceiling().equals(Resources.UNLIMITED)
+        ? Optional.empty()
+        : new JobResolver()
+            .resolve(seen, state)
+            .flatMap(job -> quota.exceededBy(Resources.NONE, new JobUnit(job, 0).shape().amount()))
+            .map(kind -> new WaitReason.AtCeiling(share, kind, quota.ceiling().get(kind)));
+  }
+
+  private Diagnosis reasonOfScheduler(Job job) {
     String scheduler = job.scheduler();
     if (Sharing.policy(seen, cluster).isPaused(scheduler)) {
       return Diagnosis.of(new WaitReason.Paused(scheduler));

@@ -112,6 +112,11 @@ public final class JobDiagnosis implements JobWaits {
         waiting, each -> !new CustomSchedulers(catalog, each.cluster()).isPresent(each.name()));
   }
 
+  @Override
+  public Optional<Diagnosis> diagnoseQueue(Catalog catalog, String cluster, String scheduler) {
+    return new CustomSchedulers(catalog, cluster).diagnoseQueue(scheduler);
+  }
+
   private static String summary(JobState state) {
     return "Job %s has %s left to start."
         .formatted(state.job().name(), Phrases.count(unstarted(state), "task"));

@@ -59,6 +59,9 @@ final class SubmitFileVerb extends JobVerb {
             known == 0
                 ? ""
                 : "; %s had been submitted before".formatted(Phrases.count(known, "job")));
+    new CustomSchedulers(jobs.store().latest(), writableCluster(jobs))
+        .warnings(fresh)
+        .forEach(err()::println);
     if (!rerun && !checked.ended().isEmpty()) {
       err()
           .printf(

@@ -59,11 +59,9 @@ final class SubmitVerb extends JobVerb {
     }
     Job submitted = jobs.submit(job.name(), request);
     out().printf("submitted %s, %s%n", job.name(), Phrases.count(request.count(), "task"));
-    if (submitted.customScheduler() != null
-        && !new CustomSchedulers(jobs.store().latest(), request.cluster())
-            .isPresent(submitted.scheduler())) {
-      err().printf("Its scheduler %s is not running.%n", submitted.scheduler());
-    }
+    new CustomSchedulers(jobs.store().latest(), request.cluster())
+        .warnings(List.of(submitted))
+        .forEach(err()::println);
     JobDiagnosis.whyItNeverFits(jobs.store().latest(), JobState.of(submitted))
         .ifPresent(why -> err().println(Printable.line(why)));
     return 0;

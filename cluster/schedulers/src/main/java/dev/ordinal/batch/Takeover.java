@@ -13,12 +13,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds the waiting jobs whose custom scheduler has been absent for too long. It counts from the
  * first job that it has seen waiting in vain. For one thread.
  */
 final class Takeover {
+  private static final Logger LOG = LoggerFactory.getLogger(Takeover.class);
+
   private final String cluster;
   private final Absences absences = new Absences();
 
@@ -53,10 +57,13 @@ final class Takeover {
                     && !Sharing.policy(seen, cluster).isPaused(name))
             .collect(Collectors.toCollection(TreeSet::new));
     absences.observe(absent, now.millis());
-    return absent.stream()
-        .filter(name -> absences.isLost(name, TimeUnit.SECONDS.toMillis(seconds), now.millis()))
-        .flatMap(name -> waiting.get(name).stream())
-        .limit(most)
-        .toList();
+    absent.removeIf(
+        name -> !absences.isLost(name, TimeUnit.SECONDS.toMillis(seconds), now.millis()));
+    absent.forEach(name ->
+        LOG.atWarn()
+            .addKeyValue("scheduler", name)
+            .addKeyValue("jobs", waiting.get(name).size())
+            .log("is absent, so the shipped scheduler takes its waiting jobs"));
+    return absent.stream().flatMap(name -> waiting.get(name).stream()).limit(most).toList();
   }
 }

@@ -38,4 +38,7 @@ public interface JobWaits {
 
   /** Counts the waiting jobs of each custom scheduler that does not run. It reads every job. */
   Map<Touched.Name, Long> withoutScheduler(Catalog catalog);
+
+  /** Describes the jobs that wait for a custom scheduler; empty if none does. */
+  Optional<Diagnosis> diagnoseQueue(Catalog catalog, String cluster, String scheduler);
 }

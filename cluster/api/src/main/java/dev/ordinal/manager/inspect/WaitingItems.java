@@ -33,7 +33,9 @@ record WaitingItems(Catalog catalog, String cluster, Moment now) {
                   name,
                   name.equals(Entitlement.RUN_TASK)
                       ? new UnplacedTasks(catalog, cluster, now).diagnoseQueue()
-                      : wishes(name)));
+                      : JobWaits.PROVIDER
+                          .flatMap(jobs -> jobs.diagnoseQueue(catalog, cluster, name))
+                          .orElseGet(() -> wishes(name))));
       default -> Optional.empty();
     };
   }

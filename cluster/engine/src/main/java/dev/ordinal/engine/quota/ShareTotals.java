@@ -52,7 +52,9 @@ public final class ShareTotals {
       part.byShare.forEach((share, total) -> all.byShare.merge(share, total, Total::plus));
       all.victims.addAll(part.victims);
     }
-    TaskIndex.lastPreempted(seen, cluster, stoppedVictims).forEach(all.victims::add);
+    TaskIndex.lastPreempted(seen, cluster, stoppedVictims)
+        .filter(Preemptor::hasDisplaced)
+        .forEach(all.victims::add);
     return all;
   }
 

@@ -35,8 +35,8 @@ final class StateFeed {
     this.seen = first;
     this.log = new StateLog(logName);
     this.units = new UnitIndex(cluster, scheduler, log);
-    readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
     units.readAll(first);
+    readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
     readLimits();
   }
 
@@ -85,6 +85,7 @@ final class StateFeed {
     } else {
       units.update(seen, batch.changes(), reservations.stream().map(Reservation::owner));
     }
+    instances.addAll(units.takeLeftInstances());
     readInstances(instances);
     readLimits();
   }
@@ -104,7 +105,11 @@ final class StateFeed {
           fleet
               .instance(id)
               .flatMap(_ -> snapshot.instance(id))
-              .map(host -> StateMessages.instance(host, fleet, scheduler, snapshot.reservations()))
+              .map(host ->
+                  StateMessages.instance(
+                      host,
+                      fleet,
+                      host.usableBy(scheduler, units::hasTask, snapshot.reservations()).free()))
               .orElse(null),
           seen.order());
     }

@@ -8,7 +8,6 @@ import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.UnitStatus;
 import dev.ordinal.engine.preemption.plan.InstanceAllocations;
 import dev.ordinal.manager.model.TaskLimits;
-import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.proto.scheduler.v1.Ceiling;
@@ -36,8 +35,7 @@ final class StateMessages {
     return millis / SECOND_MILLIS;
   }
 
-  static Instance instance(
-      InstanceAllocations host, Fleet fleet, String scheduler, Reservations reservations) {
+  static Instance instance(InstanceAllocations host, Fleet fleet, Free usable) {
     var empty = host.empty();
     var present = fleet.instance(empty.id()).orElseThrow();
     return Instance.newBuilder()
@@ -48,7 +46,7 @@ final class StateMessages {
                 && present.agent().intake() != Intake.NONE)
         .setTotal(room(empty.free()))
         .setFree(room(present.free()))
-        .setUsable(room(host.usableBy(scheduler, reservations).free()))
+        .setUsable(room(usable))
         .setGpuModel(empty.gpuModel())
         .putAllAttributes(
             Maps.filterKeys(empty.attributes(), name -> !name.contains("ecs.capability.")))

@@ -32,6 +32,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ final class UnitIndex {
   /** Holds the names of the jobs with hidden slices, the oldest first. */
   private final SequencedSet<String> hidden = new LinkedHashSet<>();
 
+  private final Set<String> leftInstances = new TreeSet<>();
   private final Multiset<String> unitsByShare = HashMultiset.create();
   private final SortedMap<String, Resources> usage = new TreeMap<>();
 
@@ -86,6 +88,19 @@ final class UnitIndex {
   /** Returns what the units use, for each share that has any. */
   SortedMap<String, Resources> usage() {
     return Collections.unmodifiableSortedMap(usage);
+  }
+
+  boolean hasTask(String id) {
+    return byTask.containsKey(id);
+  }
+
+  /**
+   * Returns the instances of the units that have left since the last call. Their tasks may run on.
+   */
+  List<String> takeLeftInstances() {
+    List<String> taken = List.copyOf(leftInstances);
+    leftInstances.clear();
+    return taken;
   }
 
   int hiddenJobs() {
@@ -198,10 +213,12 @@ final class UnitIndex {
     if (!units.isEmpty()) {
       bySlice.put(slice.job(), slice.index(), units);
     }
-    before.stream()
-        .map(status -> status.unit().id())
-        .filter(id -> !byId.containsKey(id))
-        .forEach(id -> log.put(StateLog.Subject.job(id), null, seen.order()));
+    for (UnitStatus status : before) {
+      if (!byId.containsKey(status.unit().id())) {
+        log.put(StateLog.Subject.job(status.unit().id()), null, seen.order());
+        leftInstances.addAll(status.instances());
+      }
+    }
   }
 
   private void add(UnitStatus status) {

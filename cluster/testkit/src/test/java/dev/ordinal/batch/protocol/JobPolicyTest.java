@@ -17,6 +17,7 @@ import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.proto.scheduler.v1.Job;
+import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.JobProgress;
 import dev.ordinal.testkit.JobSpec;
@@ -217,5 +218,19 @@ class JobPolicyTest {
     assertThat(new JobChanges(rows).retry("a")).isOne();
 
     assertThat(rows.job("a").job().scheduler()).isEqualTo("mine");
+  }
+
+  @Test
+  void aJobAboveItsCeilingSaysSoWhateverItsSchedulerDoes() {
+    cluster.shares().setQuota("team", Amounts.NONE, Amounts.UNLIMITED.withCpu(1_024));
+    jobs.submit("gang", JobSpec.gang("work", 2).withScheduler("mine").withShare("team"));
+
+    assertThat(why("gang")).contains("Share team would exceed its ceiling");
+    assertThat(
+            new JobDiagnosis()
+                .diagnoseQueue(cluster.catalog(), cluster.name(), "mine")
+                .orElseThrow()
+                .sentences())
+        .contains("Scheduler mine has 1 waiting job. The oldest is gang.");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordinal.batch.CustomSchedulers;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.batch.policy.JobPlan;
+import dev.ordinal.engine.quota.ShareTotals;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -154,6 +155,7 @@ class PlanTest {
 
     assertThat(places("next")).isEqualTo(left);
     assertThat(cluster.jobs().tasks("filler")).isEmpty();
+    assertThat(ShareTotals.of(cluster.catalog(), cluster.name(), 10).victims()).isEmpty();
     assertThat(cluster.jobs().progress("slow").failures()).isZero();
     assertThat(mine.job("slow").getAttainedSeconds()).isBetween(2.0, 3.0);
   }
@@ -385,5 +387,20 @@ class PlanTest {
 
     assertThat(answer.path("failures")).hasSize(1);
     assertThat(cluster.tasks()).hasSize(1);
+  }
+
+  @Test
+  void theTasksOfAJobThatWasTakenOverAreNoUsableRoom() {
+    cluster.jobs().submit("all", JobSpec.array("large", 3).withScheduler("mine"));
+    mine.commit(new JobPlan().start(mine.job("all:0")).start(mine.job("all:1")));
+    cluster.jobs().setTakeoverAfter(Duration.ofSeconds(1));
+
+    pass(40);
+    mine.read();
+
+    assertThat(mine.state().jobs()).isEmpty();
+    assertThat(mine.state().instances().values())
+        .map(each -> each.getUsable().getCpu())
+        .containsExactly(0, 0);
   }
 }

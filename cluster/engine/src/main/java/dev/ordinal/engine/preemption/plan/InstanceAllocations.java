@@ -9,6 +9,7 @@ import dev.ordinal.scheduler.chain.Instance;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Holds an instance and its tasks. It sums them up once, so a search can skip the instance cheaply.
@@ -71,11 +72,16 @@ public final class InstanceAllocations {
     return vacated;
   }
 
-  /** Returns the instance without the tasks and reservations of one scheduler. */
-  public Instance usableBy(String scheduler, Reservations all) {
+  /**
+   * Returns the instance without the tasks and reservations of one scheduler.
+   *
+   * @param canSuspend whether a running task with this ID is still its own
+   */
+  public Instance usableBy(String scheduler, Predicate<String> canSuspend, Reservations all) {
     FreeResources free = new FreeResources(instance);
     tasks.stream()
         .filter(task -> task.entitlement().scheduler().equals(scheduler))
+        .filter(task -> task.isStopping() || canSuspend.test(task.id()))
         .forEach(task -> task.releaseTo(free));
     all.on(id()).stream()
         .filter(each -> !each.entitlement().scheduler().equals(scheduler))
