@@ -25,6 +25,7 @@ final class SchedulerPresence implements AutoCloseable {
   private QueueHead head = QueueHead.EMPTY;
   private SequencedMap<String, String> reasons = new LinkedHashMap<>();
   private long plannedNanos;
+  private long plannedVersion;
 
   SchedulerPresence(ClusterStore store, String cluster, String scheduler, Dispatcher dispatcher) {
     this.store = store;
@@ -37,7 +38,8 @@ final class SchedulerPresence implements AutoCloseable {
   }
 
   /** Takes what waits after a plan. Other schedulers learn of it at once. */
-  void planned(QueueHead waiting, SequencedMap<String, String> why) {
+  void planned(QueueHead waiting, SequencedMap<String, String> why, long stateVersion) {
+    plannedVersion = stateVersion;
     head = waiting;
     reasons = why;
     plannedNanos = store.host().nanoTime();
@@ -49,8 +51,11 @@ final class SchedulerPresence implements AutoCloseable {
   }
 
   /** Writes the rows that have changed, or that have ended with the session of another manager. */
-  void publish() {
-    dispatcher.publish(head);
+  void publish(long stateVersion) {
+    // After a change, only the next plan can say what waits. Another copy may have made it already.
+    if (stateVersion == plannedVersion) {
+      dispatcher.publish(head);
+    }
     reasonRow.publish(reasons, store.latest());
     announcement.tell(store.figures(scheduler, cluster), store.latest());
   }

@@ -103,20 +103,20 @@ public final class SchedulerSession implements AutoCloseable {
             CatalogView.of(after.seen(), cluster, new Moment(engine.clock().millis())),
             commit.asked(),
             id -> after.log().isUnchangedSince(StateLog.Subject.instance(id), plan.getOrder()));
-    present.planned(head.of(after.units().backlog()), commit.reasons());
+    present.planned(head.of(after.units().backlog()), commit.reasons(), after.log().version());
     return result;
   }
 
   /** Publishes that the scheduler runs, and why its jobs wait. Call it about once a second. */
   void announce() {
     lock.run(() -> {
-      StateFeed _ = caughtUp();
+      long version = caughtUp().log().version();
       SchedulerPresence known = presence;
       if (known != null && known.hasExpired()) {
         presence = null;
         known.close();
       } else if (known != null) {
-        known.publish();
+        known.publish(version);
       }
     });
   }

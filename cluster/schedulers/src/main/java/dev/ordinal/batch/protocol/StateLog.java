@@ -82,6 +82,11 @@ final class StateLog {
     }
   }
 
+  /** Returns a number that grows with each change. */
+  long version() {
+    return lastSequence;
+  }
+
   private void forget(Entry entry) {
     entries.remove(entry.subject);
     bySequence.remove(entry.sequence);
