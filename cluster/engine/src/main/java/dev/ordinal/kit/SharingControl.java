@@ -8,6 +8,7 @@ import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.quota.LateCharges;
 import dev.ordinal.engine.repair.CounterRepair;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -104,7 +105,8 @@ public record SharingControl(ClusterStore store, String cluster) {
       Catalog seen = store.current();
       SharingPolicy before = Sharing.policy(seen, seen.activeCluster(cluster));
       SharingPolicy after = change.apply(before);
-      if (after.equals(before) || store.isDone(store.client().commit(write(seen, after)))) {
+      if (after.equals(before)
+          || store.isDone(Attribution.commit(store.client(), write(seen, after)))) {
         return;
       }
     }
@@ -115,7 +117,7 @@ public record SharingControl(ClusterStore store, String cluster) {
    * Builds the transaction, which also creates the missing counters. It reads no counter, because
    * launches change them.
    */
-  private Transaction write(Catalog seen, SharingPolicy policy) {
+  private Transaction.Builder write(Catalog seen, SharingPolicy policy) {
     Key key = Keys.SHARING.key(cluster);
     Transaction.Builder transaction =
         Transaction.reading(seen.view()).read(Keys.CLUSTERS.key(cluster));
@@ -129,11 +131,9 @@ public record SharingControl(ClusterStore store, String cluster) {
         }
       }
     }
-    return transaction
-        .operation(
-            policy.equals(SharingPolicy.DEFAULT)
-                ? Operation.delete(key)
-                : Operation.put(key, Documents.write(policy)))
-        .build();
+    return transaction.operation(
+        policy.equals(SharingPolicy.DEFAULT)
+            ? Operation.delete(key)
+            : Operation.put(key, Documents.write(policy)));
   }
 }

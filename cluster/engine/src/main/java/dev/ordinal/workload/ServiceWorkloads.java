@@ -3,6 +3,7 @@ package dev.ordinal.workload;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EventSubject;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
@@ -33,7 +34,7 @@ record ServiceWorkloads(Catalog seen, String cluster) {
   long minimumHealthy(Service service) {
     long desired =
         service.isDaemon()
-            ? ServiceDemand.ofAll(service, seen::definition)
+            ? ServiceRecords.demand(seen, service)
                 .daemonPlaces(seen.fleet(cluster).instances())
                 .size()
             : service.desiredCount();
@@ -50,7 +51,7 @@ record ServiceWorkloads(Catalog seen, String cluster) {
                 definition ->
                     new Daemon(
                         ServiceRecords.entitlement(seen, service),
-                        Needs.of(definition),
+                        Needs.of(Confinement.apply(ServiceRecords.tags(seen, service), definition)),
                         ServiceDemand.of(service, definition).rules())));
   }
 

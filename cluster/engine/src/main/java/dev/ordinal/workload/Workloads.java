@@ -3,6 +3,8 @@ package dev.ordinal.workload;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -72,6 +74,14 @@ public final class Workloads {
   /** Returns how many healthy tasks a group must keep, if it has such a minimum. */
   public Optional<Long> minimumHealthy(String group) {
     return services.owner(group).map(services::minimumHealthy);
+  }
+
+  /** Returns whether the group is that of a service which a team has created. */
+  public boolean isCreatedByTeam(String group) {
+    return services
+        .owner(group)
+        .filter(service -> ServiceRecords.tags(seen, service).contains(Confinement.CREATED_BY_TEAM))
+        .isPresent();
   }
 
   /** Returns whether the owner will start another task when this one has ended. */

@@ -11,9 +11,11 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Precedence;
@@ -26,6 +28,7 @@ import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,18 +63,25 @@ final class DryRunVerb extends StoreVerb {
       description = "The share that they count towards (default: ${DEFAULT-VALUE}).")
   private String share = Entitlement.DEFAULT_SHARE;
 
+  private Rights caller = Rights.ALL;
+
   @Override
   void requireMore(Rights rights, String cluster) {
     rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
+    caller = rights;
   }
 
   @Override
   int run(ClusterStore store, String cluster) {
     Catalog seen = store.latest();
+    Optional<Confinement> team =
+        Confinements.of(seen, caller.in(cluster), Entitlement.checkedName(share));
     // The request is of no scheduler, so no pause applies.
     Entitlement who =
-        new Entitlement(Precedence.parse(precedence), 0, Entitlement.checkedName(share), "");
-    TaskDefinition known = seen.usableDefinition(definition);
+        new Entitlement(
+            Precedence.parse(precedence), 0, team.map(Confinement::team).orElse(share), "");
+    TaskDefinition registered = seen.usableDefinition(definition);
+    TaskDefinition known = team.map(each -> each.applyTo(registered)).orElse(registered);
     TaskTemplate tasks =
         TaskTemplate.of(cluster, known, PlacementRules.of("family:" + known.family(), known), null)
             .with(who);

@@ -51,6 +51,7 @@ public final class Manager implements AutoCloseable {
     this.core = new ManagerCore(client, clusters, settings, new SecureRandom());
     this.server = core.handlers().listen(settings.address());
     core.start(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
+    core.boundChangeRecords();
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
   }
 

@@ -12,6 +12,7 @@ import dev.ordinal.manager.agents.CallerService;
 import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Presence;
@@ -59,6 +60,7 @@ public final class ManagerCore implements AutoCloseable {
   private final PeerManagers peers;
   private final SessionTable schedulers;
   private final RequestHandlers handlers;
+  private final RequestLog log;
   private final Realm realm;
   private final Duration stoppedKept;
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
@@ -97,17 +99,18 @@ public final class ManagerCore implements AutoCloseable {
             () -> new SecretReader(client, settings.secretKey()),
             directories);
     AgentChannels agents = new AgentChannels(store, sessions, peers);
+    this.log = new RequestLog(store);
     Map<String, CallerService> channels = new HashMap<>();
     channels.put(TaskUsage.KIND, new UsageService(store, agents));
-    channels.put(LogQuery.KIND, new LogsService(store, agents));
-    channels.put(ExecRequest.KIND, new ExecService(store, agents, keys));
-    channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey()));
+    channels.put(LogQuery.KIND, log.around("cluster logs", new LogsService(store, agents)));
+    channels.put(
+        ExecRequest.KIND, log.around("cluster exec", new ExecService(store, agents, keys)));
+    channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey(), log.refusals()));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
     this.schedulers = new SessionTable(store, realm);
     this.handlers =
-        new RequestHandlers(
-            site, new AgentServices(agents, channels), schedulers, client.access(), keys);
+        new RequestHandlers(site, new AgentServices(agents, channels), schedulers, log, keys);
   }
 
   public ClusterStore store() {
@@ -133,6 +136,24 @@ public final class ManagerCore implements AutoCloseable {
     repeat("timers", Timers.PAUSE, new Timers(store)::tick);
     Archiver archiver = new Archiver(store);
     repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
+  }
+
+  /** Starts to delete old records of who did what. A simulation is too short for that. */
+  void boundChangeRecords() {
+    repeat(
+        "change records",
+        SWEEP_PAUSE,
+        () -> {
+          try {
+            log.retention().run();
+          } catch (RuntimeException failure) {
+            if (!closed.isDone()) {
+              LOG.atWarn()
+                  .setCause(failure)
+                  .log("old records of changes could not be deleted; trying again");
+            }
+          }
+        });
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {

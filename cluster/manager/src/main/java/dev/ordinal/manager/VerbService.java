@@ -2,7 +2,6 @@ package dev.ordinal.manager;
 
 import com.google.common.primitives.Bytes;
 import dev.ordinal.batch.BatchMain;
-import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
@@ -10,6 +9,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.history.RefusalLog;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbCall;
@@ -41,12 +41,14 @@ final class VerbService implements CallerService {
   private static final int SECRET_BYTES = 128 << 10;
 
   private final ClusterStore store;
+  private final RefusalLog refusals;
   private final Optional<Path> secretKey;
 
   /** Counts the bytes that the inputs of all running verbs may still take. */
   private final Semaphore inputBytes = new Semaphore(2 * VerbCall.INPUT_BYTES_MAX);
 
-  VerbService(ClusterStore store, Optional<Path> secretKey) {
+  VerbService(ClusterStore store, Optional<Path> secretKey, RefusalLog refusals) {
+    this.refusals = refusals;
     this.store = store;
     this.secretKey = secretKey;
   }
@@ -69,7 +71,7 @@ final class VerbService implements CallerService {
               () -> store,
               caller.rights().get(),
               new ByteArrayInputStream(input.toByteArray()),
-              Optional.of(new VerbContext.InManager(secretKey, channel::isOpen)));
+              Optional.of(new VerbContext.InManager(secretKey, channel::isOpen, refusals)));
       int code =
           verb.runFor(
               call, context, writer(channel, VerbCall.OUTPUT), writer(channel, VerbCall.ERROR));
@@ -99,7 +101,7 @@ final class VerbService implements CallerService {
       throws ChannelException, InterruptedException {
     for (var piece = channel.receive(); piece.isPresent(); piece = channel.receive()) {
       if (input.size() > SECRET_BYTES) {
-        rights.requireSome(ClusterRight.WRITE_CLUSTER);
+        rights.requireSomeWork();
       }
       if (input.size() + piece.get().length > VerbCall.INPUT_BYTES_MAX
           || !inputBytes.tryAcquire(piece.get().length)) {

@@ -5,6 +5,7 @@ import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
@@ -62,9 +63,12 @@ final class BulkSubmission {
       try {
         add(Job.submitted(name, request, now, fresh.size()), stored.get(name));
       } catch (EcsException | IllegalArgumentException invalid) {
-        throw EcsException.client(
+        boolean lacksRight = invalid instanceof EcsException refusal && refusal.isOfTheCaller();
+        throw new EcsException(
+            lacksRight ? EcsException.Kind.ACCESS_DENIED : EcsException.Kind.CLIENT,
             "Nothing was submitted, because of job %s: %s",
-            name, String.valueOf(invalid.getMessage()));
+            name,
+            String.valueOf(invalid.getMessage()));
       }
     });
     if (reruns) {
@@ -80,6 +84,10 @@ final class BulkSubmission {
       fresh.add(admission.check(asked).job());
       return;
     }
+    Ownership caller = jobs.rights().in(asked.request().cluster());
+    if (known.request().cluster().equals(caller.cluster())) {
+      caller.requireOwner("job " + known.name(), known.request().share());
+    }
     boolean hasEnded =
         known.isOver() && known.request().cluster().equals(asked.request().cluster());
     if (hasEnded) {
@@ -88,7 +96,7 @@ final class BulkSubmission {
     if (!reruns || !hasEnded) {
       requireEqual(asked, known);
       requireOwnDependencies(known);
-    } else if (known.request().share().equals(asked.request().share())) {
+    } else if (known.request().share().equals(caller.shareOf(asked.request().share()))) {
       fresh.add(admission.check(Reruns.of(known, asked)).job());
     } else {
       displaced.add(known);

@@ -14,6 +14,7 @@ final class CancelAllVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
+    filter.defaultToOwn(caller(jobs.rights()));
     List<JobState> open =
         filter
             .open(jobs.store().current(), writableCluster(jobs))

@@ -24,6 +24,7 @@ final class CleanVerb extends JobVerb {
 
   @Override
   int run(Jobs jobs, VerbContext context) {
+    filter.defaultToOwn(caller(jobs.rights()));
     String cluster = writableCluster(jobs);
     Catalog seen = jobs.store().current();
     int all = Multisets.filter(filter.count(seen, cluster), JobFilter.ENDED::contains).size();

@@ -29,7 +29,7 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
     }
     String cluster = job.job().request().cluster();
     boolean isInNetwork =
-        allowsNetwork(seen, job.task().definition())
+        (allowsNetwork(seen, job.task().definition()) || mustLeaveHost(job))
             && places.values().stream()
                 .allMatch(id ->
                     seen.instance(cluster, id)
@@ -41,6 +41,12 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
             ? null
             : seen.instance(cluster, main).flatMap(ContainerInstance::address).orElse(null),
         isInNetwork);
+  }
+
+  /** A team's gang has the network of its host only where there is no other. */
+  private static boolean mustLeaveHost(ResolvedJob job) {
+    return "host".equals(job.task().definition().networkMode())
+        && job.job().request().confinement().filter(each -> !each.usesHost()).isPresent();
   }
 
   /** A definition that a user has written keeps its mode. */

@@ -6,22 +6,31 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.ResolvedTask;
+import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.history.Archiver;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.GangVariables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -35,6 +44,9 @@ final class JobAdmission {
   private final Supplier<Boolean> hasNoOldManager;
   private final Supplier<Boolean> allKnowPlans;
   private final Map<String, Queue> queues = new HashMap<>();
+
+  /** By cluster and requested share. */
+  private final Map<List<String>, Optional<Confinement>> confinements = new HashMap<>();
 
   /**
    * The checked jobs of the submission. Only later ones may depend on them, so dependencies form no
@@ -53,9 +65,10 @@ final class JobAdmission {
 
   /** Returns the job with the ARN of its definition, or throws why it cannot run. */
   ResolvedJob check(Job asked) {
-    JobRequest request = asked.request();
-    rights.require(ClusterRight.WRITE_CLUSTER, request.cluster());
-    Jobs.requireActive(seen, request.cluster());
+    Ownership caller = rights.in(Attribution.inCluster(asked.request().cluster()));
+    caller.requireWork();
+    Jobs.requireActive(seen, caller.cluster());
+    JobRequest request = confined(asked.request(), caller);
     TaskDefinition definition = definition(request);
     requireUse(rights, request, definition);
     if (request.options() != null && !hasNoOldManager.get()) {
@@ -78,9 +91,46 @@ final class JobAdmission {
     ResolvedJob resolved = new ResolvedJob(JobState.of(job), ResolvedTask.of(job, definition));
     // The last task has the longest overrides, unless the ranks have their own.
     int first = request.gang() && request.optionsOrNone().batch() != null ? 0 : request.count() - 1;
-    IntStream.range(first, request.count()).forEach(number -> JobItems.template(resolved, number));
+    IntStream.range(first, request.count())
+        .forEach(number -> requireNetwork(caller, JobItems.template(resolved, number)));
     earlier.put(job.name(), job);
     return resolved;
+  }
+
+  /** Returns the request of a team with its share, its limits, and a size for a bare image. */
+  private JobRequest confined(JobRequest asked, Ownership caller) {
+    Confinement confinement =
+        confinements
+            .computeIfAbsent(
+                List.of(asked.cluster(), asked.share()),
+                _ -> Confinements.of(seen, caller, asked.share()))
+            .orElse(null);
+    if (confinement == null) {
+      return asked;
+    }
+    TaskSettings settings = asked.settingsOrNone();
+    if (ImageDefinitions.isNamedBy(asked)) {
+      settings =
+          settings
+              .withCpu(Objects.requireNonNullElse(settings.cpu(), confinement.defaults().cpu()))
+              .withMemory(
+                  Objects.requireNonNullElse(settings.memory(), confinement.defaults().memory()));
+    }
+    return asked
+        .with()
+        .share(confinement.team())
+        .settings(settings)
+        .options(asked.optionsOrNone().withConfinement(confinement))
+        .build();
+  }
+
+  /** A gang that sets this variable itself would keep the network of its host. */
+  private static void requireNetwork(Ownership caller, TaskTemplate task) {
+    if (task.overrides().containerOverrides().stream()
+        .flatMap(each -> ApiRequest.orEmpty(each.environment()).stream())
+        .anyMatch(each -> each.name().equals(GangVariables.NETWORK_MODE))) {
+      caller.requireHost("set the variable " + GangVariables.NETWORK_MODE);
+    }
   }
 
   /** Returns the custom scheduler of a job that joins the queue now, or null. */
@@ -97,8 +147,10 @@ final class JobAdmission {
   }
 
   static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {
-    rights.requireUse(Entitlement.OF_JOB, request.entitlement());
+    Ownership caller = rights.in(request.cluster());
+    caller.requireUse(Entitlement.OF_JOB, request.entitlement());
     DefinitionRights.requireUse(rights, definition);
+    caller.requireMachine(definition, request.gang());
   }
 
   private TaskDefinition definition(JobRequest request) {
@@ -111,7 +163,10 @@ final class JobAdmission {
     }
     TaskDefinition definition = ImageDefinitions.of(seen, request);
     if (definition.revision() > seen.lastRevision(definition.family())) {
-      rights.require(ClusterRight.WRITE_FAMILY, definition.family());
+      // The image alone decides the content, so a team cannot change what others run.
+      if (!rights.in(request.cluster()).isOfTeam()) {
+        rights.require(ClusterRight.WRITE_FAMILY, definition.family());
+      }
       newImages.put(definition.family(), definition);
     }
     return definition;
@@ -128,6 +183,7 @@ final class JobAdmission {
                     "The cluster has no job %s to depend on. Submit that one first.",
                     dependency.job()));
     JobRequest other = job.request();
+    rights.in(other.cluster()).requireDependency(job.name(), other.share());
     if (dependency.sameIndex() && (other.gang() || other.count() != request.count())) {
       throw EcsException.client(
           "The same indexes need two arrays of one size. This job has %d tasks, and %s %s.",

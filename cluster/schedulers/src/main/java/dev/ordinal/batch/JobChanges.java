@@ -122,10 +122,11 @@ public record JobChanges(Jobs jobs) {
 
   /** Cancels a job unless one of its tasks has an instance. An array loses only the other tasks. */
   public void cancelUnstarted(String name, String reason) {
-    Cancellation cancellation = new Cancellation(reason, false);
+
     change(
         name,
         (draft, state) -> {
+          Cancellation cancellation = jobs.cancellation(state.job(), reason, false);
           if (state.present() == 0) {
             JobRows.put(draft, state.slice(0), jobs.cancelled(draft, state.slice(0), cancellation));
           } else if (state.job().request().optionsOrNone().array()) {
@@ -160,7 +161,8 @@ public record JobChanges(Jobs jobs) {
             JobRows.put(
                 draft,
                 slice,
-                slice.with(number, after.withCancellation(new Cancellation(reason, stops))));
+                slice.with(
+                    number, after.withCancellation(jobs.cancellation(state.job(), reason, stops))));
           }
         });
   }

@@ -6,6 +6,7 @@ import com.google.common.collect.Sets;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.EcsException;
@@ -41,6 +42,11 @@ final class JobFilter {
 
   boolean isGiven() {
     return prefix != null || share != null || !states.isEmpty();
+  }
+
+  /** A team that names no share means its own jobs. */
+  void defaultToOwn(Ownership caller) {
+    share = share == null ? caller.shareOfAll().orElse(null) : share;
   }
 
   boolean selectsEnded() {

@@ -69,7 +69,8 @@ final class JobItems {
                 .filter(tag -> !tag.key().startsWith(JobOptions.OWN_TAGS))
                 .toList()
             : List.of();
-    return Tags.merged(own, request.taskOptions().taskTags());
+    List<Tag> all = Tags.merged(own, request.taskOptions().taskTags());
+    return request.confinement().map(each -> each.addTo(all)).orElse(all);
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.placement.TaskSize;
 import dev.ordinal.scheduler.chain.Topology;
@@ -20,7 +21,11 @@ public final class JobResolver {
       Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
   private record Kind(
-      String definition, TaskSize size, @Nullable String strategy, Topology topology) {}
+      String definition,
+      TaskSize size,
+      @Nullable String strategy,
+      Topology topology,
+      Optional<Confinement> confinement) {}
 
   /** Reads the job of this name, if the cluster has one. */
   public Optional<ResolvedJob> find(Catalog seen, String cluster, String name) {
@@ -38,7 +43,8 @@ public final class JobResolver {
             job.request().taskDefinition(),
             settings.size(),
             settings.strategy(),
-            settings.topologyOrAny());
+            settings.topologyOrAny(),
+            job.request().confinement());
     return Job.SHELF.tolerating(
         seen,
         job.name(),

@@ -1,6 +1,7 @@
 package dev.ordinal.batch;
 
 import com.google.common.collect.Comparators;
+import dev.ordinal.batch.model.Cancellation;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Slice;
@@ -179,11 +180,17 @@ public final class JobRows {
       draft.put(Slice.SHELF, row(after.id()), new Slice.Stored(after.parts()));
     }
     prefetchTasks(draft, job.request().cluster(), after.stopping());
+    String by =
+        Optional.ofNullable(job.cancellation())
+            .filter(Cancellation::terminates)
+            .map(Cancellation::caller)
+            .map(", cancelled by "::concat)
+            .orElse("");
     for (String task : after.stopping()) {
       draft.stop(
           job.request().cluster(),
           task,
-          "%s (job %s)".formatted(Job.STOPPED_BY_SCHEDULER, job.name()));
+          "%s (job %s)%s".formatted(Job.STOPPED_BY_SCHEDULER, job.name(), by));
     }
   }
 

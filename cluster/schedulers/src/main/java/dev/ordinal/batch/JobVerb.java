@@ -3,6 +3,7 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.remote.OneClusterVerb;
@@ -27,7 +28,9 @@ abstract class JobVerb extends OneClusterVerb {
   }
 
   final String writableCluster(Jobs jobs) {
-    return cluster(jobs.rights(), ClusterRight.WRITE_CLUSTER);
+    Ownership caller = caller(jobs.rights());
+    caller.requireWork();
+    return caller.cluster();
   }
 
   final Jobs.Progress progress(String verb) {

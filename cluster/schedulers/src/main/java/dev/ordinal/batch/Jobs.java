@@ -15,6 +15,7 @@ import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
@@ -182,7 +183,22 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   }
 
   void requireWrite(JobState state) {
-    rights.require(ClusterRight.WRITE_CLUSTER, state.job().request().cluster());
+    requireOwner("job " + state.job().name(), state.job().request());
+  }
+
+  /** Requires the right to change a job or a schedule. */
+  void requireOwner(String work, JobRequest request) {
+    rights.in(Attribution.inCluster(request.cluster())).requireOwner(work, request.share());
+  }
+
+  Cancellation cancellation(Job job, String reason, boolean terminates) {
+    JobRequest request = job.request();
+    return new Cancellation(
+        rights
+            .in(request.cluster())
+            .signed(reason, "cancelled by", request.confinement().isPresent()),
+        terminates,
+        rights.isAnonymous() ? null : rights.identity());
   }
 
   /**
@@ -202,7 +218,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   /** The same with a reason. */
   public void cancelAll(List<JobState> jobs, String reason, Progress progress) {
     jobs.forEach(this::requireWrite);
-    Cancellation cancellation = new Cancellation(reason, true);
+
     Catalog before = store.latest();
     inBatches(
         jobs,
@@ -211,7 +227,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
             end(
                 before,
                 batch,
-                cancellation,
+                reason,
                 first -> first.parts().stream().noneMatch(JobTask::isPresent)),
         progress);
     Catalog seen = store.latest();
@@ -223,14 +239,13 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     inBatches(
         running,
         each -> each.slice(0).parts().size(),
-        batch -> end(before, batch, cancellation, _ -> true),
+        batch -> end(before, batch, reason, _ -> true),
         progress);
     stopRemains(jobs);
   }
 
   /** Ends the first of these jobs, if their first slice qualifies, and returns their number. */
-  private int end(
-      Catalog before, List<JobState> jobs, Cancellation cancellation, Predicate<Slice> qualifies) {
+  private int end(Catalog before, List<JobState> jobs, String reason, Predicate<Slice> qualifies) {
     JobRows.prefetch(
         before,
         jobs.stream()
@@ -243,8 +258,11 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
           (own, each) ->
               openSlice(own, each.job())
                   .filter(qualifies)
-                  .ifPresent(
-                      first -> JobRows.put(own, first, cancelled(before, first, cancellation))));
+                  .ifPresent(first ->
+                      JobRows.put(
+                          own,
+                          first,
+                          cancelled(before, first, cancellation(first.job(), reason, true)))));
     });
   }
 

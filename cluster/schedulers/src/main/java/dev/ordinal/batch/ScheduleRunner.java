@@ -124,7 +124,7 @@ final class ScheduleRunner {
         }
         case CANCEL -> {
           Cancellation cancellation =
-              new Cancellation("replaced by " + admitted(draft, schedule, now).name(), true);
+              new Cancellation("replaced by " + admitted(draft, schedule, now).name(), true, null);
           runs.stream()
               .filter(Job::isOpen)
               .limit(1)

@@ -3,7 +3,6 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Schedule;
-import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.EcsException;
@@ -51,6 +50,7 @@ public record Schedules(Jobs jobs) {
             throw EcsException.client(
                 "Another cluster has a schedule %s. Choose another name.", name);
           }
+          old.ifPresent(each -> jobs.requireOwner("schedule " + name, each.job()));
           Schedule next = old.orElse(asked).changed(timing, checked, now);
           draft.put(Schedule.SHELF, name, next);
           return next;
@@ -62,7 +62,7 @@ public record Schedules(Jobs jobs) {
     return jobs.store()
         .change(draft -> {
           Schedule old = known(draft, name);
-          jobs.rights().require(ClusterRight.WRITE_CLUSTER, old.job().cluster());
+          jobs.requireOwner("schedule " + name, old.job());
           draft.delete(Schedule.SHELF, name);
           return old;
         });

@@ -99,7 +99,9 @@ final class WaitVerb extends JobVerb {
     Multiset<JobState.Status> states = EnumMultiset.create(JobState.Status.class);
     Map<String, Job.Id> open = new HashMap<>();
     read(jobs, Set.copyOf(names)).forEach(each -> open.put(each.job().name(), each.job().id()));
+    boolean isFiltered = filter.isGiven();
     if (names.isEmpty()) {
+      filter.defaultToOwn(caller(jobs.rights()));
       isIncomplete = EarlyDeletion.hasLostOutcomes(first) && filter.selectsEnded();
       states.addAll(
           Multisets.filter(filter.count(first, readableCluster(jobs)), JobFilter.ENDED::contains));
@@ -108,7 +110,7 @@ final class WaitVerb extends JobVerb {
           .forEach(each -> open.put(each.job().name(), each.job().id()));
     }
     int all = states.size() + open.size();
-    if (all == 0 && filter.isGiven()) {
+    if (all == 0 && isFiltered) {
       throw new IllegalArgumentException(
           "the options select no job of cluster '%s'; see 'batch list'"
               .formatted(readableCluster(jobs)));

@@ -12,12 +12,12 @@ import dev.ordinal.engine.work.Where;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ReservationWrites;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.placement.Needs;
-import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Choice;
@@ -142,11 +142,7 @@ public final class ServicePreemption {
     Name group = new Name(service.clusterName(), service.group());
     int starts = plan.starts().stream().mapToInt(Starts::count).sum();
     if (service.isActive() && service.isDaemon()) {
-      trimDaemon(
-          seen,
-          group.cluster(),
-          ServiceDemand.ofAll(service, seen::definition).rules(),
-          starts > 0);
+      trimDaemon(seen, group.cluster(), ServiceRecords.demand(seen, service).rules(), starts > 0);
       return;
     }
     long staying =

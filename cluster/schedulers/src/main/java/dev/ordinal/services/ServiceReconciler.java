@@ -175,7 +175,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       } else if (updateDetails() || new ImagePins(store, seen, service).update(own, facts.now())) {
         return Revisit.NEXT;
       }
-      ServiceDemand demand = ServiceDemand.ofAll(service, seen::definition);
+      ServiceDemand demand = ServiceRecords.demand(seen, service);
       DeploymentMonitor monitor =
           new DeploymentMonitor(
               situation.health(), facts::version, arn -> seen.definition(arn).isPresent());
@@ -303,7 +303,7 @@ public final class ServiceReconciler implements Reconciler, AutoCloseable {
       return managed.service().isActive()
           && !managed.service().isDaemon()
           && situation.features().rebalances()
-          && new ZoneBalance(ServiceDemand.ofAll(managed.service(), seen::definition), situation)
+          && new ZoneBalance(ServiceRecords.demand(seen, managed.service()), situation)
               .isUneven(own);
     }
 

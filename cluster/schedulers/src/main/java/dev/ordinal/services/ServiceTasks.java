@@ -14,6 +14,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.NetworkConfiguration;
@@ -21,6 +22,7 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.ServiceSettings;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.services.plan.Starts;
@@ -196,6 +198,13 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
     ServiceRevision.Template revision = managed.revision(deployment).template();
     TaskDefinition definition = seen.definition(revision.taskDefinition()).orElseThrow();
     NetworkConfiguration network = revision.networkConfiguration();
+    List<Tag> tags =
+        seen.inheritedTags(
+            service.clusterName(),
+            service.serviceName(),
+            definition,
+            settings.propagateTags(),
+            settings.enableECSManagedTags());
     TaskOptions options =
         new TaskOptions(
             revision.effectiveLaunchType(),
@@ -204,12 +213,9 @@ public record ServiceTasks(Engine engine, InstantSource clock, ServicePreemption
             settings.enableExecuteCommand(),
             network == null ? List.of() : network.subnets(),
             network == null ? List.of() : network.securityGroups(),
-            seen.inheritedTags(
-                service.clusterName(),
-                service.serviceName(),
-                definition,
-                settings.propagateTags(),
-                settings.enableECSManagedTags()),
+            Confinement.in(ServiceRecords.tags(seen, service))
+                .map(each -> each.addTo(tags))
+                .orElse(tags),
             null);
     return TaskTemplate.of(
             service.clusterName(),

@@ -10,6 +10,7 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.fields.FieldTable;
+import dev.ordinal.manager.history.RefusalLog;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.testkit.SimulatedCluster;
@@ -152,7 +153,9 @@ class JobRightsIT {
             cluster::store,
             rights,
             InputStream.nullInputStream(),
-            Optional.of(new VerbContext.InManager(Optional.empty(), () -> true)));
+            Optional.of(
+                new VerbContext.InManager(
+                    Optional.empty(), () -> true, new RefusalLog(cluster.store().client()))));
     Objects.requireNonNull(VerbService.verbs().get("ordinal " + verb))
         .runFor(new VerbCall(verb, List.of(words)), context, out, out);
     return text.toString();

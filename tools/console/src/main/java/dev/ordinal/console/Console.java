@@ -91,7 +91,10 @@ public final class Console implements LocalConsole {
     this.logins = new Logins(settings.store(), mode(settings));
     ConsoleRoutes routes =
         new ConsoleRoutes(
-            origins, logins, sources, new LiveLogs(settings.managers().map(Managers::channels)));
+            origins,
+            logins,
+            sources,
+            new LiveLogs(sources, settings.managers().map(Managers::channels)));
     try {
       this.listener =
           HttpListener.start(

@@ -205,6 +205,7 @@ record DeploymentCalls(ApiContext site) {
                       EcsException.Kind.SERVICE_DEPLOYMENT_NOT_FOUND,
                       "There is no service deployment %s.",
                       text));
+      ServiceRecords.requireOwner(request.rights(), draft, entry.service().service());
       if (!isStoppedAlready(entry.deployment(), type)) {
         ManagedService stopped = stopped(draft, entry, type, now);
         String event =

@@ -9,6 +9,7 @@ import static dev.ordinal.manager.api.Guard.onEach;
 import static dev.ordinal.manager.api.Guard.onSome;
 import static dev.ordinal.manager.api.Guard.reads;
 import static dev.ordinal.manager.api.Guard.readsOrAgentOf;
+import static dev.ordinal.manager.api.Guard.worksIn;
 import static dev.ordinal.manager.api.Guard.writes;
 import static dev.ordinal.manager.api.Guard.writesAll;
 
@@ -256,9 +257,9 @@ public final class EcsApi {
   }
 
   private void addTasks(LaunchCalls launches, TaskCalls calls, ProtectionCalls protection) {
-    add("RunTask", LaunchCalls.Run.class, writes(LaunchCalls.Run::cluster), launches::run);
-    add("StartTask", LaunchCalls.Run.class, writes(LaunchCalls.Run::cluster), launches::startOn);
-    add("StopTask", TaskCalls.Stop.class, writes(TaskCalls.Stop::cluster), calls::stop);
+    add("RunTask", LaunchCalls.Run.class, worksIn(LaunchCalls.Run::cluster), launches::run);
+    add("StartTask", LaunchCalls.Run.class, worksIn(LaunchCalls.Run::cluster), launches::startOn);
+    add("StopTask", TaskCalls.Stop.class, worksIn(TaskCalls.Stop::cluster), calls::stop);
     add(
         "DescribeTasks",
         TaskCalls.Describe.class,
@@ -273,7 +274,7 @@ public final class EcsApi {
     add(
         "UpdateTaskProtection",
         ProtectionCalls.Asked.class,
-        writes(ProtectionCalls.Asked::cluster),
+        worksIn(ProtectionCalls.Asked::cluster),
         protection::update);
   }
 

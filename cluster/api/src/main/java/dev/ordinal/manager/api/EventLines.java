@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Iterables;
 import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Changed;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Transition;
@@ -25,11 +26,16 @@ import tools.jackson.databind.json.JsonMapper;
  * Events of clusters as lines of JSON. Those of a task or instance have its description as it was
  * right after the change.
  */
-public record EventLines(EventFormat format, Realm realm) {
+public record EventLines(EventFormat format, Realm realm, Rights reader) {
   private static final JsonMapper MAPPER = Times.TEXT.mapper();
   private static final String TASK = "ECS Task State Change";
   private static final String JOB = "Batch Job State Change";
   private static final String INSTANCE = "ECS Container Instance State Change";
+
+  /** Serves a reader from whom nothing is hidden. */
+  public EventLines(EventFormat format, Realm realm) {
+    this(format, realm, Rights.ALL);
+  }
 
   /**
    * One event.
@@ -95,7 +101,9 @@ public record EventLines(EventFormat format, Realm realm) {
   public List<String> of(Changed changed, Moment now) {
     List<String> lines = new ArrayList<>();
     for (Task task : Iterables.concat(changed.tasks(), changed.unplaced())) {
-      DescribedTask described = DescribedTask.of(new Versioned<>(task, changed.order()));
+      DescribedTask described =
+          DescribedTask.of(
+              new Versioned<>(reader.in(task.clusterName()).shown(task), changed.order()));
       lines.add(line(event(TASK, task.taskArn(), changed.order(), now, described)));
     }
     for (InstanceState state : changed.instances()) {

@@ -2,6 +2,7 @@ package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.model.Cluster;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -23,6 +24,12 @@ interface Guard<T> {
     return inCluster(ClusterRight.WRITE_CLUSTER, cluster);
   }
 
+  /** The operation must ask {@link Ownership} about each piece of work that it adds or changes. */
+  static <T> Guard<T> worksIn(Function<T, @Nullable String> cluster) {
+    return (asked, rights) ->
+        rights.in(Attribution.inCluster(Cluster.nameIn(cluster.apply(asked)))).requireWork();
+  }
+
   static <T> Guard<T> agentOf(Function<T, @Nullable String> cluster) {
     return inCluster(ClusterRight.AGENT, cluster);
   }
@@ -38,7 +45,8 @@ interface Guard<T> {
   }
 
   private static <T> Guard<T> inCluster(ClusterRight right, Function<T, @Nullable String> cluster) {
-    return (asked, rights) -> rights.require(right, Cluster.nameIn(cluster.apply(asked)));
+    return (asked, rights) ->
+        rights.require(right, Attribution.inCluster(Cluster.nameIn(cluster.apply(asked))));
   }
 
   /** Requires the right on each name in the request. */

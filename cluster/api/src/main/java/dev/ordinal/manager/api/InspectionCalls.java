@@ -74,6 +74,7 @@ record InspectionCalls(ApiContext site) {
 
   private NamedTasks namedTasks(NamedTasks.Query asked, ApiRequest request) {
     String name = ApiRequest.given(asked.name(), "name");
-    return NamedTasks.of(TaskSelection.of(site.read(request), asked.cluster(), name));
+    return NamedTasks.of(
+        TaskSelection.of(site.read(request), asked.cluster(), name), request.rights());
   }
 }

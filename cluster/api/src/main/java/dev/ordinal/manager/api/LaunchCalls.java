@@ -6,9 +6,11 @@ import dev.ordinal.engine.planning.PlacementExplanation;
 import dev.ordinal.engine.work.NoPlace;
 import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -186,9 +188,10 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     // Release 0.2.0 derived the IDs from the definition too, and its tasks must not start again.
     String former = "run/%s/%s/%s".formatted(cluster, asked.taskDefinition(), asked.clientToken());
     String origin =
-        seen.task(cluster, TaskTemplate.id(former, 0)).isPresent()
-            ? former
-            : "token/%s/%s".formatted(cluster, asked.clientToken());
+        teamOf(asked, request.rights().in(cluster))
+            + (seen.task(cluster, TaskTemplate.id(former, 0)).isPresent()
+                ? former
+                : "token/%s/%s".formatted(cluster, asked.clientToken()));
     List<String> possible =
         IntStream.range(0, STARTED_MAX).mapToObj(index -> TaskTemplate.id(origin, index)).toList();
     ClientToken token = ApiRequest.clientToken(asked.clientToken(), asked);
@@ -199,6 +202,14 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
           .ifPresent(row -> row.value().task().requireSameRequest(token));
     }
     return possible.subList(0, count);
+  }
+
+  /** Each team has its own tokens. */
+  private static String teamOf(Run asked, Ownership caller) {
+    return caller.isOfTeam()
+        ? caller.shareOf(Entitlement.OF_REQUEST.with(ApiRequest.orEmpty(asked.tags())).share())
+            + "@"
+        : "";
   }
 
   private TaskCalls.Tasks answer(Run asked, TaskRequests.Started started) {
@@ -254,18 +265,24 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     String cluster = seen.activeCluster(asked.cluster());
     TaskDefinition definition =
         seen.usableDefinition(ApiRequest.given(asked.taskDefinition(), "taskDefinition"));
-    TaskTemplate tasks =
+    Ownership caller = rights.in(cluster);
+    TaskTemplate plain =
         TaskTemplate.of(cluster, definition, rules(asked, definition), startedBy)
-            .with(Entitlement.OF_REQUEST)
-            .with(options(asked, cluster, definition, seen));
-    TaskTemplate overridden = asked.overrides() == null ? tasks : tasks.with(asked.overrides());
-    DefinitionRights.requireUse(rights, overridden.definition());
-    rights.requireUse(Entitlement.OF_REQUEST, overridden.entitlement());
-    return overridden;
+            .with(Entitlement.OF_REQUEST);
+    // The overrides come first, because a confinement among the options fixes the size.
+    TaskTemplate tasks =
+        (asked.overrides() == null ? plain : plain.with(asked.overrides()))
+            .with(options(asked, caller, definition, seen));
+    DefinitionRights.requireUse(rights, tasks.definition());
+    caller.requireMachine(definition, false);
+    caller.requireGroup(tasks.rules().group());
+    caller.requireUse(Entitlement.OF_REQUEST, tasks.entitlement());
+    return tasks;
   }
 
   private static TaskOptions options(
-      Run asked, String cluster, TaskDefinition definition, Catalog seen) {
+      Run asked, Ownership caller, TaskDefinition definition, Catalog seen) {
+    String cluster = caller.cluster();
     Tags.Propagation from =
         ApiRequest.constant(Tags.Propagation.class, asked.propagateTags(), Tags.Propagation.NONE);
     if (from == Tags.Propagation.SERVICE) {
@@ -284,7 +301,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
         asked.enableExecuteCommand(),
         network(asked, "subnets"),
         network(asked, "securityGroups"),
-        Tags.with(inherited, ApiRequest.orEmpty(asked.tags())),
+        Confinements.addTo(Tags.with(inherited, ApiRequest.orEmpty(asked.tags())), seen, caller),
         new TaskRequest(
             ApiRequest.clientToken(asked.clientToken(), asked),
             text(asked.referenceId(), "referenceId"),

@@ -64,6 +64,7 @@ record ProtectionCalls(ApiContext site) {
     return site.change(draft -> {
       Found<Task> found = protectable(draft, asked, wanted);
       for (Task task : found.items()) {
+        request.rights().in(task.clusterName()).requireOwner(task);
         protection.ifPresentOrElse(each -> draft.protect(task, each), () -> draft.unprotect(task));
       }
       return new Several(found.map(task -> Protected.of(task, protection)), found.failures());

@@ -10,8 +10,8 @@ import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
@@ -77,24 +77,29 @@ record ServiceCalls(ApiContext site) {
   One create(Create asked, ApiRequest request) {
     String name = ApiRequest.name("service", ApiRequest.given(asked.serviceName(), "serviceName"));
     asked.check();
-    List<Tag> tags = Tags.checked(asked.tags());
+    List<Tag> given = Tags.checked(asked.tags());
     ClientToken token = ApiRequest.clientToken(asked.clientToken(), asked);
     Moment now = site.now();
     // Not read in the transaction, where any change of any service would be a conflict.
     Catalog seen = site.store().current();
+    ServiceAdmission admission =
+        new ServiceAdmission(seen, request.rights().in(Cluster.nameIn(asked.cluster())));
+    List<Tag> tags = admission.tagsOfNew(given);
     ManagedService created =
         site.change(draft -> {
           String cluster = draft.activeCluster(asked.cluster());
           Optional<ManagedService> present =
               ServiceRecords.find(draft, cluster, name)
                   .filter(each -> each.service().status() != Status.INACTIVE);
+          present.ifPresent(
+              each -> ServiceRecords.requireOwner(request.rights(), draft, each.service()));
           if (present.isPresent() && !present.get().service().isActive()) {
             throw EcsException.invalid("Unable to Start a service that is still Draining.");
           } else if (present.filter(each -> isCreatedBy(each, token)).isPresent()) {
             return present.get();
           }
           ManagedService fresh = fresh(draft, cluster, asked, request.rights(), now);
-          request.rights().requireUse(fresh.service(), tags);
+          admission.admit(draft, fresh, tags);
           ResourceName resource = ResourceName.ofService(cluster, name);
           if (present.isEmpty()) {
             checkName(fresh, seen);
@@ -249,8 +254,7 @@ record ServiceCalls(ApiContext site) {
 
   private ManagedService updated(
       Draft draft, ManagedService present, Update asked, Rights rights, Moment now) {
-    rights.requireUse(
-        Entitlement.of(present.service()), ServiceRecords.entitlement(draft, present.service()));
+    ServiceAdmission.requireUpdate(rights, draft, present.service());
     Template before = present.revision().template();
     TaskDefinition definition =
         asked.taskDefinition() == null
@@ -287,6 +291,9 @@ record ServiceCalls(ApiContext site) {
     updated = updated.with(asked.settings(present.settings()));
     ServiceRules.check(updated, definition);
     if (deploys) {
+      new ServiceAdmission(
+              site.store().await(draft.order()), rights.in(present.service().clusterName()))
+          .admitDeployment(draft, updated);
       beginFeatures(draft, updated, connect);
     }
     return updated;
@@ -318,6 +325,7 @@ record ServiceCalls(ApiContext site) {
           String cluster = draft.activeCluster(asked.cluster());
           ManagedService managed = existing(draft, cluster, text);
           Service present = managed.service();
+          ServiceRecords.requireOwner(request.rights(), draft, present);
           if (present.status() == Status.INACTIVE) {
             throw notFound();
           } else if (present.desiredCount() > 0 && !Boolean.TRUE.equals(asked.force())) {

@@ -6,7 +6,6 @@ import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
-import dev.ordinal.manager.placement.ServiceDemand;
 import java.util.List;
 import java.util.Set;
 
@@ -33,7 +32,7 @@ record ServiceCounts(Service service, List<Task> tasks) {
 
   /** The number of instances that the daemon should run on. */
   private static int daemons(Service service, Catalog catalog) {
-    return ServiceDemand.ofAll(service, catalog::definition)
+    return ServiceRecords.demand(catalog, service)
         .daemonPlaces(catalog.forPlacement(service.clusterName()))
         .size();
   }

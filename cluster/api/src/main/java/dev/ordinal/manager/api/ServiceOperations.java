@@ -3,7 +3,7 @@ package dev.ordinal.manager.api;
 import static dev.ordinal.manager.access.ClusterRight.READ_CLUSTER;
 import static dev.ordinal.manager.api.Guard.onEach;
 import static dev.ordinal.manager.api.Guard.reads;
-import static dev.ordinal.manager.api.Guard.writes;
+import static dev.ordinal.manager.api.Guard.worksIn;
 
 /** Registers the operations on services. */
 final class ServiceOperations {
@@ -14,17 +14,17 @@ final class ServiceOperations {
     api.add(
         "CreateService",
         ServiceCalls.Create.class,
-        writes(ServiceCalls.Create::cluster),
+        worksIn(ServiceCalls.Create::cluster),
         calls::create);
     api.add(
         "UpdateService",
         ServiceCalls.Update.class,
-        writes(ServiceCalls.Update::cluster),
+        worksIn(ServiceCalls.Update::cluster),
         calls::update);
     api.add(
         "DeleteService",
         ServiceCalls.Delete.class,
-        writes(ServiceCalls.Delete::cluster),
+        worksIn(ServiceCalls.Delete::cluster),
         calls::delete);
     api.add(
         "DescribeServices",
@@ -55,7 +55,7 @@ final class ServiceOperations {
     api.add(
         "StopServiceDeployment",
         DeploymentCalls.Stop.class,
-        writes(asked -> asked.arn().cluster()),
+        worksIn(asked -> asked.arn().cluster()),
         history::stop);
   }
 }

@@ -1,10 +1,13 @@
 package dev.ordinal.manager.api;
 
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
@@ -12,6 +15,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.UnplacedTask;
@@ -51,14 +55,29 @@ record TagCalls(ApiContext site) {
           }
           List<Tag> before = tags(draft, resource);
           List<Tag> after = change.apply(before);
-          if (resource.kind() == Realm.Kind.SERVICE
-              && !Entitlement.tagsIn(after).equals(Entitlement.tagsIn(before))) {
-            rights.requireUse(
-                draft.service(resource.cluster(), resource.name()).orElseThrow(), after);
-          }
+          requireOwner(rights, draft, resource, after);
           setTags(draft, resource, before, after);
         });
     return new Done();
+  }
+
+  private static void requireOwner(
+      Rights rights, Catalog seen, ResourceName resource, List<Tag> after) {
+    Ownership caller = rights.in(resource.cluster());
+    if (resource.kind() == Realm.Kind.TASK) {
+      caller.requireOwner(
+          UnplacedRows.anyTask(seen, resource.cluster(), resource.name()).orElseThrow().value());
+    } else if (resource.kind() == Realm.Kind.SERVICE) {
+      Service service = seen.service(resource.cluster(), resource.name()).orElseThrow();
+      ServiceRecords.requireOwner(rights, seen, service);
+      List<Tag> before = seen.tags(resource);
+      if (!Entitlement.tagsIn(after).equals(Entitlement.tagsIn(before))) {
+        Entitlement usual = Entitlement.of(service);
+        // An administrator can remove a tag that is not valid.
+        caller.requireChange(
+            usual, rights.hasAll(true) ? usual : usual.with(before), usual.with(after));
+      }
+    }
   }
 
   private static List<Tag> tags(Catalog catalog, ResourceName resource) {
@@ -97,9 +116,11 @@ record TagCalls(ApiContext site) {
 
   private static void requireWrite(Rights rights, ResourceName resource) {
     switch (resource.kind()) {
-      case CLUSTER -> rights.require(ClusterRight.WRITE_CLUSTER, resource.name());
-      case SERVICE, TASK, CONTAINER_INSTANCE ->
-          rights.require(ClusterRight.WRITE_CLUSTER, resource.cluster());
+      case CLUSTER ->
+          rights.require(ClusterRight.WRITE_CLUSTER, Attribution.inCluster(resource.name()));
+      case SERVICE, TASK -> rights.in(Attribution.inCluster(resource.cluster())).requireWork();
+      case CONTAINER_INSTANCE ->
+          rights.require(ClusterRight.WRITE_CLUSTER, Attribution.inCluster(resource.cluster()));
       case TASK_DEFINITION ->
           rights.require(ClusterRight.WRITE_FAMILY, DefinitionRights.family(resource.name()));
       case CAPACITY_PROVIDER, CONTAINER -> rights.requireAll(true);

@@ -1,12 +1,14 @@
 package dev.ordinal.manager.api;
 
 import com.google.common.base.Strings;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
@@ -65,11 +67,18 @@ record TaskCalls(ApiContext site) {
               UnplacedRows.anyTask(Archive.including(draft), name, id)
                   .orElseThrow(() -> EcsException.invalid("The referenced task was not found."))
                   .value();
+          Ownership caller = request.rights().in(name);
+          caller.requireOwner(task);
+          String signed =
+              caller.signed(
+                  reason,
+                  Task.STOPPED_BY_USER,
+                  Confinement.in(UnplacedRows.tags(draft, task)).isPresent());
           if (task.isPlaced()) {
-            draft.update(task, task.progress().toStop(reason, site.now()));
+            draft.update(task, task.progress().toStop(signed, site.now()));
           } else {
             UnplacedRows.waiting(draft, name, id)
-                .ifPresent(row -> UnplacedRows.put(draft, row.stopped(reason, site.now())));
+                .ifPresent(row -> UnplacedRows.put(draft, row.stopped(signed, site.now())));
           }
           return name;
         });
@@ -98,7 +107,10 @@ record TaskCalls(ApiContext site) {
                 UnplacedRows.anyTask(catalog, cluster, id)
                     .filter(task ->
                         AgentKeys.sees(
-                            request.rights(), catalog, cluster, task.value().instanceId())));
+                            request.rights(), catalog, cluster, task.value().instanceId()))
+                    .map(task ->
+                        new Versioned<>(
+                            request.rights().in(cluster).shown(task.value()), task.version())));
     boolean withTags = ApiRequest.include(asked.include(), "TAGS").contains("TAGS");
     return new Tasks(
         found.map(

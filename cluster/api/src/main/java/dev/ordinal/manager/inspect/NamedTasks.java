@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.model.Task;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +25,16 @@ public record NamedTasks(
   /** A name in a cluster, as {@link TaskSelection#of} reads it. */
   public record Query(@Nullable String cluster, @Nullable String name) {}
 
-  public static NamedTasks of(TaskSelection selection) {
+  public static NamedTasks of(TaskSelection selection, Rights reader) {
     return new NamedTasks(
         selection.kind(),
         selection.cluster(),
         selection.name(),
-        selection.tasks().stream().limit(TASKS_MAX).map(Task::described).toList(),
+        selection.tasks().stream()
+            .limit(TASKS_MAX)
+            .map(reader.in(selection.cluster())::shown)
+            .map(Task::described)
+            .toList(),
         selection.tasks().size());
   }
 }

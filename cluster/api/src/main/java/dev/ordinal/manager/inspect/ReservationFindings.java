@@ -50,8 +50,7 @@ public record ReservationFindings(Catalog catalog, String cluster) {
   }
 
   private Optional<PreemptionRequest> nextTask(Service service) {
-    return catalog
-        .definition(service.taskDefinition())
+    return ServiceRecords.definition(catalog, service, service.taskDefinition())
         .map(definition ->
             TaskTemplate.of(
                     cluster, definition, ServiceDemand.of(service, definition).rules(), null)

@@ -54,7 +54,7 @@ public abstract class ClusterVerb extends Verb {
   @Override
   public final Integer call() throws IOException, InterruptedException {
     try {
-      return ofManager == null ? callHere() : run(ofManager);
+      return ofManager == null ? callHere() : runAttributed(ofManager);
     } finally {
       out().flush();
       err().flush();
@@ -80,7 +80,7 @@ public abstract class ClusterVerb extends Verb {
   private int runOnStore(InputStream input) throws IOException {
     try (OrdinalClient client = OrdinalClient.builder(route.addresses()).name("ordinal").build()) {
       // The client closes its mirrors.
-      return run(
+      return runAttributed(
           new VerbContext(
               new DirectStore(client),
               Suppliers.memoize(() -> new ClusterStore(client)),
@@ -88,6 +88,10 @@ public abstract class ClusterVerb extends Verb {
               input,
               Optional.empty()));
     }
+  }
+
+  private int runAttributed(VerbContext context) throws IOException {
+    return VerbAttribution.serve(spec(), context, () -> run(context));
   }
 
   /** Returns the arguments without the local ones. */

@@ -1,7 +1,9 @@
 package dev.ordinal.manager.remote;
 
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import picocli.CommandLine.Option;
@@ -16,9 +18,14 @@ public abstract class OneClusterVerb extends ClusterVerb {
 
   /** Returns the name of the cluster, if the caller has this right on it. */
   protected final String cluster(Rights rights, ClusterRight needed) {
-    String name = Cluster.nameIn(cluster);
+    String name = caller(rights).cluster();
     rights.require(needed, name);
     return name;
+  }
+
+  /** Returns what the caller may do with the work of the cluster. */
+  protected final Ownership caller(Rights rights) {
+    return rights.in(Attribution.inCluster(Cluster.nameIn(cluster)));
   }
 
   /** Refuses a thing of another cluster than the one that the caller has named, if any. */

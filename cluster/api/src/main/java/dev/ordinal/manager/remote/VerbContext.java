@@ -3,6 +3,7 @@ package dev.ordinal.manager.remote;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
+import dev.ordinal.manager.history.RefusalLog;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,7 +25,8 @@ public record VerbContext(
     InputStream input,
     Optional<InManager> manager) {
   /** Holds the manager's key file for secrets, and whether the caller is still connected. */
-  public record InManager(Optional<Path> secretKey, BooleanSupplier hasCaller) {}
+  public record InManager(
+      Optional<Path> secretKey, BooleanSupplier hasCaller, RefusalLog refusals) {}
 
   public boolean hasCaller() {
     return manager.map(each -> each.hasCaller.getAsBoolean()).orElse(true);

@@ -1,6 +1,7 @@
 package dev.ordinal.engine.commit;
 
 import dev.ordinal.client.Outcome;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import java.util.Map;
@@ -19,7 +20,7 @@ public record LaunchSender(ClusterStore store) {
     }
     return store
         .client()
-        .commitAsync(transaction.build(labels))
+        .commitAsync(transaction.build(labels, Attribution.of(store.client())))
         .thenApply(outcome -> {
           if (!transaction.launches().isEmpty()) {
             store.tally().add(LaunchOutcome.of(transaction, outcome));

@@ -1,12 +1,17 @@
 package dev.ordinal.engine.commit;
 
+import com.google.common.collect.Lists;
+import dev.ordinal.client.Alternative;
+import dev.ordinal.client.Group;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Mode;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.manager.catalog.ArchiveKeys;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Launch;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects the items of one transaction, and reads their results from its outcome. */
 public final class LaunchTransaction {
@@ -110,13 +116,41 @@ public final class LaunchTransaction {
 
   /** Builds the transaction for the store. It needs at least one item. */
   public Transaction build(Map<String, String> labels) {
+    return build(labels, Optional.empty());
+  }
+
+  /** The same as a part of a request. Groups that commit together get one record. */
+  Transaction build(Map<String, String> labels, Optional<Attribution> request) {
     Transaction.Builder transaction =
         Transaction.reading(seen().view())
             .mode(mode)
             .policy(isAtomic() ? Policy.all() : Policy.incremental());
     labels.forEach(transaction::label);
-    parts.forEach(part -> transaction.group(part.group()));
+    request.ifPresent(each -> each.labels().forEach(transaction::label));
+    List<Group> groups = parts.stream().map(ItemWrites.Part::group).toList();
+    for (List<Group> together : Lists.partition(groups, isAtomic() ? groups.size() : 1)) {
+      Group first = together.getFirst();
+      transaction.group(
+          request
+              .flatMap(each -> each.recordOf(together))
+              .map(record -> with(first, record))
+              .orElse(first));
+      together.subList(1, together.size()).forEach(transaction::group);
+    }
     return transaction.build();
+  }
+
+  private static Group with(Group group, Operation more) {
+    return new Group(
+        group.readKeys(),
+        group.readRanges(),
+        group.guards(),
+        group.alternatives().stream()
+            .map(each ->
+                new Alternative(
+                    each.guards(),
+                    Stream.concat(each.operations().stream(), Stream.of(more)).toList()))
+            .toList());
   }
 
   /**

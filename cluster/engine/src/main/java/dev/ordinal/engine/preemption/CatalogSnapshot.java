@@ -162,9 +162,11 @@ final class CatalogSnapshot implements ClusterSnapshot {
                         .map(rules -> new Restart(Needs.of(task, definition), rules))));
   }
 
+  /** A team protects its tasks only from its own service, or it could keep borrowed room. */
   @Override
   public boolean isProtected(Allocation task) {
-    return seen.protection(cluster, task.id(), now).isPresent();
+    return seen.protection(cluster, task.id(), now).isPresent()
+        && !workloads.isCreatedByTeam(task.group());
   }
 
   @Override
@@ -195,6 +197,11 @@ final class CatalogSnapshot implements ClusterSnapshot {
                 .minimumHealthy(group)
                 .map(least -> healthyTasks(group) - least)
                 .orElse(Long.MAX_VALUE));
+  }
+
+  @Override
+  public boolean yieldsToGuarantees(String group) {
+    return workloads.isCreatedByTeam(group);
   }
 
   private long healthyTasks(String group) {

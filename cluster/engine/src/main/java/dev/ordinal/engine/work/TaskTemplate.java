@@ -9,6 +9,7 @@ import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ArnFormat;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -42,7 +43,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Holds what new tasks have in common.
  *
  * @param cluster its name
- * @param definition with the resources of the overrides
+ * @param definition with the resources of the overrides, and the confinement among the tags
  * @param rules with the group of the tasks
  * @param overrides with an entry for each container, as clients expect
  * @param looksAtTasks whether a start is refused if the instance's tasks have changed since the
@@ -71,6 +72,7 @@ public record TaskTemplate(
     if (!definition.equals(registered)) {
       DefinitionRules.checkResources(definition);
     }
+    definition = Confinement.apply(options.tags(), definition);
   }
 
   /** Creates a template without options, with the default precedence and share of the group. */

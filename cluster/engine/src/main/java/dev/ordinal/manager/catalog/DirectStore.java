@@ -54,12 +54,15 @@ public final class DirectStore implements Clusters {
   public <T> T change(Function<Draft, T> body) {
     try {
       Transacted<T> done =
-          client.transact(view -> {
-            GroupView writes = new GroupView(new CachedView(view));
-            T result = body.apply(new Draft(writes, documents));
-            writes.writeTo(view);
-            return result;
-          });
+          Attribution.transact(
+              client,
+              
+              view -> {
+                GroupView writes = new GroupView(new CachedView(view));
+                T result = body.apply(new Draft(writes, documents));
+                writes.writeTo(view);
+                return result;
+              });
       long _ = StoreErrors.requireCommitted(done.outcome());
       return done.value();
     } catch (OrdinalException failure) {

@@ -66,6 +66,7 @@ public final class Draft extends Catalog {
       delete(LimitRows.SHELF, cluster.clusterName());
       delete(FeatureRows.CLUSTERS, cluster.clusterName());
       PoolRow.deleteAll(this, cluster.clusterName());
+      deleteAll(Confinements.DEFAULTS.in(cluster.clusterName()));
       delete(UnplacedRows.ADMITTED, cluster.clusterName());
     }
   }

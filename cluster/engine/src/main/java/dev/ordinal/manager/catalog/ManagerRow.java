@@ -5,7 +5,8 @@ import dev.ordinal.common.Internal;
 /**
  * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
  *
- * @param knowsPlans whether it leaves jobs to their custom schedulers; 0.5.0 does not
+ * @param knowsPlans whether it leaves jobs to their custom schedulers, and confines teams; 0.5.0
+ *     does not
  */
 @Internal
 public record ManagerRow(

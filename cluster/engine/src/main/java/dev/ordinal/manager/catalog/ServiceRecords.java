@@ -2,13 +2,18 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.access.Ownership;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.ResourceName;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDetails;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.Waiting;
@@ -65,9 +70,7 @@ public final class ServiceRecords {
     int lostRunning = Math.toIntExact(lost.stream().filter(Task::isRunning).count());
     int desired =
         service.isDaemon() && service.isActive()
-            ? ServiceDemand.ofAll(service, catalog::definition)
-                .daemonPlaces(catalog.forPlacement(cluster))
-                .size()
+            ? demand(catalog, service).daemonPlaces(catalog.forPlacement(cluster)).size()
             : service.desiredCount();
     WaitReason reason =
         Sharing.policy(catalog, cluster).isPaused(Service.SCHEDULER)
@@ -141,7 +144,34 @@ public final class ServiceRecords {
   /** The precedence and share of the service's new tasks. */
   @Internal
   public static Entitlement entitlement(Catalog seen, Service service) {
-    return Entitlement.of(service)
-        .with(seen.tags(ResourceName.ofService(service.clusterName(), service.serviceName())));
+    return Entitlement.of(service).with(tags(seen, service));
+  }
+
+  @Internal
+  public static List<Tag> tags(Catalog seen, Service service) {
+    return seen.tags(ResourceName.ofService(service.clusterName(), service.serviceName()));
+  }
+
+  /** Returns a definition as the service runs it, with its {@link Confinement}. */
+  @Internal
+  public static Optional<TaskDefinition> definition(Catalog seen, Service service, String arn) {
+    return seen.definition(arn).map(found -> Confinement.apply(tags(seen, service), found));
+  }
+
+  /** Returns the demand of the service with all its deployments. */
+  @Internal
+  public static ServiceDemand demand(Catalog seen, Service service) {
+    return ServiceDemand.ofAll(service, arn -> definition(seen, service, arn));
+  }
+
+  /** Throws {@link EcsException} unless the caller may change the service. */
+  @Internal
+  public static void requireOwner(Rights rights, Catalog seen, Service service) {
+    Ownership caller = rights.in(service.clusterName());
+    caller.requireWork();
+    // Others need not read the tags, so they can repair one that is not valid.
+    if (caller.isOfTeam()) {
+      caller.requireOwner("service " + service.serviceName(), entitlement(seen, service).share());
+    }
   }
 }

@@ -26,7 +26,7 @@ final class Payloads {
   private static final String DOCKER_API = "1.17";
 
   /** The first version with a health check's start period; it has all other settings too. */
-  private static final String DOCKER_API_WITH_ALL = "1.29";
+  static final String DOCKER_API_WITH_ALL = "1.29";
 
   private static final double UNITS_OF_A_CORE = 1_024;
 

@@ -11,8 +11,11 @@ import dev.ordinal.manager.directory.TaskProvisions;
 import dev.ordinal.manager.directory.Withheld;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Capabilities;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.network.Provisions;
@@ -44,16 +47,23 @@ record TaskMessages(
    * @throws OrdinalException if a secret cannot be read now
    */
   Optional<PayloadMessage.OfTask> of(Task task) {
+    List<Tag> tags = catalog.tags(ResourceName.of(task));
     TaskDefinition definition =
         (task.progress().isToStop()
                 ? Charges.definition(catalog, task)
                 : catalog.definition(task.taskDefinitionArn()))
-            .map(found -> found.with(task.overrides()))
+            .map(found -> Confinement.apply(tags, found.with(task.overrides())))
             .map(new Rendezvous(store, task)::inItsMode)
             .orElse(null);
     if (definition == null) {
       return withoutDefinition(task);
     }
+    return of(task, definition)
+        .map(payload ->
+            Confinement.in(tags).map(each -> ConfinedPayloads.of(payload, each)).orElse(payload));
+  }
+
+  private Optional<PayloadMessage.OfTask> of(Task task, TaskDefinition definition) {
     if (task.progress().isToStop()) {
       return Optional.of(withoutSecrets(task, definition, Provisions.NONE));
     }

@@ -4,6 +4,7 @@ import dev.ordinal.http.ErrorText;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.Map;
@@ -19,13 +20,15 @@ public final class AwsServices {
   private static final Logger LOG = LoggerFactory.getLogger(AwsServices.class);
 
   private final ApiContext site;
+  private final RequestLog log;
   private final SortedMap<String, Operation> operations = new TreeMap<>();
 
   private record Operation(
       AwsProtocol protocol, BiFunction<AwsCall, Rights, Map<String, ?>> body) {}
 
   /** Creates the services of one manager. */
-  public AwsServices(ApiContext site) {
+  public AwsServices(ApiContext site, RequestLog log) {
+    this.log = log;
     this.site = site;
     Ec2Calls ec2 = new Ec2Calls(site.store());
     SqsCalls sqs = new SqsCalls(new EventQueues(site), site.realm());
@@ -101,7 +104,14 @@ public final class AwsServices {
     AwsProtocol protocol = call.protocol();
     try {
       Operation operation = find(call);
-      return protocol.answer(call.operation(), operation.body().apply(call, caller.get()), id);
+      Rights rights = caller.get();
+      return protocol.answer(
+          call.operation(),
+          log.serve(
+              new RequestLog.Request(id, call.name(), call.body()),
+              rights,
+              () -> operation.body().apply(call, rights)),
+          id);
     } catch (AwsException refusal) {
       return protocol.error(400, refusal.code(), ErrorText.of(refusal.getMessage()), id);
     } catch (EcsException error) {

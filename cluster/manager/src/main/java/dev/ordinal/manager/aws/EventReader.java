@@ -39,7 +39,7 @@ record EventReader(ApiContext site, Rights rights) {
 
   /** Waits until {@code deadlineNanos} for the first event at or after {@code from}. */
   Page read(EventPosition from, int messagesMax, long deadlineNanos) throws InterruptedException {
-    EventLines lines = new EventLines(EventFormat.CLOUDWATCH, site.realm());
+    EventLines lines = new EventLines(EventFormat.CLOUDWATCH, site.realm(), rights);
     Page page = new Page(List.of(), from, false);
     try (EventTail tail = new EventTail(site.store(), lines, from.order() - 1)) {
       while (page.messages().size() < messagesMax) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.cloudwatch;
 
+import com.google.common.base.CaseFormat;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.AgentChannels;
@@ -8,6 +9,7 @@ import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.json.WireJson;
 import dev.ordinal.manager.model.EcsException;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Answers the operations of CloudWatch Logs that read, and two without effect. All others are
@@ -39,27 +41,47 @@ public record CloudWatchLogs(ApiContext site, AgentChannels agents) {
   private Object perform(String operation, String body, Rights rights) throws InterruptedException {
     LogGroups groups = new LogGroups(site.store().current(), site.realm(), rights);
     GroupCalls calls = new GroupCalls(groups, site.now().millis());
-    return switch (operation) {
-      case "DescribeLogGroups" ->
+    return switch (named(operation)) {
+      case DESCRIBE_LOG_GROUPS ->
           calls.describeGroups(JSON.read(body, GroupCalls.GroupsRequest.class));
-      case "DescribeLogStreams" ->
+      case DESCRIBE_LOG_STREAMS ->
           calls.describeStreams(JSON.read(body, GroupCalls.StreamsRequest.class));
-      case "GetLogEvents" ->
+      case GET_LOG_EVENTS ->
           new StreamReading(groups, agents).get(JSON.read(body, StreamReading.Request.class));
-      case "FilterLogEvents" ->
+      case FILTER_LOG_EVENTS ->
           new GroupSearch(agents, JSON.read(body, GroupSearch.Request.class)).run(groups);
-      case "CreateLogGroup", "PutRetentionPolicy" -> {
+      case CREATE_LOG_GROUP, PUT_RETENTION_POLICY -> {
         // Programs call these before they run a task. Groups need no creation, and agents rotate.
-        rights.requireSome(ClusterRight.WRITE_CLUSTER);
+        rights.requireSomeWork();
         yield Map.of();
       }
-      default ->
-          throw new EcsException(
-              EcsException.Kind.UNKNOWN_OPERATION,
-              "Ordinal does not offer %s. Of CloudWatch Logs it has DescribeLogGroups,"
-                  + " DescribeLogStreams, GetLogEvents and FilterLogEvents. A log group exists as"
-                  + " soon as a task definition names it.",
-              operation);
     };
+  }
+
+  private static Operation named(String name) {
+    return Stream.of(Operation.values())
+        .filter(each -> each.wireName().equals(name))
+        .findAny()
+        .orElseThrow(() ->
+            new EcsException(
+                EcsException.Kind.UNKNOWN_OPERATION,
+                "Ordinal does not offer %s. Of CloudWatch Logs it has DescribeLogGroups,"
+                    + " DescribeLogStreams, GetLogEvents and FilterLogEvents. A log group exists as"
+                    + " soon as a task definition names it.",
+                name));
+  }
+
+  /** The operations that are served. */
+  public enum Operation {
+    DESCRIBE_LOG_GROUPS,
+    DESCRIBE_LOG_STREAMS,
+    GET_LOG_EVENTS,
+    FILTER_LOG_EVENTS,
+    CREATE_LOG_GROUP,
+    PUT_RETENTION_POLICY;
+
+    public String wireName() {
+      return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, name());
+    }
   }
 }

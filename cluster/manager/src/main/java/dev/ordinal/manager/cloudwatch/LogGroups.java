@@ -161,6 +161,7 @@ record LogGroups(Catalog catalog, Realm realm, Rights rights) {
   private List<LogStream> streams(String group, Stream<Task> tasks) {
     Map<String, List<ContainerDefinition>> logging = new HashMap<>();
     return tasks
+        .filter(task -> !rights.in(task.clusterName()).hides(task))
         .flatMap(task ->
             logging
                 .computeIfAbsent(task.taskDefinitionArn(), arn -> containers(arn, group))

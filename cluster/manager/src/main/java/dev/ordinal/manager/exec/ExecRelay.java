@@ -1,7 +1,5 @@
 package dev.ordinal.manager.exec;
 
-import dev.ordinal.manager.access.ClusterRight;
-import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ExecMessage;
 import dev.ordinal.manager.channel.MessageChannel;
@@ -17,15 +15,13 @@ final class ExecRelay {
   private static final Logger LOG = LoggerFactory.getLogger(ExecRelay.class);
   private static final Duration CHECK_PAUSE = Duration.ofSeconds(1);
 
-  private final Caller identity;
-  private final String cluster;
+  private final Runnable requireRight;
   private final MessageChannel caller;
   private final MessageChannel agent;
   private volatile @Nullable String revocation;
 
-  ExecRelay(Caller identity, String cluster, MessageChannel caller, MessageChannel agent) {
-    this.identity = identity;
-    this.cluster = cluster;
+  ExecRelay(Runnable requireRight, MessageChannel caller, MessageChannel agent) {
+    this.requireRight = requireRight;
     this.caller = caller;
     this.agent = agent;
   }
@@ -68,7 +64,7 @@ final class ExecRelay {
   private void watchRight() {
     try {
       while (agent.isOpen()) {
-        identity.require(ClusterRight.EXEC, cluster);
+        requireRight.run();
         Thread.sleep(CHECK_PAUSE);
       }
     } catch (EcsException refusal) {

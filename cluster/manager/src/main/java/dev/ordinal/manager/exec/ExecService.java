@@ -2,11 +2,13 @@ package dev.ordinal.manager.exec;
 
 import com.google.common.net.HostAndPort;
 import com.google.common.net.InetAddresses;
+import dev.ordinal.client.Outcome;
 import dev.ordinal.common.Printable;
-import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.catalog.Attribution;
+import dev.ordinal.manager.catalog.ChangeRecord;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
@@ -14,10 +16,13 @@ import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -45,6 +50,7 @@ public final class ExecService implements CallerService {
       throws IOException, InterruptedException {
     ExecRequest asked = ChannelRequest.read(body, ExecRequest.class);
     ExecTarget target;
+    Runnable requireRight;
     try {
       admit(caller, TaskSelection.clusterOf(asked.cluster(), asked.task()));
       if (caller.accessKey().isPresent()) {
@@ -52,6 +58,8 @@ public final class ExecService implements CallerService {
       }
       TaskSelection named = TaskSelection.of(store.current(), asked.cluster(), asked.task());
       target = ExecTarget.of(named, asked.container());
+      requireRight = rightTo(caller, target.task());
+      requireRight.run();
     } catch (EcsException | ChannelException refusal) {
       audit(caller, asked)
           .addKeyValue("reason", Printable.of(String.valueOf(refusal.getMessage())))
@@ -66,13 +74,14 @@ public final class ExecService implements CallerService {
             target.container(),
             asked.command(),
             asked.terminal());
+    record(target);
     UUID session = UUID.randomUUID();
     long begun = System.nanoTime();
     audit(caller, request).addKeyValue("session", session).log("exec admitted");
     String outcome = "The manager is shutting down.";
     try (MessageChannel agent =
         agents.open(task.clusterName(), task.instanceId(), ExecRequest.KIND, request)) {
-      outcome = "exit code " + new ExecRelay(caller, task.clusterName(), channel, agent).run();
+      outcome = "exit code " + new ExecRelay(requireRight, channel, agent).run();
     } catch (IOException | RuntimeException failure) {
       outcome = String.valueOf(failure.getMessage());
       throw failure;
@@ -85,12 +94,30 @@ public final class ExecService implements CallerService {
     }
   }
 
+  private Runnable rightTo(Caller caller, Task task) {
+    List<Tag> tags = store.latest().tags(ResourceName.of(task));
+    return () -> caller.in(task.clusterName()).requireShell(task, tags);
+  }
+
+  /** The command may hold a secret, so it stays out. A full store must not keep an operator out. */
+  private void record(ExecTarget target) {
+    Task task = target.task();
+    List<String> resources = List.of("task/" + task.id(), task.group().replaceFirst(":", "/"));
+    Attribution.of(store.client())
+        .map(request ->
+            request.recordOf(ChangeRecord.Kind.SHELL, resources, "container " + target.container()))
+        .map(store.client()::commit)
+        .filter(outcome -> !(outcome instanceof Outcome.Committed))
+        .ifPresent(outcome ->
+            LOG.atWarn().addKeyValue("outcome", outcome).log("a shell has no record in the store"));
+  }
+
   /**
    * Without access keys, only programs on this machine are admitted. The check of {@code Host}
    * refuses names that were pointed at loopback, and proxies that pass the header on.
    */
   static void admit(Caller caller, String cluster) {
-    caller.require(ClusterRight.EXEC, cluster);
+    caller.in(cluster).requireSomeShell();
     boolean isLocal =
         caller.address().getAddress().isLoopbackAddress() && isLoopback(caller.host());
     if (caller.accessKey().isEmpty() && !isLocal) {

@@ -11,6 +11,7 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.WebhookCalls;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
 import dev.ordinal.manager.model.EcsException;
@@ -33,9 +34,16 @@ final class ApiHandler {
   private final WebhookHandler webhooks;
   private final Authorizer authorizer;
   private final ClusterStore store;
+  private final RequestLog log;
   private final Repeats repeats = new Repeats();
 
-  ApiHandler(ApiContext site, AgentChannels agents, SessionTable sessions, Authorizer authorizer) {
+  ApiHandler(
+      ApiContext site,
+      AgentChannels agents,
+      SessionTable sessions,
+      Authorizer authorizer,
+      RequestLog log) {
+    this.log = log;
     this.schedulers = new SchedulerApi(site.store(), sessions);
     this.logs = new CloudWatchLogs(site, agents);
     this.api = new EcsApi(site);
@@ -83,9 +91,13 @@ final class ApiHandler {
     try {
       Rights rights = authorizer.admit(request).rights();
       String body =
-          webhooks.isMeant(request)
-              ? webhooks.answer(request, rights)
-              : operate(target, request, token, rights);
+          log.serve(
+              new RequestLog.Request(requestId, nameOf(target, request), request.body()),
+              rights,
+              () ->
+                  webhooks.isMeant(request)
+                      ? webhooks.answer(request, rights)
+                      : operate(target, request, token, rights));
       return new Answer(HttpResponseStatus.OK, requestId, body, undelivered);
     } catch (EcsException expected) {
       if (expected.isOfTheService()) {
@@ -102,6 +114,16 @@ final class ApiHandler {
     }
   }
 
+  /** Returns the name of the operation that will run, whatever else the request names. */
+  private String nameOf(String target, SignedRequest request) {
+    if (webhooks.isMeant(request)) {
+      return request.method() + " " + WebhookHandler.ALL;
+    }
+    return request.uri().startsWith(BatchApi.ROOT)
+        ? batch.nameOf(request.method(), request.uri())
+        : target.substring(target.indexOf('.') + 1);
+  }
+
   private static HttpResponseStatus status(EcsException error) {
     return switch (error.kind()) {
       case SERVER -> HttpResponseStatus.INTERNAL_SERVER_ERROR;
@@ -111,15 +133,17 @@ final class ApiHandler {
   }
 
   private String operate(String target, SignedRequest request, String token, Rights rights) {
-    if (target.startsWith(CloudWatchLogs.TARGET)) {
+    // IDs derive from the token, so that of a team must not lead to the work of another caller.
+    String own = rights.teams().isEmpty() ? token : rights.identity() + "@" + token;
+    ApiRequest beside = new ApiRequest(own, request.endpoint(), atLeast(request), rights);
+    if (request.uri().startsWith(BatchApi.ROOT)) {
+      return batch.answer(request.method(), request.uri(), request.body(), beside);
+    } else if (target.startsWith(CloudWatchLogs.TARGET)) {
       return logs.answer(target.substring(CloudWatchLogs.TARGET.length()), request.body(), rights);
     } else if (target.startsWith(TARGET) && SchedulerApi.serves(operation(target))) {
       return schedulers.answer(operation(target), request.body(), rights);
     }
-    ApiRequest beside = new ApiRequest(token, request.endpoint(), atLeast(request), rights);
-    return request.uri().startsWith(BatchApi.ROOT)
-        ? batch.answer(request.method(), request.uri(), request.body(), beside)
-        : api.answer(operation(target), request.body(), beside);
+    return api.answer(operation(target), request.body(), beside);
   }
 
   /**

@@ -33,7 +33,8 @@ record EventHandler(ApiContext site, LineStream stream, Authorizer authorizer) {
     caller.rights().requireSome(ClusterRight.READ_CLUSTER);
     long after = after(request);
     Optional<EventFormat> format = request.parameter("format").map(EventFormat::named);
-    EventLines lines = new EventLines(format.orElse(EventFormat.CLOUDWATCH), site.realm());
+    EventLines lines =
+        new EventLines(format.orElse(EventFormat.CLOUDWATCH), site.realm(), caller.rights());
     stream.open(
         context,
         after,

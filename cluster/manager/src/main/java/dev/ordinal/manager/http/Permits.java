@@ -4,12 +4,10 @@ import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.GrantedRights;
 import dev.ordinal.manager.model.EcsException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * While those are off, every key has all rights.
  */
 final class Permits {
-  private static final String EVERYBODY = "*";
+
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final AccessControl access;
@@ -31,7 +29,7 @@ final class Permits {
   /** The rules, and the rights that were derived from them so far. */
   private record Known(List<AccessRule> rules, ConcurrentMap<String, Rights> byKey) {
     Rights of(String accessKey) {
-      return byKey.computeIfAbsent(accessKey, key -> rights(rules, key));
+      return byKey.computeIfAbsent(accessKey, key -> GrantedRights.of(rules, key));
     }
   }
 
@@ -62,41 +60,6 @@ final class Permits {
     } finally {
       isRefreshing.set(false);
     }
-  }
-
-  static Rights rights(List<AccessRule> rules, String identity) {
-    if (!rules.contains(new AccessRule.Enforced())) {
-      return Rights.all(identity);
-    }
-    Set<String> roles = new HashSet<>();
-    for (AccessRule rule : rules) {
-      if (rule instanceof AccessRule.Member(String role, String member)
-          && (member.equals(identity) || member.equals(EVERYBODY))) {
-        roles.add(role);
-      }
-    }
-    List<AccessRule.Grant> grants =
-        rules.stream()
-            .filter(AccessRule.Grant.class::isInstance)
-            .map(AccessRule.Grant.class::cast)
-            .filter(grant -> roles.contains(grant.role()))
-            .toList();
-    return new Rights(identity, prefixes(grants, false), prefixes(grants, true));
-  }
-
-  private static List<String> prefixes(List<AccessRule.Grant> grants, boolean toWrite) {
-    return grants.stream()
-        .filter(grant ->
-            switch (grant.right()) {
-              case ADMIN, WRITE -> true;
-              case READ -> !toWrite;
-              case SUBSCRIBE -> false;
-            })
-        .map(grant ->
-            grant.prefix() == null
-                ? ""
-                : new String(grant.prefix().toBytes(), StandardCharsets.UTF_8))
-        .toList();
   }
 
   private synchronized Known refreshed() {

@@ -1,13 +1,13 @@
 package dev.ordinal.manager.http;
 
 import dev.ordinal.batch.protocol.SessionTable;
-import dev.ordinal.client.AccessControl;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.agents.AgentLink;
 import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.stream.LineStream;
@@ -21,6 +21,7 @@ public final class RequestHandlers {
   private final AgentServices services;
   private final SessionTable schedulers;
   private final Authorizer authorizer;
+  private final RequestLog log;
   private final ApiHandler api;
   private final AgentHandler agents;
 
@@ -29,13 +30,14 @@ public final class RequestHandlers {
       ApiContext site,
       AgentServices services,
       SessionTable schedulers,
-      AccessControl access,
+      RequestLog log,
       AccessKeys keys) {
     this.site = site;
     this.services = services;
     this.schedulers = schedulers;
-    this.authorizer = new Authorizer(keys, new Permits(access));
-    this.api = new ApiHandler(site, services.agents(), schedulers, authorizer);
+    this.authorizer = new Authorizer(keys, new Permits(site.store().client().access()));
+    this.log = log;
+    this.api = new ApiHandler(site, services.agents(), schedulers, authorizer, log);
     this.agents =
         new AgentHandler(services.agents().sessions(), new AgentReports(site), authorizer);
   }
@@ -47,9 +49,16 @@ public final class RequestHandlers {
     ChannelGate channels = new ChannelGate(services.agents(), services.channels(), authorizer);
     MetricsHandler metrics =
         new MetricsHandler(
-            new ManagerMetrics(site.store(), services.agents(), schedulers, channels::writeMetrics),
+            new ManagerMetrics(
+                site.store(),
+                services.agents(),
+                schedulers,
+                page -> {
+                  channels.writeMetrics(page);
+                  log.writeMetrics(page);
+                }),
             authorizer);
-    AwsHandler aws = new AwsHandler(new AwsServices(site), authorizer);
+    AwsHandler aws = new AwsHandler(new AwsServices(site, log), authorizer);
     HttpHandler.Routes routes = new HttpHandler.Routes(api, aws, agents, events, channels, metrics);
     return HttpListener.start(address, workers -> () -> new HttpHandler(routes, workers));
   }

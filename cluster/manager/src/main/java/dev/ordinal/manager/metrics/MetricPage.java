@@ -36,7 +36,7 @@ public final class MetricPage {
   }
 
   /** The same page, for values with a further label. */
-  MetricPage with(String label, String value) {
+  public MetricPage with(String label, String value) {
     return new MetricPage(registry, tags.and(label, value));
   }
 

@@ -3,6 +3,7 @@ package dev.ordinal.manager.output;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
@@ -58,6 +59,7 @@ final class LogSession implements AutoCloseable {
         ClusterRight.READ_CLUSTER, TaskSelection.clusterOf(query.cluster(), query.target()));
     TaskSelection selection =
         TaskSelection.of(site.store().current(), query.cluster(), query.target());
+    caller.in(selection.cluster()).requireOutput(selection.name(), selection.tasks());
     List<ContainerRef> all = containers(selection);
     requireContainer(selection, all);
     if (selection.kind() == TaskSelection.Kind.TASK && !selection.tasks().getFirst().isPlaced()) {
@@ -100,7 +102,9 @@ final class LogSession implements AutoCloseable {
   }
 
   private List<ContainerRef> containers(TaskSelection selection) {
+    Ownership reader = caller.in(selection.cluster());
     return selection.tasks().stream()
+        .filter(task -> !reader.hides(task))
         .flatMap(ContainerRef::of)
         .filter(each -> query.container() == null || each.name().equals(query.container()))
         .toList();
@@ -175,11 +179,15 @@ final class LogSession implements AutoCloseable {
     boolean isOfTask = first.kind() == TaskSelection.Kind.TASK;
     String target = first.kind().name().toLowerCase(Locale.ROOT) + ":" + first.name();
     long seen = 0;
+    Ownership before = caller.in(first.cluster());
     boolean hasAll = isOfTask;
     // A caller sends nothing, so this waits for its end.
     while (!(hasAll && followers.isEmpty()) && !channel.await(LOOK_PAUSE)) {
       // A right that was taken away ends the stream.
       caller.require(ClusterRight.READ_CLUSTER, first.cluster());
+      if (caller.in(first.cluster()).hasLostOutputOf(before)) {
+        throw new ChannelException("Your rights have changed. Repeat the command.");
+      }
       followers.removeIf(follower -> !follower.isAlive());
       Catalog catalog = site.store().latest();
       if (!hasAll && catalog.order() != seen) {

@@ -9,6 +9,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.manager.catalog.Attribution;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,9 @@ public record SecretStore(OrdinalClient client) {
           used.get());
     }
     Value encrypted = Value.of(keys.encrypt(name, value));
-    return client.commit(Transaction.blind().put(key(name), encrypted).build()).orThrow().order();
+    return Attribution.commit(client, Transaction.blind().put(key(name), encrypted))
+        .orThrow()
+        .order();
   }
 
   /** All secrets, ascending by name. */
@@ -88,14 +91,16 @@ public record SecretStore(OrdinalClient client) {
 
   /** Returns whether the secret existed. */
   public boolean delete(String name) {
-    return client
-        .transact(view -> {
-          boolean exists = view.get(key(name)).isPresent();
-          if (exists) {
-            view.delete(key(name));
-          }
-          return exists;
-        })
+    return Attribution.transact(
+            client,
+            
+            view -> {
+              boolean exists = view.get(key(name)).isPresent();
+              if (exists) {
+                view.delete(key(name));
+              }
+              return exists;
+            })
         .orThrow();
   }
 
@@ -106,7 +111,8 @@ public record SecretStore(OrdinalClient client) {
     if (row.isPresent()) {
       Value anew = Value.of(keys.encrypt(name, keys.decrypt(name, ciphertext(row.get()))));
       Outcome outcome =
-          client.commit(Transaction.reading(snapshot).read(key(name)).put(key(name), anew).build());
+          Attribution.commit(
+              client, Transaction.reading(snapshot).read(key(name)).put(key(name), anew));
       if (!(outcome instanceof Outcome.Refused)) {
         var _ = outcome.orThrow();
       }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
@@ -31,8 +32,22 @@ public final class SecretVerbs {
    * Returns the secrets, if the caller has the store's right on those that begin with {@code name}.
    */
   static SecretStore secrets(VerbContext context, String name, boolean changes) {
-    context.rights().requireKeys(SecretStore.key(name).text(), changes);
+    if (!context.rights().ownsSecret(name)) {
+      context.rights().requireKeys(SecretStore.key(name).text(), changes);
+    }
     return new SecretStore(context.store().client());
+  }
+
+  /** A team lists its own secrets. */
+  private static Stream<SecretStore.Stored> listed(VerbContext context) {
+    Rights rights = context.rights();
+    return rights.teams().isEmpty()
+        ? secrets(context, "", false).list()
+        : new SecretStore(context.store().client())
+            .list()
+            .filter(each ->
+                rights.ownsSecret(each.name())
+                    || rights.hasKeys(SecretStore.key(each.name()).text(), false));
   }
 
   @Command(name = "list", description = "Lists the names of secrets, and the key of each.")
@@ -41,7 +56,7 @@ public final class SecretVerbs {
 
     @Override
     protected int run(VerbContext context) {
-      Stream<SecretStore.Stored> secrets = secrets(context, "", false).list();
+      Stream<SecretStore.Stored> secrets = listed(context);
       out().printf(ROW, "KEY", "ORDER ID", "NAME");
       secrets.forEach(each ->
           out()

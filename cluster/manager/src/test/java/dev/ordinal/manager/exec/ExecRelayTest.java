@@ -33,7 +33,7 @@ class ExecRelayTest {
                     List.of("ecs/"),
                     checks.incrementAndGet() > 1 ? List.of() : List.of("ecs/")));
 
-    assertThatThrownBy(new ExecRelay(ann, "shop", caller, agent)::run)
+    assertThatThrownBy(new ExecRelay(() -> ann.in("shop").requireSomeShell(), caller, agent)::run)
         .hasMessageStartingWith("ann may not run commands");
 
     assertThat(agent.isOpen()).isFalse();

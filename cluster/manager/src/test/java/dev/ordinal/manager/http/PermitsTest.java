@@ -7,6 +7,7 @@ import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.GrantedRights;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,11 +28,11 @@ class PermitsTest {
 
   @Test
   void anAccessKeyHasTheRightsOfItsIdentityToTheKeysOfClusters() {
-    assertThat(List.of("ann", "bob")).allMatch(who -> Permits.rights(RULES, who).hasAll(true));
-    assertThat(Permits.rights(RULES, "eve").hasAll(false)).isTrue();
-    assertThat(Permits.rights(RULES, "eve").hasAll(true)).isFalse();
+    assertThat(List.of("ann", "bob")).allMatch(who -> GrantedRights.of(RULES, who).hasAll(true));
+    assertThat(GrantedRights.of(RULES, "eve").hasAll(false)).isTrue();
+    assertThat(GrantedRights.of(RULES, "eve").hasAll(true)).isFalse();
     assertThat(List.of("zoe", "stranger"))
-        .noneMatch(who -> Permits.rights(RULES, who).hasAll(false));
+        .noneMatch(who -> GrantedRights.of(RULES, who).hasAll(false));
   }
 
   @Test
@@ -59,13 +60,13 @@ class PermitsTest {
   void whereNoRightsAreJudgedEveryAccessKeyMayDoEverything() {
     List<AccessRule> open = new ArrayList<>(RULES);
     open.remove(new AccessRule.Enforced());
-    assertThat(Permits.rights(open, "stranger").hasAll(true)).isTrue();
+    assertThat(GrantedRights.of(open, "stranger").hasAll(true)).isTrue();
   }
 
   @Test
   void whatEverybodyMayDoEveryAccessKeyMay() {
     List<AccessRule> open = new ArrayList<>(RULES);
     open.add(new AccessRule.Member("look", "*"));
-    assertThat(Permits.rights(open, "stranger").hasAll(false)).isTrue();
+    assertThat(GrantedRights.of(open, "stranger").hasAll(false)).isTrue();
   }
 }

@@ -22,7 +22,13 @@ public enum ClusterRight {
   /** It includes all lower ones. Every caller may use the default of a task's kind, or less. */
   USE_PRECEDENCE("precedence", true, "start tasks with precedence"),
   /** Its name is {@code CLUSTER/SCHEDULER}. */
-  SCHEDULE("schedule", true, "be the scheduler");
+  SCHEDULE("schedule", true, "be the scheduler"),
+  /** Its name is {@code CLUSTER/SHARE}; see {@link Team}. */
+  TEAM("team", true, "act for the team"),
+  /** Only teams need it; see {@link Baseline}. */
+  USE_HOST("host", true, "reach the machines of cluster"),
+  /** Only teams need it. */
+  USE_FILE_SYSTEM("file-system", true, "mount the file system");
 
   static final String ROOT = "ecs/rights/";
 
@@ -55,6 +61,8 @@ public enum ClusterRight {
   public String prefix(String pattern) {
     if (this == USE_PRECEDENCE) {
       return path(Integer.toString(Precedence.parse(pattern)));
+    } else if (this == TEAM) {
+      return path(Team.parse(pattern).toString());
     } else if (this == SCHEDULE) {
       if (!pattern.matches("[\\w-]+/[\\w-]+")) {
         throw new IllegalArgumentException(

@@ -1,12 +1,7 @@
 package dev.ordinal.manager.access;
 
 import dev.ordinal.manager.model.EcsException;
-import dev.ordinal.manager.model.Entitlement;
-import dev.ordinal.manager.model.Precedence;
-import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.Tag;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -16,14 +11,22 @@ import java.util.stream.Stream;
  * @param identity the ID of its access key
  * @param readable the prefixes that it may read in the store, including {@code writable}
  * @param writable those that it may write
+ * @param teams those of which it is a member
  */
-public record Rights(String identity, List<String> readable, List<String> writable) {
+public record Rights(
+    String identity, List<String> readable, List<String> writable, List<Team> teams) {
   /** The rights of a caller that needs no access key. */
   public static final Rights ALL = all("*");
 
   public Rights {
     readable = List.copyOf(readable);
     writable = List.copyOf(writable);
+    teams = List.copyOf(teams);
+  }
+
+  /** Creates the rights of a caller in a store that has no other teams. */
+  public Rights(String identity, List<String> readable, List<String> writable) {
+    this(identity, readable, writable, Team.grantedBy(writable, List.of()));
   }
 
   public static Rights all(String identity) {
@@ -32,30 +35,35 @@ public record Rights(String identity, List<String> readable, List<String> writab
 
   /** Whether it has {@code right} on the cluster, family or secret {@code name}. */
   public boolean has(ClusterRight right, String name) {
+    return isGranted(right, name) || teams.stream().anyMatch(team -> team.implies(right, name));
+  }
+
+  /** Whether it has the right apart from its teams. */
+  boolean isGranted(ClusterRight right, String name) {
     return prefixes(right.needsWrite()).anyMatch(right.path(name)::startsWith);
+  }
+
+  /** Returns what it may do with the work of a cluster. */
+  public Ownership in(String cluster) {
+    return new Ownership(this, cluster);
+  }
+
+  public boolean isAnonymous() {
+    return identity.equals(ALL.identity);
+  }
+
+  /** Requires the right to add work to some cluster. */
+  public void requireSomeWork() {
+    if (teams.isEmpty()) {
+      requireSome(ClusterRight.WRITE_CLUSTER);
+    }
   }
 
   public void require(ClusterRight right, String name) {
     if (!has(right, name)) {
-      throw denied(right.action() + " " + name, right.option() + " " + name);
-    }
-  }
 
-  /** Requires the rights for what {@code asked} has beyond the default {@code usual}. */
-  public void requireUse(Entitlement usual, Entitlement asked) {
-    if (!asked.share().equals(usual.share())) {
-      require(ClusterRight.USE_SHARE, asked.share());
+      throw denied(right.action() + " " + name + hint(right), right.option() + " " + name);
     }
-    if (asked.precedence() > usual.precedence()
-        && IntStream.rangeClosed(asked.precedence(), Precedence.MAX)
-            .noneMatch(level -> has(ClusterRight.USE_PRECEDENCE, Integer.toString(level)))) {
-      require(ClusterRight.USE_PRECEDENCE, Integer.toString(asked.precedence()));
-    }
-  }
-
-  /** The same for the tasks of a service with these tags. */
-  public void requireUse(Service service, List<Tag> tags) {
-    requireUse(Entitlement.of(service), Entitlement.of(service).with(tags));
   }
 
   /** Requires {@code right} on at least one name. */
@@ -86,11 +94,21 @@ public record Rights(String identity, List<String> readable, List<String> writab
     }
   }
 
-  /** Requires the store's own right on all keys that begin with {@code prefix}. */
+  /** Whether one of its teams owns the secret with this name. */
+  public boolean ownsSecret(String name) {
+    return teams.stream().anyMatch(team -> team.implies(ClusterRight.USE_SECRET, name));
+  }
+
+  /** Whether it has the store's own right on all keys that begin with {@code prefix}. */
+  public boolean hasKeys(String prefix, boolean changes) {
+    return prefixes(changes).anyMatch(prefix::startsWith);
+  }
+
   public void requireKeys(String prefix, boolean changes) {
-    if (prefixes(changes).noneMatch(prefix::startsWith)) {
+    if (!hasKeys(prefix, changes)) {
       throw denied(
-          (changes ? "change " : "read ") + prefix, (changes ? "--write " : "--read ") + prefix);
+          (changes ? "change " : "read ") + prefix + hint(ClusterRight.USE_SECRET),
+          (changes ? "--write " : "--read ") + prefix);
     }
   }
 
@@ -106,8 +124,13 @@ public record Rights(String identity, List<String> readable, List<String> writab
             overlap(prefix, ClusterRight.ROOT) && !prefix.equals(ClusterRight.AGENT.path(cluster)));
   }
 
+  private String hint(ClusterRight right) {
+    return teams.isEmpty() ? "" : teams.getFirst().hint(right);
+  }
+
   private boolean hasSome(ClusterRight right) {
-    return prefixes(right.needsWrite()).anyMatch(prefix -> overlap(prefix, right.folder()));
+    return prefixes(right.needsWrite()).anyMatch(prefix -> overlap(prefix, right.folder()))
+        || teams.stream().anyMatch(team -> team.impliesSome(right));
   }
 
   private static boolean overlap(String prefix, String other) {
@@ -118,7 +141,7 @@ public record Rights(String identity, List<String> readable, List<String> writab
     return (toWrite ? writable : readable).stream();
   }
 
-  private EcsException denied(String action, String option) {
+  EcsException denied(String action, String option) {
     return new EcsException(
         EcsException.Kind.ACCESS_DENIED,
         "%s may not %s. An administrator can allow it: 'ordinal access grant ROLE %s --to %s'.",

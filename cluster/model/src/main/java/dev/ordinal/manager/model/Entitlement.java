@@ -4,6 +4,7 @@ import dev.ordinal.common.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -108,7 +109,8 @@ public record Entitlement(int precedence, int priority, String share, String sch
   }
 
   /**
-   * Applies the tags that set a precedence or a share.
+   * Applies the tags that set a precedence or a share. The default share of a team's work is its
+   * own.
    *
    * @throws EcsException if one of them is not valid
    */
@@ -121,7 +123,10 @@ public record Entitlement(int precedence, int priority, String share, String sch
         throw EcsException.invalid("The tag %s is not valid: %s.", tag.key(), invalid.getMessage());
       }
     }
-    return result;
+    Optional<Confinement> confinement = Confinement.in(tags);
+    return confinement.isPresent() && result.share.equals(DEFAULT_SHARE)
+        ? result.with(new Tag(SHARE_TAG, confinement.get().team()))
+        : result;
   }
 
   private Entitlement with(Tag tag) {

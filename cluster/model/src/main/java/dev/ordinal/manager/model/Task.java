@@ -52,7 +52,7 @@ public record Task(
   /** The {@code containerInstanceArn} of an {@link UnplacedTask}. The task table has none such. */
   @Internal public static final String NO_INSTANCE = "";
 
-  static final String STOPPED_BY_USER = "Task stopped by user";
+  @Internal public static final String STOPPED_BY_USER = "Task stopped by user";
 
   /** The reason of a task whose program has ended by itself. */
   @Internal public static final String CONTAINER_EXITED = "Essential container in task exited";

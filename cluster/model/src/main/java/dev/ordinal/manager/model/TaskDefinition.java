@@ -243,7 +243,21 @@ public record TaskDefinition(
   }
 
   private TaskDefinition with(Life life) {
-    return with(life, containerDefinitions, cpu, memory);
+    return with(life, containerDefinitions, cpu, memory, requiresAttributes);
+  }
+
+  /** The same with a size for the whole task, and further required attributes. */
+  TaskDefinition limitedTo(long newCpu, long newMemory, List<String> attributes) {
+    return with(
+        new Life(status, deregisteredAt, deleteRequestedAt),
+        containerDefinitions,
+        Long.toString(newCpu),
+        Long.toString(newMemory),
+        Stream.concat(
+                requiresAttributes.stream(),
+                attributes.stream().map(name -> Attribute.of(name, null)))
+            .distinct()
+            .toList());
   }
 
   /** The same with the resources that {@code overrides} give its containers. */
@@ -257,14 +271,16 @@ public record TaskDefinition(
                     .reduce(container, ContainerDefinition::with, (_, last) -> last))
             .toList(),
         overrides.cpu() == null ? cpu : overrides.cpu(),
-        overrides.memory() == null ? memory : overrides.memory());
+        overrides.memory() == null ? memory : overrides.memory(),
+        requiresAttributes);
   }
 
   private TaskDefinition with(
       Life life,
       List<ContainerDefinition> containers,
       @Nullable String cpu,
-      @Nullable String memory) {
+      @Nullable String memory,
+      List<Attribute> required) {
     return new TaskDefinition(
         taskDefinitionArn,
         family,
@@ -275,7 +291,7 @@ public record TaskDefinition(
         containers,
         volumes,
         placementConstraints,
-        requiresAttributes,
+        required,
         cpu,
         memory,
         executionRoleArn,

@@ -1,6 +1,7 @@
 package dev.ordinal.scheduler.chain;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.query.Subject;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +29,9 @@ public record Instance(
     SortedMap<String, Integer> groups,
     List<GpuTask> gpuTasks)
     implements Subject {
+  /** A task may require this like an attribute. Every instance that runs containers meets it. */
+  @Internal public static final String CONTAINERS = "ordinal.runs-containers";
+
   public Instance {
     // An immutable map is not copied again, so all versions of an instance share their attributes.
     attributes = ImmutableSortedMap.copyOf(attributes);
@@ -179,7 +183,9 @@ public record Instance(
   private boolean meets(String attribute) {
     int sign = attribute.indexOf('=');
     if (sign < 0) {
-      return attributes.containsKey(attribute);
+      return attribute.equals(CONTAINERS)
+          ? agent.runsContainers()
+          : attributes.containsKey(attribute);
     }
     String value = attributes.get(attribute.substring(0, sign));
     return value == null || value.equals(attribute.substring(sign + 1));

@@ -72,6 +72,11 @@ public final class BatchApi {
     }
   }
 
+  /** Returns the name of a request's operation, or throws {@link EcsException}. */
+  public String nameOf(String method, String uri) {
+    return operation(method, new QueryStringDecoder(uri).rawPath());
+  }
+
   static JsonNode dropNulls(JsonNode tree) {
     if (tree instanceof ContainerNode<?> container) {
       container.removeNulls();

@@ -8,10 +8,12 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.Page;
 import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -25,7 +27,7 @@ final class JobCalls {
 
   /** A repeated request has the same ID, and finds its job. */
   static ObjectNode submit(BatchCall call) {
-    String cluster = queue(call, ClusterRight.WRITE_CLUSTER);
+    String cluster = queue(call, name -> call.rights().in(name).requireWork());
     String name = call.asked(JobTranslation.Submit.class).name();
     String id =
         JobId.stem(name) + "-" + call.request().newId(0).replace("-", "").substring(0, ID_DIGITS);
@@ -45,9 +47,9 @@ final class JobCalls {
   }
 
   /** Returns the cluster that the request names as its queue. */
-  static String queue(BatchCall call, ClusterRight right) {
+  static String queue(BatchCall call, Consumer<String> guard) {
     String cluster = call.name(BatchArn.JOB_QUEUE, "jobQueue");
-    call.rights().require(right, cluster);
+    guard.accept(Attribution.inCluster(cluster));
     if (call.read().cluster(cluster).filter(Cluster::isActive).isEmpty()) {
       throw EcsException.client("There is no job queue %s. Name a cluster.", cluster);
     }

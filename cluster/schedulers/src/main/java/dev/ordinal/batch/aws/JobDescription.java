@@ -51,6 +51,9 @@ final class JobDescription {
     if (options.batch() != null) {
       fields.setAll((ObjectNode) options.batch().described().json());
     }
+    if (call.rights().in(request.cluster()).hides(request.share())) {
+      fields.putObject("parameters");
+    }
     job.cancellation()
         .ifPresent(asked -> fields.put(asked.terminates() ? "isTerminated" : "isCancelled", true));
     if (job.state().job().isOpen() && job.state().part(job.index()).is(JobTask.State.WAITING)) {
@@ -111,6 +114,7 @@ final class JobDescription {
     TaskDefinition definition = job.seen().definition(job.request().taskDefinition()).orElse(null);
     if (definition == null
         || job.state().job().trimmed()
+        || rights.in(job.request().cluster()).hides(job.request().share())
         || !rights.has(ClusterRight.READ_FAMILY, definition.family())) {
       return BatchCall.object();
     }

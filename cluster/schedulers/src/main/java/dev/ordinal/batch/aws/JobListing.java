@@ -1,5 +1,6 @@
 package dev.ordinal.batch.aws;
 
+import io.grpc.Status;
 import com.google.common.primitives.Longs;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.Job;
@@ -139,7 +140,8 @@ final class JobListing {
   }
 
   private static Page<BatchJob> ofQueue(BatchCall call, Asked asked) {
-    String cluster = JobCalls.queue(call, ClusterRight.READ_CLUSTER);
+    String cluster =
+        JobCalls.queue(call, queue -> call.rights().require(ClusterRight.READ_CLUSTER, queue));
     Catalog live = call.read();
     Catalog all = Archive.including(live);
     BatchJob.Status status = asked.status();

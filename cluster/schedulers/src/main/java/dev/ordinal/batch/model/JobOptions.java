@@ -1,7 +1,9 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.batch.model.JobOptionsBuilder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.engine.work.WorkOptions;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Tag;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param taskTags set those of its {@link WorkOptions} that have no field in the request
  * @param batch null unless it came by the API of AWS Batch
  * @param scheduler the one that its author has named; null: that of its share
+ * @param confinement null unless a team has submitted it
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -32,7 +35,8 @@ public record JobOptions(
     List<Tag> tags,
     List<Tag> taskTags,
     @Nullable BatchDetails batch,
-    @Nullable String scheduler)
+    @Nullable String scheduler,
+    @Nullable Confinement confinement)
     implements JobOptionsBuilder.With {
   public static final JobOptions NONE = JobOptionsBuilder.builder().build();
 

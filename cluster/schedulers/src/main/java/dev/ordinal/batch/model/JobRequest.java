@@ -1,7 +1,9 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.batch.model.JobRequestBuilder;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
@@ -10,6 +12,7 @@ import dev.ordinal.manager.model.WorkOption;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -206,5 +209,10 @@ public record JobRequest(
   /** Returns {@code name} if it is a valid name for a job or share. */
   public static String checkedName(String name) {
     return Entitlement.checkedName(name);
+  }
+
+  /** Returns the limits of a team's job. */
+  public Optional<Confinement> confinement() {
+    return Optional.ofNullable(optionsOrNone().confinement());
   }
 }

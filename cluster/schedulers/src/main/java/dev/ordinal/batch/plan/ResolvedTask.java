@@ -24,9 +24,10 @@ public record ResolvedTask(TaskDefinition definition, Need need, Rules rules) {
     if (settings.strategy() == null) {
       rules = rules.with(List.of(new Strategy.SpareGpus(), rules.strategies().getFirst()));
     }
+    TaskDefinition sized = definition.with(job.overrides(0, definition));
     return new ResolvedTask(
         definition,
-        Needs.of(definition.with(job.overrides(0, definition))),
+        Needs.of(job.request().confinement().map(each -> each.applyTo(sized)).orElse(sized)),
         rules.with(settings.topologyOrAny()));
   }
 }

@@ -15,6 +15,7 @@ import dev.ordinal.proto.scheduler.v1.PlanResult;
 import dev.ordinal.proto.scheduler.v1.State;
 import dev.ordinal.proto.scheduler.v1.StateRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Answers the two operations of custom schedulers. */
@@ -27,8 +28,11 @@ public record SchedulerApi(ClusterStore store, SessionTable sessions) {
 
   private static final double SECOND_MILLIS = 1_000;
 
+  public static final List<String> OPERATIONS =
+      List.of(ProtocolJson.GET_STATE, ProtocolJson.COMMIT_PLAN);
+
   public static boolean serves(String operation) {
-    return operation.equals(ProtocolJson.GET_STATE) || operation.equals(ProtocolJson.COMMIT_PLAN);
+    return OPERATIONS.contains(operation);
   }
 
   /** Returns the JSON of the answer, or throws {@link EcsException}. */

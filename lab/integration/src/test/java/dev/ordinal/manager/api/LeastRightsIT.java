@@ -20,6 +20,7 @@ import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.ManagerCore;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.exec.ExecSession;
@@ -180,7 +181,7 @@ class LeastRightsIT {
   void everyCallBesideEcsNeedsARight(String key, String allowed) throws Exception {
     ApiContext site = new ApiContext(core.store(), REALM, InstantSource.system(), 1);
     AwsClient liar = new AwsClient(http, url.getPort(), "wide", "wrong");
-    for (String name : new AwsServices(site).names()) {
+    for (String name : new AwsServices(site, new RequestLog(core.store())).names()) {
       String none = name.matches("(ec2|sts):.*") ? "" : "{}";
 
       assertThat(aws(key).call(name, none))

@@ -69,6 +69,24 @@ final class ClusterRightOptions {
       description = "May be this custom scheduler: start, suspend and move the jobs that name it.")
   private List<String> schedule = List.of();
 
+  @Option(
+      names = "--team",
+      paramLabel = "CLUSTER/SHARE",
+      description = "May add work to this share, and change and read only the work there.")
+  private List<String> team = List.of();
+
+  @Option(
+      names = "--use-host",
+      paramLabel = "CLUSTER",
+      description = "A team may run privileged containers and plain processes, and use host paths.")
+  private List<String> useHost = List.of();
+
+  @Option(
+      names = "--use-file-system",
+      paramLabel = "ID",
+      description = "A team may mount this file system.")
+  private List<String> useFileSystem = List.of();
+
   List<AccessRule> grantsTo(String role) {
     List<AccessRule> grants = new ArrayList<>();
     for (ClusterRight right : ClusterRight.values()) {
@@ -92,6 +110,9 @@ final class ClusterRightOptions {
       case USE_SHARE -> useShare;
       case USE_PRECEDENCE -> usePrecedence;
       case SCHEDULE -> schedule;
+      case TEAM -> team;
+      case USE_HOST -> useHost;
+      case USE_FILE_SYSTEM -> useFileSystem;
     };
   }
 }

@@ -5,6 +5,8 @@ import dev.ordinal.client.AccessRule.Grant;
 import dev.ordinal.client.AccessRule.Right;
 import dev.ordinal.client.Key;
 import dev.ordinal.console.view.KeyNames;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.GrantedRights;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +49,14 @@ public record Viewer(String identity, List<Grant> grants) {
 
   public boolean may(Right right, Key prefix) {
     return may(right, Optional.of(prefix));
+  }
+
+  /**
+   * Returns its rights on clusters. The console takes no name of a family, so other teams do not
+   * matter.
+   */
+  public Rights rights() {
+    return GrantedRights.of(identity, grants, grants);
   }
 
   public boolean isAnonymous() {

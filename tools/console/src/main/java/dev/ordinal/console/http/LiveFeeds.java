@@ -49,8 +49,7 @@ record LiveFeeds(PageTable pages, LiveLogs logs, LiveUsage usage) {
     return events -> {
       try (LogReader reader = logs.open(query)) {
         for (List<LiveLogs.Line> lines = batch(reader); !lines.isEmpty(); lines = batch(reader)) {
-          LogQuery _ = logs.query(request.get());
-          events.accept(lines);
+          events.accept(logs.shown(request.get(), lines));
           Thread.sleep(BATCH_PAUSE);
         }
       }

@@ -80,6 +80,7 @@ final class Replies {
         switch (failure) {
           case Denied denied -> denied.reason();
           case OrdinalException store -> reason(store.kind());
+          case EcsException ecs when ecs.isOfTheCaller() -> Denied.Reason.FORBIDDEN;
           case EcsException ecs ->
               ecs.isOfTheService() ? Denied.Reason.UNAVAILABLE : Denied.Reason.INVALID;
           case IOException _ -> Denied.Reason.UNAVAILABLE;

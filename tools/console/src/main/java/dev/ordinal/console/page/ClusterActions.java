@@ -7,13 +7,15 @@ import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.ClusterMirror;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
-import dev.ordinal.console.source.StoreContents;
 import dev.ordinal.console.view.Consequences;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
+import dev.ordinal.manager.api.RequestSubjects;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.history.RefusalLog;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Service;
@@ -30,13 +32,17 @@ import tools.jackson.databind.json.JsonMapper;
  * Scales services, stops tasks, and drains and activates instances. Each is an operation of the ECS
  * API, carried out by the same code as in a cluster manager.
  */
-public record ClusterActions(Sources sources) {
+public record ClusterActions(Sources sources, RefusalLog refusals) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterActions.class);
 
   /** The label of an action's transaction. Its caller is the console, so this names the viewer. */
   private static final String LABEL = "console";
 
   private record Action(Consequences consequences, String operation, Map<String, Object> body) {}
+
+  public ClusterActions(Sources sources) {
+    this(sources, new RefusalLog(sources.client()));
+  }
 
   /** What the action would do. */
   Consequences consequences(PageRequest request) {
@@ -62,9 +68,17 @@ public record ClusterActions(Sources sources) {
         Printable.of(request.viewer().identity()),
         action.operation(),
         Printable.line(body));
+    ApiRequest call =
+        new ApiRequest(UUID.randomUUID().toString(), "", 0, request.viewer().rights());
     String _ =
-        new EcsApi(context)
-            .answer(action.operation(), body, new ApiRequest(UUID.randomUUID().toString(), "", 0));
+        refusals.serve(
+            new Attribution(
+                    context.store().client(),
+                    call.token(),
+                    request.viewer()::identity,
+                    action.operation())
+                .about(() -> RequestSubjects.of(body)),
+            () -> new EcsApi(context).answer(action.operation(), body, call));
     try {
       mirror.showPresent();
     } catch (EcsException reloading) {
@@ -77,8 +91,7 @@ public record ClusterActions(Sources sources) {
   }
 
   private Action action(PageRequest request) {
-    request.viewer().require(AccessRule.Right.WRITE, StoreContents.CLUSTERS);
-    String cluster = request.required("cluster");
+    String cluster = request.cluster(AccessRule.Right.WRITE);
     String id = request.required("id");
     Scene scene = sources.clusters().latest();
     return switch (request.required("action")) {

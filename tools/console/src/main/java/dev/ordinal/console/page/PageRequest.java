@@ -85,7 +85,14 @@ public record PageRequest(Viewer viewer, Map<String, String> parameters) {
 
   /** The name of the cluster, if the viewer may read clusters. */
   String readableCluster() {
-    viewer.require(AccessRule.Right.READ, StoreContents.CLUSTERS);
+    return cluster(AccessRule.Right.READ);
+  }
+
+  /** The same for another right. A team needs none on the keys, because its ownership limits it. */
+  String cluster(AccessRule.Right right) {
+    if (!viewer.rights().in(text("cluster")).isOfTeam()) {
+      viewer.require(right, StoreContents.CLUSTERS);
+    }
     return required("cluster");
   }
 

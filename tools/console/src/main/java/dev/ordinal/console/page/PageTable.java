@@ -34,6 +34,7 @@ public final class PageTable {
     pages.put("archived-tasks", work::archivedTasks);
     pages.put("archived-jobs", work::archivedJobs);
     pages.put("diagnosis", work::diagnosis);
+    pages.put("changes", new ChangePage(sources)::changes);
     pages.put("consequences", actions::consequences);
     DataPages data = new DataPages(sources);
     pages.put("data", data::listing);

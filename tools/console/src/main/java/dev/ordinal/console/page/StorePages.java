@@ -17,6 +17,7 @@ import dev.ordinal.console.view.FleetTotals;
 import dev.ordinal.console.view.ReplicaLine;
 import dev.ordinal.console.view.StoreSample;
 import dev.ordinal.console.view.Trouble;
+import dev.ordinal.manager.access.Rights;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,7 @@ record StorePages(Sources sources) {
     return new Pulse(
         viewer.identity(),
         viewer.isAdministrator(),
-        viewer.may(Right.WRITE, StoreContents.CLUSTERS),
+        viewer.may(Right.WRITE, StoreContents.CLUSTERS) || !viewer.rights().teams().isEmpty(),
         sample.isAnswered(),
         sample.leader().map(ReplicaLine::node).orElse(0),
         sample.replicas().stream().filter(replica -> replica.status() == null).count(),
@@ -88,9 +89,11 @@ record StorePages(Sources sources) {
   }
 
   private List<String> clusters(Viewer viewer) {
-    return viewer.may(Right.READ, StoreContents.CLUSTERS)
-        ? sources.contents().clusters()
-        : List.of();
+    Rights rights = viewer.rights();
+    return sources.contents().clusters().stream()
+        .filter(
+            name -> viewer.may(Right.READ, StoreContents.CLUSTERS) || rights.in(name).isOfTeam())
+        .toList();
   }
 
   private Optional<HistoryIndex.Coverage> history(Viewer viewer) {
@@ -139,7 +142,8 @@ record StorePages(Sources sources) {
 
   Contention schedulers(PageRequest request) {
     List<Contention.Report> reports =
-        clusters(request.viewer()).isEmpty()
+        !request.viewer().may(Right.READ, StoreContents.CLUSTERS)
+                || clusters(request.viewer()).isEmpty()
             ? List.of()
             : Contention.reports(sources.clusters().latest().catalog()).toList();
     List<Contention.Defeat> defeats =

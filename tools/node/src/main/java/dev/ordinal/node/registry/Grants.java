@@ -4,6 +4,7 @@ import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Team;
 import dev.ordinal.node.folder.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,23 @@ public record Grants(OrdinalClient client) {
       rules.add(new AccessRule.Member(ADMINISTRATORS, MachineIdentity.ADMIN.of(machine.name())));
     }
     var _ = client.access().change(rules, List.of());
+  }
+
+  /** Adds an identity to the role of a team, and returns the name of that role. */
+  public String addTo(Team team, String identity) {
+    String role = "team.%s.%s".formatted(team.cluster(), team.share());
+    var _ =
+        client
+            .access()
+            .change(
+                List.of(
+                    new AccessRule.Grant(
+                        role,
+                        AccessRule.Right.WRITE,
+                        Key.of(ClusterRight.TEAM.prefix(team.toString()))),
+                    new AccessRule.Member(role, identity)),
+                List.of());
+    return role;
   }
 
   public void makeAdministrator(String identity) {

@@ -61,8 +61,8 @@ public final class ProfileVerbs {
               converter = Lifetime.class,
               description = "How long it is valid (default: ${DEFAULT-VALUE}).")
           Duration life,
-      @Option(names = "--admin", description = "Give it all rights. By default it has none.")
-          boolean isAdmin) {
+      @Mixin ProfileRights rights) {
+    rights.check();
     if (Files.exists(out)) {
       throw new IllegalArgumentException(out + " exists; name a new folder with --out");
     }
@@ -80,11 +80,7 @@ public final class ProfileVerbs {
       System.out.printf(
           "The profile %s is valid until %s. To use it:%n  . %s%n",
           name, profile.expiry(), ProfileFolder.quoted(target.script().toString()));
-      if (isAdmin) {
-        server.grants().makeAdministrator(name);
-      } else {
-        System.out.printf("'ordinal access grant ROLE ... --to %s' gives it rights.%n", name);
-      }
+      rights.grantTo(name, server.grants());
     }
   }
 

@@ -44,6 +44,9 @@ public interface ClusterSnapshot {
    */
   long spareTasks(String group);
 
+  /** Returns whether the healthy minimum of a service gives way to another share's guarantee. */
+  boolean yieldsToGuarantees(String group);
+
   /** Returns what the task's owner starts after a preemption, if that is one task that may move. */
   Optional<Restart> restart(Allocation task);
 

@@ -64,6 +64,12 @@ final class GuaranteeRule {
     return Stream.of(Resources.Kind.values()).anyMatch(kind -> reclaims(kind, 1));
   }
 
+  /** Returns whether the victim leaves for a guarantee, and not only for a higher rank. */
+  boolean reclaims(Victim victim, Selection chosen) {
+    Claim claim = caseOf(victim, chosen).claim;
+    return claim == Claim.GUARANTEE || claim == Claim.GPUS;
+  }
+
   private boolean reclaims(Resources.Kind kind, int tasks) {
     String share = pending.entitlement().share();
     return pending.options().scope() == PreemptionOptions.Scope.ALL

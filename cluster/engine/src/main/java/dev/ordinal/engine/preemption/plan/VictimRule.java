@@ -91,8 +91,7 @@ final class VictimRule {
   /** Returns whether the victim that was added last may leave together with the others. */
   boolean allows(Victim last, Selection chosen, GuaranteeRule.Stage stage) {
 
-    return mode.waits()
-        || (yields(Stream.of(last), chosen, stage) && keepsMinimum(last.first(), chosen));
+    return mode.waits() || (yields(Stream.of(last), chosen, stage) && keepsMinimum(last, chosen));
   }
 
   /** Returns false if the victim cannot join those that are chosen, whoever else does. */
@@ -111,7 +110,8 @@ final class VictimRule {
     return guarantees.objection(victims, chosen, stage).map(this::refuse).orElse(true);
   }
 
-  private boolean keepsMinimum(Allocation victim, Selection chosen) {
+  private boolean keepsMinimum(Victim leaving, Selection chosen) {
+    Allocation victim = leaving.first();
     return !victim.isLongRunning()
         || chosen.leaving().stream()
                 .filter(each ->
@@ -120,6 +120,7 @@ final class VictimRule {
                         && snapshot.isHealthy(each))
                 .count()
             <= snapshot.spareTasks(victim.group())
+        || (snapshot.yieldsToGuarantees(victim.group()) && guarantees.reclaims(leaving, chosen))
         || refuse(new Objection(Objection.Rule.HEALTHY_MINIMUM, victim.group()));
   }
 

@@ -244,6 +244,11 @@ class PreemptionPlannerTest {
     }
 
     @Override
+    public boolean yieldsToGuarantees(String group) {
+      return false;
+    }
+
+    @Override
     public long spareTasks(String group) {
       return 0;
     }

@@ -212,6 +212,11 @@ record PlannerView(SmallCluster cluster, List<InstanceAllocations> instances, Sh
   }
 
   @Override
+  public boolean yieldsToGuarantees(String group) {
+    return false;
+  }
+
+  @Override
   public long spareTasks(String group) {
     List<Allocation> tasks = gang(group);
     return (long) tasks.size() - task(tasks.getFirst()).work().healthyMin();

@@ -102,7 +102,7 @@ export function ClusterPage(page) {
   return [
     h(Heading, { title: 'Cluster', about: `The instances of the cluster “${cluster}”, and how full they are.` },
       search('text', 'Search instances', params)),
-    h(TimeBar, { params, pulse, compares: true }),
+    h(TimeBar, { cluster, params, pulse, compares: true }),
     since && h(Difference, { view: 'fleet-difference', params: { cluster, at, since, text }, thing: 'instance', linkOf }),
     loaded(view, (fleet) => (fleet.map.totals.instances > 0
       ? h(Fleet, { fleet, page })

@@ -44,7 +44,7 @@ export function ServicePage(page) {
     h(Heading, { title: name, parent: ['Services', link('/services')], state: service?.state, about },
       service && !service.daemon
         && h(Action, { name: 'Scale', request: { action: 'scale', cluster, id: name, count: service.desired }, page })),
-    h(TimeBar, { params, pulse }),
+    h(TimeBar, { cluster, params, pulse }),
     loaded(view, ({ group, limits, deployments, events, waiting }) => [
       at ? problemNotice(waiting) : h(Diagnosis, { cluster, name: group }),
       div({ class: 'grid two' },

@@ -36,7 +36,7 @@ export function ServicesPage({ cluster, params, pulse }) {
       'A service keeps tasks running. Create one with `aws ecs create-service`.');
   return [
     h(Heading, { title: 'Services', about: `What the cluster “${cluster}” keeps running.` }, search('text', 'Search services', params)),
-    h(TimeBar, { params, pulse, compares: true }),
+    h(TimeBar, { cluster, params, pulse, compares: true }),
     since && h(Difference, { view: 'services-difference', params: { cluster, at, since, text }, thing: 'service', linkOf: serviceLink }),
     card({ flush: true }, loaded(view, (services) =>
       (services.total ? [table('Services', COLUMNS, services.items, (service) => service.name), pager(services)] : none))),

@@ -53,7 +53,7 @@ export function SharesPage({ cluster, params, pulse }) {
   const view = useView('shares', { cluster, at: params.at });
   return [
     h(Heading, { title: 'Shares', about: `Who uses the cluster “${cluster}”. Use above a guarantee is borrowed.` }),
-    h(TimeBar, { params, pulse }),
+    h(TimeBar, { cluster, params, pulse }),
     loaded(view, (report) => [
       !report.supported && notice('warn', 'A manager is too old', 'Preemption across schedulers begins when all managers are upgraded.'),
       report.paused.map((name) =>

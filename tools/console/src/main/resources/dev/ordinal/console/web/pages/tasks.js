@@ -56,7 +56,7 @@ const amounts = (used, reserved, unit) =>
 
 export const TasksPage = ({ cluster, params, pulse }) => [
   h(Heading, { title: 'Tasks', about: `The tasks of the cluster “${cluster}”, the newest first. Archived ones follow below.` }),
-  h(TimeBar, { params, pulse }),
+  h(TimeBar, { cluster, params, pulse }),
   !params.at && h(Diagnosis, { cluster, name: 'scheduler:run-task' }),
   h(TaskList, { cluster, params }),
 ];
@@ -71,7 +71,7 @@ export function TaskPage(page) {
     h(Heading, { title: `Task ${shortId(id)}`, parent: ['Tasks', link('/tasks')], state },
       (state === 'RUNNING' || state === 'PENDING')
         && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
-    h(TimeBar, { params, pulse }),
+    h(TimeBar, { cluster, params, pulse }),
     loaded(view, ({ task, key, startedBy, cpu, memory, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([

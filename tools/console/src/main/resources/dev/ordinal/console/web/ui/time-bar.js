@@ -5,6 +5,7 @@ import { bytes, counted, number, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { change } from '../core/route.js';
 import { useView } from '../core/view.js';
+import { Changes } from './changes.js';
 
 const { button, div, form, input, output, span, strong } = tags;
 
@@ -67,8 +68,9 @@ function momentNote({ history: index, oldest }, order, ofKeys) {
 }
 
 /** `compares` offers the second moment. A page `ofKeys` rebuilds no cluster, so it needs no note on the index. */
-export function TimeBar({ params, pulse, compares, ofKeys }) {
+export function TimeBar({ cluster, params, pulse, compares, ofKeys }) {
   const [asksTime, setAsksTime] = useState(false);
+  const [showsChanges, setShowsChanges] = useState(false);
   const { oldest, latest } = pulse;
   if (!oldest) return null;
   const at = orderIn(params.at);
@@ -79,6 +81,7 @@ export function TimeBar({ params, pulse, compares, ofKeys }) {
     slider('Moment to show', at, pulse, (order) => change({ at: order < latest.order ? String(order) : null })),
     div({ class: 'tools' },
       button({ class: 'quiet', 'aria-expanded': String(asksTime), onClick: () => setAsksTime(!asksTime) }, 'Go to time'),
+      cluster && button({ class: 'quiet', 'aria-expanded': String(showsChanges), onClick: () => setShowsChanges(!showsChanges) }, 'Who did what'),
       compares && button({
         'aria-pressed': String(since != null),
         onClick: () => change({ since: since == null ? String(earlier) : null }),
@@ -88,5 +91,6 @@ export function TimeBar({ params, pulse, compares, ofKeys }) {
       slider('Moment to compare with', since, pulse, (order) => change({ since: String(order) })),
     ],
     momentNote(pulse, Math.min(at ?? Infinity, since ?? Infinity), ofKeys),
+    showsChanges && h(Changes, { cluster, at: params.at, oldest }),
     asksTime && h(TimeForm, { onDone: () => setAsksTime(false) }));
 }

@@ -1,0 +1,58 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.access.Ownership;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.DefaultSize;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.share.Resources;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Stores the default sizes of shares, and derives the {@link Confinement} of new work from them.
+ */
+@Internal
+public final class Confinements {
+  /** By cluster and share. */
+  public static final Shelf<DefaultSize> DEFAULTS = new Shelf<>("default-sizes", DefaultSize.class);
+
+  private Confinements() {}
+
+  /** Returns the operator's default, or else the usual one as far as the ceiling allows it. */
+  public static DefaultSize defaults(Catalog seen, String cluster, String share) {
+    return seen.on(DEFAULTS.in(cluster), share)
+        .orElseGet(() -> {
+          Resources ceiling = Sharing.policy(seen, cluster).quota(share).ceiling();
+          return new DefaultSize(
+              Math.clamp(ceiling.cpu(), DefaultSize.LEAST.cpu(), DefaultSize.USUAL.cpu()),
+              Math.clamp(ceiling.memory(), DefaultSize.LEAST.memory(), DefaultSize.USUAL.memory()));
+        });
+  }
+
+  /**
+   * Returns the confinement of new work that asks for this share; empty unless a team asks.
+   *
+   * @throws EcsException if the share is another's, or a manager would ignore the confinement
+   */
+  public static Optional<Confinement> of(Catalog seen, Ownership caller, String asked) {
+    if (!caller.isOfTeam()) {
+      return Optional.empty();
+    } else if (!ManagerRow.allKnowPlans(seen)) {
+      throw EcsException.client(
+          "A server of release 0.5.0 would not limit the work of a team. Upgrade it first.");
+    }
+    String share = caller.shareOf(asked);
+    return Optional.of(
+        new Confinement(share, defaults(seen, caller.cluster(), share), caller.usesHost()));
+  }
+
+  /** Returns the tags of a new task or service with their confinement. */
+  public static List<Tag> addTo(List<Tag> tags, Catalog seen, Ownership caller) {
+    return of(seen, caller, Entitlement.OF_REQUEST.with(tags).share())
+        .map(each -> each.addTo(tags))
+        .orElse(tags);
+  }
+}

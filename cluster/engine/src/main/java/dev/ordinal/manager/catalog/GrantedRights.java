@@ -1,0 +1,60 @@
+package dev.ordinal.manager.catalog;
+
+import dev.ordinal.client.AccessRule;
+import dev.ordinal.common.Internal;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.access.Team;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Derives the rights on clusters from the store's access rules. */
+@Internal
+public final class GrantedRights {
+  private static final String EVERYBODY = "*";
+
+  private GrantedRights() {}
+
+  /** While the rules are off, every identity has all rights. */
+  public static Rights of(List<AccessRule> rules, String identity) {
+    if (!rules.contains(new AccessRule.Enforced())) {
+      return Rights.all(identity);
+    }
+    Set<String> roles = new HashSet<>();
+    for (AccessRule rule : rules) {
+      if (rule instanceof AccessRule.Member(String role, String member)
+          && (member.equals(identity) || member.equals(EVERYBODY))) {
+        roles.add(role);
+      }
+    }
+    List<AccessRule.Grant> all =
+        rules.stream()
+            .filter(AccessRule.Grant.class::isInstance)
+            .map(AccessRule.Grant.class::cast)
+            .toList();
+    return of(identity, all.stream().filter(grant -> roles.contains(grant.role())).toList(), all);
+  }
+
+  /** Returns the rights of an identity with its {@code own} grants, among those of {@code all}. */
+  public static Rights of(String identity, List<AccessRule.Grant> own, List<AccessRule.Grant> all) {
+    List<String> writable = prefixes(own, true);
+    return new Rights(
+        identity, prefixes(own, false), writable, Team.grantedBy(writable, prefixes(all, true)));
+  }
+
+  private static List<String> prefixes(List<AccessRule.Grant> grants, boolean toWrite) {
+    return grants.stream()
+        .filter(grant ->
+            switch (grant.right()) {
+              case ADMIN, WRITE -> true;
+              case READ -> !toWrite;
+              case SUBSCRIBE -> false;
+            })
+        .map(grant ->
+            grant.prefix() == null
+                ? ""
+                : new String(grant.prefix().toBytes(), StandardCharsets.UTF_8))
+        .toList();
+  }
+}

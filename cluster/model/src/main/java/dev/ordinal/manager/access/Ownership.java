@@ -1,0 +1,251 @@
+package dev.ordinal.manager.access;
+
+import com.google.common.base.Strings;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.Provided;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a caller may do with the work of one cluster. Every way in asks here. Whoever may
+ * change the cluster owns all its work, and a member of a {@link Team} that of its share. The
+ * methods {@code require…} throw {@link EcsException}.
+ */
+public record Ownership(Rights rights, String cluster) {
+  /** Schedulers count and stop the tasks of these groups as their own. */
+  private static final Pattern OF_SCHEDULER = Pattern.compile("(?s)(job|daemon|scheduler):.*");
+
+  /** Whether the caller works here only as a member of teams. */
+  public boolean isOfTeam() {
+    return !shares().isEmpty() && !rights.has(ClusterRight.WRITE_CLUSTER, cluster);
+  }
+
+  private List<String> shares() {
+    return rights.teams().stream()
+        .filter(team -> team.cluster().equals(cluster))
+        .map(Team::share)
+        .toList();
+  }
+
+  /**
+   * Requires the right to add work. Whoever changes existing work also calls {@link #requireOwner}.
+   */
+  public void requireWork() {
+    if (!isOfTeam()) {
+      rights.require(ClusterRight.WRITE_CLUSTER, cluster);
+    }
+  }
+
+  /** Requires the right to change some work, such as {@code job train}. */
+  public void requireOwner(String work, String share) {
+    requireWork();
+    if (isOfTeam() && !shares().contains(share)) {
+      throw foreign("change " + work, share);
+    }
+  }
+
+  public void requireOwner(Task task) {
+    requireOwner("task " + task.id(), task.entitlement().share());
+  }
+
+  /** A dependant keeps a job from running again, so a team depends only on its own. */
+  public void requireDependency(String job, String share) {
+    if (isOfTeam() && !shares().contains(share)) {
+      throw foreign("depend on job " + job, share);
+    }
+  }
+
+  /** Returns the share of new work. A team gets its own in place of the default. */
+  public String shareOf(String asked) {
+    if (!isOfTeam() || shares().contains(asked)) {
+      return asked;
+    } else if (!asked.equals(Entitlement.DEFAULT_SHARE)) {
+      throw denied("use share " + asked);
+    } else if (shares().size() > 1) {
+      throw EcsException.client(
+          "%s is in the teams %s. Name one by --share, shareIdentifier or the tag %s.",
+          rights.identity(), String.join(" and ", shares()), Entitlement.SHARE_TAG);
+    }
+    return shares().getFirst();
+  }
+
+  /** Returns the share that a command for all work means; empty: all shares. */
+  public Optional<String> shareOfAll() {
+    return isOfTeam() ? Optional.of(shareOf(Entitlement.DEFAULT_SHARE)) : Optional.empty();
+  }
+
+  /** Requires the rights for what {@code asked} has beyond the default {@code usual}. */
+  public void requireUse(Entitlement usual, Entitlement asked) {
+    if (isOfTeam()) {
+      String _ = shareOf(asked.share());
+    } else if (!asked.share().equals(usual.share())) {
+      rights.require(ClusterRight.USE_SHARE, asked.share());
+    }
+    // No guarantee preempts a daemon, so a team does not get that rank by default.
+    int free = isOfTeam() ? Math.min(usual.precedence(), Precedence.SERVICE) : usual.precedence();
+    if (asked.precedence() > free
+        && IntStream.rangeClosed(asked.precedence(), Precedence.MAX)
+            .noneMatch(level -> rights.has(ClusterRight.USE_PRECEDENCE, Integer.toString(level)))) {
+      rights.require(ClusterRight.USE_PRECEDENCE, Integer.toString(asked.precedence()));
+    }
+  }
+
+  /** Requires the rights for the old and the new terms of a service, so a change gains none. */
+  public void requireChange(Entitlement usual, Entitlement before, Entitlement after) {
+    if (isOfTeam() && !before.share().equals(after.share())) {
+      throw denied("move a service out of share " + before.share());
+    }
+    requireUse(usual, before);
+    requireUse(usual, after);
+  }
+
+  /** Refuses a group by which a team's task would pass for other work. */
+  public void requireGroup(String group) {
+    if (isOfTeam() && OF_SCHEDULER.matcher(group).matches()) {
+      throw denied("start a task in the group " + group + " of a scheduler");
+    } else if (isOfTeam() && group.startsWith("family:")) {
+      rights.require(ClusterRight.READ_FAMILY, group.substring("family:".length()));
+    }
+  }
+
+  /** Requires the rights for all that a definition asks of its machine. */
+  public void requireMachine(TaskDefinition definition, boolean isGang) {
+    if (isOfTeam()) {
+      Provided.fileSystemsOf(definition)
+          .forEach(id -> rights.require(ClusterRight.USE_FILE_SYSTEM, id));
+      List<String> fields = Baseline.violations(definition, isGang);
+      if (!fields.isEmpty()) {
+        requireHost(
+            "run %s, which reaches its host by %s"
+                .formatted(definition.name(), String.join(", ", fields)));
+      }
+    }
+  }
+
+  public boolean usesHost() {
+    return !isOfTeam() || rights.has(ClusterRight.USE_HOST, cluster);
+  }
+
+  /** Requires the right to reach a machine by this action. */
+  public void requireHost(String action) {
+    if (!usesHost()) {
+      throw rights.denied(action, ClusterRight.USE_HOST.option() + " " + cluster);
+    }
+  }
+
+  /** Whether the output, commands and variables of a share are hidden from a reader. */
+  public boolean hides(String share) {
+    return isOfTeam()
+        && !shares().contains(share)
+        && !rights.isGranted(ClusterRight.READ_CLUSTER, cluster);
+  }
+
+  public boolean hides(Task task) {
+    return hides(task.entitlement().share());
+  }
+
+  /** Whether some output is hidden now that the caller could read with its earlier rights. */
+  public boolean hasLostOutputOf(Ownership before) {
+    return Stream.concat(before.shares().stream(), Stream.of(Entitlement.DEFAULT_SHARE))
+        .anyMatch(share -> hides(share) && !before.hides(share));
+  }
+
+  /** Returns a task without what is hidden. */
+  public Task shown(Task task) {
+    if (!hides(task)) {
+      return task;
+    }
+    List<Task.Overrides.OfContainer> sizes =
+        task.overrides().containerOverrides().stream()
+            .map(each ->
+                new Task.Overrides.OfContainer(
+                    each.name(),
+                    null,
+                    null,
+                    each.cpu(),
+                    each.memory(),
+                    each.memoryReservation(),
+                    null,
+                    each.resourceRequirements()))
+            .toList();
+    return new Task(
+        task.taskArn(),
+        task.clusterArn(),
+        task.taskDefinitionArn(),
+        task.containerInstanceArn(),
+        task.overrides().with(sizes),
+        task.startedBy(),
+        task.group(),
+        task.createdAt(),
+        task.cpu(),
+        task.memory(),
+        task.progress(),
+        task.setup());
+  }
+
+  /** Refuses to read the output of these tasks if all of it is hidden. */
+  public void requireOutput(String name, List<Task> tasks) {
+    if (!tasks.isEmpty() && tasks.stream().allMatch(this::hides)) {
+      throw foreign("read the output of " + name, tasks.getFirst().entitlement().share());
+    }
+  }
+
+  /** Requires the right to run commands in some task. */
+  public void requireSomeShell() {
+    if (!isOfTeam()) {
+      rights.require(ClusterRight.EXEC, cluster);
+    }
+  }
+
+  /** Requires the right to run commands in a task that has these tags. */
+  public void requireShell(Task task, List<Tag> tags) {
+    requireSomeShell();
+    if (rights.has(ClusterRight.EXEC, cluster)) {
+      return;
+    } else if (!shares().contains(task.entitlement().share())) {
+      throw foreign("enter task " + task.id(), task.entitlement().share());
+    } else if (Confinement.in(tags).map(Confinement::usesHost).orElse(true)) {
+      requireHost("enter task %s, which may reach its host".formatted(task.id()));
+    }
+  }
+
+  /**
+   * Returns the reason of a stop, with the caller's name. Programs compare a reason with the one
+   * that they gave, so that stays as it is, unless the work is a team's.
+   */
+  public String signed(@Nullable String given, String usual, boolean isConfined) {
+    boolean isGiven = given != null && !given.isBlank();
+    String reason = Strings.nullToEmpty(given);
+    if (rights.isAnonymous()
+        || (isGiven && !isConfined)
+        || reason.endsWith(" by " + rights.identity())) {
+      return reason;
+    }
+    return isGiven
+        ? "%s (by %s)".formatted(reason, rights.identity())
+        : usual + " " + rights.identity();
+  }
+
+  private EcsException foreign(String action, String share) {
+    return denied("%s, which belongs to share %s".formatted(action, share));
+  }
+
+  private EcsException denied(String action) {
+    return new EcsException(
+        EcsException.Kind.ACCESS_DENIED,
+        "%s may not %s. It owns only the work of %s. Ask the owner or an administrator.",
+        rights.identity(),
+        action,
+        String.join(" and ", shares()));
+  }
+}

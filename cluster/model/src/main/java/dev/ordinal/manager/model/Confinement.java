@@ -1,0 +1,97 @@
+package dev.ordinal.manager.model;
+
+import dev.ordinal.common.Internal;
+import dev.ordinal.scheduler.chain.Instance;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * The limits of work that a team has asked for. They are fixed when the work is accepted. Tasks and
+ * services carry them in a tag with the reserved prefix, which no request can set or remove.
+ *
+ * @param team its share
+ * @param usesHost whether its author had the right to reach the machines
+ */
+@Internal
+public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
+  /** The most processes and threads of each container. */
+  public static final int PROCESSES_MAX = 4_096;
+
+  /** Marks a service that a team has created. Its healthy minimum gives way to guarantees. */
+  public static final Tag CREATED_BY_TEAM = new Tag("aws:ordinal:created-by", "team");
+
+  private static final String TAG = "aws:ordinal:team";
+  private static final Pattern VALUE =
+      Pattern.compile("([\\w-]+) cpu=(\\d{1,10}) memory=(\\d{1,10}) host=(true|false)");
+
+  public static Optional<Confinement> in(List<Tag> tags) {
+    for (Tag tag : tags) {
+      if (tag.key().equals(TAG)) {
+        return VALUE.matcher(tag.value()).results().findFirst().map(Confinement::of);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Confinement of(MatchResult parts) {
+    return new Confinement(
+        parts.group(1),
+        new DefaultSize(Integer.parseInt(parts.group(2)), Integer.parseInt(parts.group(3))),
+        Boolean.parseBoolean(parts.group(4)));
+  }
+
+  /** Returns the tags with this confinement in place of any other. */
+  public List<Tag> addTo(List<Tag> tags) {
+    String value =
+        "%s cpu=%s memory=%s host=%s".formatted(team, defaults.cpu(), defaults.memory(), usesHost);
+    return Tags.merged(tags, List.of(new Tag(TAG, value)));
+  }
+
+  /** Applies the confinement that these tags carry, if any. */
+  public static TaskDefinition apply(List<Tag> tags, TaskDefinition definition) {
+    return in(tags).map(each -> each.applyTo(definition)).orElse(definition);
+  }
+
+  /**
+   * Returns a definition with a size for the whole task. That size is both its charge and its
+   * limit. A second call changes nothing.
+   *
+   * @param definition with the task's overrides
+   */
+  public TaskDefinition applyTo(TaskDefinition definition) {
+    List<ContainerDefinition> containers = definition.containerDefinitions();
+    long cpu = containers.stream().mapToLong(ContainerDefinition::cpu).sum();
+    long memory = containers.stream().mapToLong(this::limit).sum();
+    if (definition.cpu() != null) {
+      cpu = Math.max(cpu, Long.parseLong(definition.cpu()));
+    }
+    return definition.limitedTo(
+        Math.max(cpu == 0 ? defaults.cpu() : cpu, DefaultSize.LEAST.cpu()),
+        definition.memory() == null ? memory : Long.parseLong(definition.memory()),
+        capabilities(containers.size()));
+  }
+
+  private long limit(ContainerDefinition container) {
+    Integer hard = container.memory();
+    return hard != null && hard > 0
+        ? hard
+        : Math.max(container.reservedMemory(), defaults.memory());
+  }
+
+  /** Without a limit for the task, each of several containers would get its whole size. */
+  private List<String> capabilities(int containers) {
+    if (usesHost) {
+      return List.of();
+    }
+    return containers > 1
+        ? List.of(Instance.CONTAINERS, Capabilities.TASK_LIMITS)
+        : List.of(Instance.CONTAINERS);
+  }
+
+  /** Returns the name that a shared volume of the team has on a machine. */
+  public String volume(String name) {
+    return "team." + team + "." + name;
+  }
+}
