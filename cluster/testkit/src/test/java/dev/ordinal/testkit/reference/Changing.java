@@ -49,7 +49,10 @@ record Changing(World world, Product product, Reference model) {
       world
           .any(model.all(Kind.REQUEST))
           .ifPresent(task -> {
-            product.ecs("StopTask", "'task':'%s'".formatted(task)).accepted();
+            world
+                .asOwner(
+                    task.terms.share(), team -> team.ecs("StopTask", "'task':'%s'".formatted(task)))
+                .accepted();
             task.cancel(Known.YES);
           });
     } else if (model.isCalm()) {
@@ -67,8 +70,14 @@ record Changing(World world, Product product, Reference model) {
         .any(model.all(Kind.JOB).filter(each -> each.outcome == null || world.oneIn(8)))
         .ifPresent(job -> {
           String cluster = world.oneIn(2) ? "" : anyCluster();
-          if (product
-              .verb("batch cancel " + job + (cluster.isEmpty() ? "" : " --cluster " + cluster))
+          if (world
+              .asOwner(
+                  job.terms.share(),
+                  team ->
+                      team.verb(
+                          "batch cancel "
+                              + job
+                              + (cluster.isEmpty() ? "" : " --cluster " + cluster)))
               .asExpected(Known.of(cluster.isEmpty() || cluster.equals(job.terms.cluster())))) {
             job.cancel(Known.YES);
           }
@@ -77,7 +86,10 @@ record Changing(World world, Product product, Reference model) {
 
   void cancelAll() {
     String cluster = anyCluster();
-    product.verb("batch cancel-all --share red --cluster " + cluster).accepted();
+    world
+        .as("red")
+        .verb("batch cancel-all --cluster " + cluster + (world.hasTeams ? "" : " --share red"))
+        .accepted();
     jobsOf(cluster).stream()
         .filter(each -> each.terms.share().equals("red"))
         .forEach(job -> job.cancel(Known.YES));
@@ -89,7 +101,8 @@ record Changing(World world, Product product, Reference model) {
         .any(model.all(Kind.JOB).filter(each -> each.outcome == null))
         .ifPresent(job -> {
           boolean terminates = world.oneIn(2) || !model.isServed(Kind.JOB) || job.mayEnd();
-          product
+          world
+              .as(job.terms.share())
               .batch(
                   terminates ? "TerminateJob" : "CancelJob",
                   "'jobId':'%s','reason':'enough'".formatted(job))
@@ -110,7 +123,9 @@ record Changing(World world, Product product, Reference model) {
                 .filter(each ->
                     each.mayEnd() && (each.outcome != Work.Outcome.SUCCEEDED || world.oneIn(8))))
         .ifPresent(job -> {
-          if (product.verb("batch retry " + job).asExpected(model.acceptsRetry(job))) {
+          if (world
+              .asOwner(job.terms.share(), team -> team.verb("batch retry " + job))
+              .asExpected(model.acceptsRetry(job))) {
             job.retry();
           }
         });
@@ -119,7 +134,10 @@ record Changing(World world, Product product, Reference model) {
   void clean() {
     String cluster = anyCluster();
     String share = world.oneOf(List.of("red", "blue"));
-    product.verb("batch clean --cluster %s --share %s".formatted(cluster, share)).accepted();
+    world
+        .as(share)
+        .verb("batch clean --cluster " + cluster + (world.hasTeams ? "" : " --share " + share))
+        .accepted();
     jobsOf(cluster).stream()
         .filter(each -> each.outcome != null && each.terms.share().equals(share))
         .forEach(job -> model.work.remove(job.name));
@@ -129,7 +147,9 @@ record Changing(World world, Product product, Reference model) {
     world
         .any(model.schedules.values().stream())
         .ifPresent(cron -> {
-          product.verb("batch unschedule " + cron.name).asExpected(Known.of(cron.exists()));
+          world
+              .asOwner(cron.terms.share(), team -> team.verb("batch unschedule " + cron.name))
+              .asExpected(Known.of(cron.exists()));
           cron.delete(world.now());
         });
   }
@@ -157,11 +177,15 @@ record Changing(World world, Product product, Reference model) {
         .ifPresent(service -> {
           service.desiredCount = world.oneOf(List.of(0, 0, 1, 2));
           if (service.desiredCount == 0 && world.oneIn(2)) {
-            product
-                .ecs("DeleteService", "'service':'%s','force':true".formatted(service))
+            world
+                .asOwner(
+                    service.terms.share(),
+                    team ->
+                        team.ecs("DeleteService", "'service':'%s','force':true".formatted(service)))
                 .accepted();
           } else {
-            product
+            world
+                .as(service.terms.share())
                 .ecs(
                     "UpdateService",
                     "'service':'%s','desiredCount':%d".formatted(service, service.desiredCount))

@@ -4,10 +4,13 @@ import com.google.common.base.Splitter;
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.batch.aws.BatchApi;
 import dev.ordinal.manager.ClusterMain;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
+import dev.ordinal.manager.callers.RequestLog;
+import dev.ordinal.manager.history.RefusalLog;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbCall;
@@ -45,11 +48,17 @@ final class Product {
                   line -> line.getCommandSpec().qualifiedName().replace("ordinal ", ""),
                   line -> line.getCommand().getClass()));
 
+  private static final Rights OPERATOR = Rights.all("operator");
+
   final List<String> transcript = new ArrayList<>();
 
   private final SimulatedCluster cluster;
   private final EcsApi ecs;
   private final BatchApi batch;
+  private final CallerRecords records;
+
+  /** The caller of the next call. Those after it are the operator's again. */
+  private Rights caller = OPERATOR;
 
   record Answer(boolean isAccepted, String text) {
     JsonNode json() {
@@ -75,8 +84,25 @@ final class Product {
   Product(SimulatedCluster cluster) {
     ApiContext site = new ApiContext(cluster.store(), cluster.realm(), cluster::now, 100);
     this.cluster = cluster;
+    this.records = new CallerRecords(cluster);
     this.ecs = new EcsApi(site);
     this.batch = new BatchApi(site, ecs);
+  }
+
+  /** Returns the rights of a member of a team in both clusters, with these further prefixes. */
+  static Rights member(String team, String... more) {
+    List<String> prefixes =
+        Stream.concat(
+                Stream.of("default/", "other/").map(name -> ClusterRight.TEAM.prefix(name + team)),
+                Stream.of(more))
+            .toList();
+    return new Rights(team + "-member", prefixes, prefixes);
+  }
+
+  /** Makes the next call with these rights. */
+  Product as(Rights rights) {
+    caller = rights;
+    return this;
   }
 
   void log(String line) {
@@ -103,12 +129,16 @@ final class Product {
         new VerbContext(
             cluster.store(),
             cluster::store,
-            Rights.ALL,
+            caller,
             new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
-            Optional.of(new VerbContext.InManager(Optional.empty(), () -> staysConnected)));
+            Optional.of(
+                new VerbContext.InManager(
+                    Optional.empty(),
+                    () -> staysConnected,
+                    new RefusalLog(cluster.store().client()))));
     int code =
         create(name).runFor(new VerbCall(name, words.subList(2, words.size())), context, out, out);
-    return noted(line + " " + input, new Answer(code == 0, text.toString()));
+    return noted(name, line + " " + input, new Answer(code == 0, text.toString()));
   }
 
   private static ClusterVerb create(String name) {
@@ -146,22 +176,29 @@ final class Product {
   }
 
   private Answer call(String operation, String fields, BiFunction<String, ApiRequest, String> api) {
+    ApiRequest request =
+        new ApiRequest("call-" + transcript.size(), "http://manager.invalid", 0, caller);
     Answer answer;
     try {
       answer =
           new Answer(
               true,
-              api.apply(
-                  json(fields),
-                  new ApiRequest("call-" + transcript.size(), "http://manager.invalid", 0)));
+              new RequestLog(cluster.store())
+                  .serve(
+                      new RequestLog.Request(request.token(), operation, json(fields)),
+                      caller,
+                      () -> api.apply(json(fields), request)));
     } catch (EcsException refusal) {
       answer = new Answer(false, String.valueOf(refusal.getMessage()));
     }
-    return noted(operation + " " + fields, answer);
+    return noted(operation, operation + " " + fields, answer);
   }
 
-  private Answer noted(String line, Answer answer) {
-    log(answer.isAccepted ? line : line + " -> " + answer.text.strip());
+  private Answer noted(String operation, String line, Answer answer) {
+    String who = caller.identity();
+    caller = OPERATOR;
+    log(who + ": " + (answer.isAccepted ? line : line + " -> " + answer.text.strip()));
+    records.check(who, operation, answer.isAccepted);
 
     return answer;
   }

@@ -122,7 +122,8 @@ record Submitting(World world) {
               world
                   .model
                   .all(Kind.JOB)
-                  .filter(each -> each.terms.cluster().equals(terms.cluster())))
+                  .filter(each -> each.terms.cluster().equals(terms.cluster()))
+                  .filter(each -> !world.hasTeams || each.terms.share().equals(terms.share())))
           .ifPresent(other ->
               drawn.put(other, terms.form() == Form.ARRAY && other.terms.form() == Form.ARRAY));
     }
@@ -146,8 +147,7 @@ record Submitting(World world) {
           line.append(byIndex ? "--after-each " : "--after ").append(other.name).append(' ');
         });
     if (world
-        .product
-        .verb(line + options(terms))
+        .asOwner(terms.share(), team -> team.verb(line + options(terms)))
         .asExpected(
             canRun(terms, job.definition).and(Known.of(!world.model.work.containsKey(job.name))))) {
       world.model.add(job);
@@ -192,10 +192,12 @@ record Submitting(World world) {
                       terms.form() == Form.ARRAY);
           boolean isSame = share.equals(was.share());
           if (world
-              .product
+              .as(share)
               .verb("batch submit-file - --rerun --cluster " + terms.cluster(), Product.json(line))
               .asExpected(
-                  canRun(terms, job.definition).and(world.model.acceptsRerun(old, isSame)))) {
+                  canRun(terms, job.definition)
+                      .and(Known.of(isSame || !world.hasTeams))
+                      .and(world.model.acceptsRerun(old, isSame)))) {
             if (isSame) {
               old.rerunAs(job);
             }
@@ -213,26 +215,28 @@ record Submitting(World world) {
     String definition = world.revision("amazon" + terms.cores());
     Map<Work, Boolean> dependencies = dependencies(terms);
     Product.Answer answer =
-        world.product.batch(
-            "SubmitJob",
-            ("'jobName':'a','jobQueue':'%s','jobDefinition':'%s',"
-                    + "'shareIdentifier':'%s','tags':{'ordinal:precedence':'%d'},"
-                    + "'retryStrategy':{'attempts':%d},"
-                    + "'containerOverrides':{'command':['%s']},'dependsOn':%s%s")
-                .formatted(
-                    terms.cluster(),
-                    definition,
-                    terms.share(),
-                    terms.precedence(),
-                    terms.retries() + 1,
-                    speed(terms),
-                    dependencies.entrySet().stream()
-                        .map(each ->
-                            "{'jobId':'%s'%s}"
-                                .formatted(
-                                    each.getKey(), each.getValue() ? ",'type':'N_TO_N'" : ""))
-                        .toList(),
-                    terms.form() == Form.ARRAY ? ",'arrayProperties':{'size':2}" : ""));
+        world
+            .as(terms.share())
+            .batch(
+                "SubmitJob",
+                ("'jobName':'a','jobQueue':'%s','jobDefinition':'%s',"
+                        + "'shareIdentifier':'%s','tags':{'ordinal:precedence':'%d'},"
+                        + "'retryStrategy':{'attempts':%d},"
+                        + "'containerOverrides':{'command':['%s']},'dependsOn':%s%s")
+                    .formatted(
+                        terms.cluster(),
+                        definition,
+                        terms.share(),
+                        terms.precedence(),
+                        terms.retries() + 1,
+                        speed(terms),
+                        dependencies.entrySet().stream()
+                            .map(each ->
+                                "{'jobId':'%s'%s}"
+                                    .formatted(
+                                        each.getKey(), each.getValue() ? ",'type':'N_TO_N'" : ""))
+                            .toList(),
+                        terms.form() == Form.ARRAY ? ",'arrayProperties':{'size':2}" : ""));
     if (answer.asExpected(canRun(terms, definition))) {
       Work job = world.model.add(newJob(answer.json().path("jobId").asString(), terms, "amazon"));
       dependencies.forEach(job::dependOn);
@@ -254,7 +258,10 @@ record Submitting(World world) {
       String line =
           "batch schedule %s %s --cron */%d~*~*~*~* --overlap %s "
               .formatted(cron.name, cron.definition, cron.minutes, cron.overlap);
-      if (world.product.verb(line + options(terms)).asExpected(canRun(terms, cron.definition))) {
+      if (world
+          .as(terms.share())
+          .verb(line + options(terms))
+          .asExpected(canRun(terms, cron.definition))) {
         world.model.schedules.put(cron.name, cron);
       }
     }
@@ -291,7 +298,7 @@ record Submitting(World world) {
   private List<Work> request(String operation, Terms terms, String more) {
     long time = world.now();
     return world
-        .product
+        .as(terms.share())
         .ecs(
             operation,
             ("'taskDefinition':'fixed%d','tags':%s,"
@@ -333,7 +340,7 @@ record Submitting(World world) {
       Work service =
           world.model.add(new Work(world.newName("service"), terms(Kind.SERVICE), world.now()));
       world
-          .product
+          .as(service.terms.share())
           .ecs(
               "CreateService",
               "'serviceName':'%s','taskDefinition':'fixed%d','desiredCount':1,'tags':%s"

@@ -7,6 +7,7 @@ import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -20,6 +21,7 @@ import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.machine.ContainerEvent;
 import dev.ordinal.testkit.reference.model.Attempt;
+import dev.ordinal.testkit.reference.model.Known;
 import dev.ordinal.testkit.reference.model.Reference;
 import dev.ordinal.testkit.reference.model.Terms.Kind;
 import dev.ordinal.testkit.reference.model.Work;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,6 +76,9 @@ final class World implements AutoCloseable {
 
   boolean hadRandomFaults;
 
+  /** Whether two teams add and change the work of their shares. Otherwise the operator does. */
+  final boolean hasTeams;
+
   /** Null unless the scenario has a custom scheduler. */
   @Nullable Rogue rogue;
 
@@ -84,6 +90,7 @@ final class World implements AutoCloseable {
   private int names;
 
   World(long seed) {
+    hasTeams = seed % 3 == 2;
     cluster =
         SimulatedCluster.builder()
             .seed(seed)
@@ -190,6 +197,25 @@ final class World implements AutoCloseable {
 
   long now() {
     return cluster.now().toEpochMilli();
+  }
+
+  /** Returns the product for one call by the owner of a share. */
+  Product as(String share) {
+    return hasTeams
+        ? product.as(
+            Product.member(
+                share,
+                ClusterRight.READ_FAMILY.prefix("*"),
+                ClusterRight.USE_PRECEDENCE.prefix("1000")))
+        : product;
+  }
+
+  /** Makes a call as the owner of a share. The other team tries it first, and must be refused. */
+  Product.Answer asOwner(String share, Function<Product, Product.Answer> call) {
+    if (hasTeams) {
+      call.apply(as(share.equals("red") ? "blue" : "red")).asExpected(Known.NO);
+    }
+    return call.apply(as(share));
   }
 
   String newName(String stem) {
