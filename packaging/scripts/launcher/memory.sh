@@ -49,10 +49,15 @@ memory_mib() (
   if [[ $value == large || $formatted == large ]]; then least=2048; fi
   if [ -z "$value" ]; then mib=$(share_mib); fi
   setting memory "$@"
-  if [[ $value =~ ^([0-9]{1,7})(\.([0-9]{1,3}))?\ *([mgt])i?b?$ ]]; then
+  if [[ $value =~ ^\+?([0-9]{1,15})(\.([0-9]{1,3}))?\ *([bkmgt]?)i?b?$ ]]; then
     local thousandths="${BASH_REMATCH[3]}000"
     mib=$((10#${BASH_REMATCH[1]}${thousandths:0:3}))
-    case "${BASH_REMATCH[4]}" in g) mib=$((mib << 10)) ;; t) mib=$((mib << 20)) ;; esac
+    case "${BASH_REMATCH[4]}" in
+      b) mib=$((mib >> 20)) ;;
+      k) mib=$((mib >> 10)) ;;
+      g) mib=$((mib << 10)) ;;
+      t) mib=$((mib << 20)) ;;
+    esac
     mib=$((mib / 1000))
   fi
   echo $((mib > least ? mib : least))

@@ -5,6 +5,7 @@ import dev.ordinal.server.certificate.CertificateFolder;
 import dev.ordinal.server.certificate.CertificateSubject;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ final class CertCommand implements Runnable {
   @Option(
       names = "--days",
       paramLabel = "DAYS",
+      converter = Grammar.Days.class,
       description = "How long the certificates are valid (default: ${DEFAULT-VALUE}).")
   private int days = 365;
 

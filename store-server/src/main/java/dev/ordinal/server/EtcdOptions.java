@@ -5,6 +5,7 @@ import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,6 +39,7 @@ final class EtcdOptions {
   @Option(
       names = "--etcd-max-answer-mib",
       paramLabel = "MIB",
+      converter = Grammar.Mebibytes.class,
       description =
           "The largest answer of etcd's API, and the most events of one revision for a watch."
               + " The replica's memory does not depend on it.")

@@ -10,7 +10,6 @@ import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.FileDefaults;
 import dev.ordinal.server.config.JvmMemory;
 import dev.ordinal.server.config.MemoryPlan;
-import dev.ordinal.server.config.MemorySize;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.config.ServerConfig.Consensus;
@@ -22,6 +21,7 @@ import dev.ordinal.server.net.HostPort;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.wiring.ServerExit;
 import dev.ordinal.server.wiring.ServerSupervisor;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,14 +70,16 @@ final class ServerCommand implements Callable<Integer> {
               + " The command line overrides it.")
   private @Nullable String config;
 
+  @Within(min = 1)
   @Option(
       names = "--memory",
-      paramLabel = "SIZE",
+      paramLabel = "MIB",
+      converter = Grammar.LongMebibytes.class,
       description =
           "The most memory for heap, buffers and caches, such as 512m or 8g. By default, a"
               + " quarter of the machine or half of the container, whichever is less; with"
               + " --profile, that of the profile.")
-  private @Nullable String memory;
+  private @Nullable Long memory;
 
   @Option(
       names = "--address",
@@ -128,6 +130,7 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--tick-millis",
       paramLabel = "MILLIS",
+      converter = Grammar.Millis.class,
       description =
           "The length of a tick, the unit of the heartbeat, election and retry times."
               + " Use the same times on all members.")
@@ -193,6 +196,7 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--queue-bytes-max",
       paramLabel = "BYTES",
+      converter = Grammar.LongBytes.class,
       description =
           "The most bytes of commands that may queue at the leader. More are refused"
               + " with OVERLOADED.")
@@ -202,6 +206,7 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--log-bytes-max",
       paramLabel = "BYTES",
+      converter = Grammar.LongBytes.class,
       description =
           "The most log that is kept for lagging members, capped at an eighth of the"
               + " disk. A member that lags further gets a snapshot.")
@@ -211,6 +216,7 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--snapshot-rate",
       paramLabel = "MIB",
+      converter = Grammar.LongMebibytes.class,
       description =
           "The rate limit for sending snapshots, in MiB a second for all receivers together.")
   private long snapshotRate = ServerConfig.Rates.DEFAULT.snapshotMib();
@@ -219,6 +225,7 @@ final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--scrub-rate",
       paramLabel = "MIB",
+      converter = Grammar.LongMebibytes.class,
       description =
           "The rate of scrubbing, which rereads the data files to detect corruption, in"
               + " MiB a second. 0 turns it off.")
@@ -324,8 +331,7 @@ final class ServerCommand implements Callable<Integer> {
     // The directory's profile fixes the conflict window, whatever the option says.
     Profile profile = Collections.max(List.of(cluster.profile(), formattedProfile()));
     long shareMib = isGiven("--profile") ? 0 : Long.getLong(SHARE_PROPERTY, 0);
-    Long askedMib = memory == null ? null : MemorySize.mibOf(memory);
-    return jvm.plan(profile, askedMib, shareMib);
+    return jvm.plan(profile, memory, shareMib);
   }
 
   /** Opening a directory without a profile explains what is wrong with it. */

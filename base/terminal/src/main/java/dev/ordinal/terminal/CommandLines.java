@@ -35,9 +35,25 @@ public final class CommandLines {
         .setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8))
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setUsageHelpAutoWidth(true)
-        .setExecutionStrategy(parsed -> run(parsed, failures))
+        .setExecutionStrategy(parsed -> {
+          warn(parsed);
+          return run(parsed, failures);
+        })
         .setExecutionExceptionHandler(failures)
         .setParameterExceptionHandler((refusal, _) -> Complaint.of(refusal));
+  }
+
+  /** The same for arguments that another process has parsed, and has warned of already. */
+  public static CommandLine ofForwarded(Object program, Failures failures) {
+    return of(program, failures).setExecutionStrategy(parsed -> run(parsed, failures));
+  }
+
+  private static void warn(ParseResult parsed) {
+    PrintWriter err = parsed.commandSpec().commandLine().getErr();
+    parsed
+        .asCommandLineList()
+        .forEach(verb -> Numbers.warnings(verb.getParseResult()).forEach(err::println));
+    err.flush();
   }
 
   private static final class Program extends CommandLine {
@@ -65,11 +81,13 @@ public final class CommandLines {
 
   /**
    * Fills and checks the options of an object that is no verb, or throws {@link
-   * ParameterException}.
+   * ParameterException}. Returns the warnings.
    */
-  public static void parse(Object options, List<String> words) {
-    Numbers.checkRanges(
-        of(options, _ -> OptionalInt.empty()).parseArgs(words.toArray(String[]::new)));
+  public static List<String> parse(Object options, List<String> words) {
+    ParseResult parsed =
+        of(options, _ -> OptionalInt.empty()).parseArgs(words.toArray(String[]::new));
+    Numbers.checkRanges(parsed);
+    return Numbers.warnings(parsed);
   }
 
   /** Reads a whole number as every option does, for a converter that also takes words. */

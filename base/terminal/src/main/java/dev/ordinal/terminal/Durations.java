@@ -1,19 +1,19 @@
 package dev.ordinal.terminal;
 
 import dev.ordinal.common.Printable;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
-/**
- * Parses durations such as {@code 7d}, {@code 1h30m} and {@code 90 minutes}. Each number needs a
- * unit.
- */
+/** Parses and writes durations such as {@code 7d}, {@code 1h30m} and {@code 90 minutes}. */
 public final class Durations {
+  /** Stands for the word {@code never}. No number is this long. */
+  public static final Duration NEVER = ChronoUnit.FOREVER.getDuration();
+
   private static final Pattern AMOUNT = Pattern.compile("(\\d{1,9}) ?([a-zA-Z]+) ?");
   private static final Pattern AMOUNTS = Pattern.compile("(?:" + AMOUNT.pattern() + "){1,100}");
 
@@ -67,19 +67,42 @@ public final class Durations {
     };
   }
 
-  /** The {@code converter} of an option that takes a duration. */
-  public static final class Converter implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      try {
-        return parse(text)
-            .orElseThrow(() ->
-                new TypeConversionException(
-                    "'%s' is no duration; write up to 9 digits and a unit, such as 36h or 7d"
-                        .formatted(Printable.of(text))));
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
+  /** Parses a duration that has units, or throws {@link IllegalArgumentException}. */
+  static Duration of(String text) {
+    return parse(text)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'%s' is no duration; write up to 9 digits and a unit, such as 90s, 36h or 7d"
+                    .formatted(Printable.of(text))));
+  }
+
+  /** The same, but a number without a unit counts in {@code bare}. */
+  public static Duration of(String text, ChronoUnit bare) {
+    String plain = text.strip();
+    return plain.matches("\\+?\\d{1,10}") ? Duration.of(Long.parseLong(plain), bare) : of(plain);
+  }
+
+  /**
+   * Parses a duration as a number of {@code unit}, which is also that of a bare number. It rounds
+   * up a part of a second, and refuses a part of a longer unit. The caller checks the range.
+   */
+  static BigInteger count(String text, ChronoUnit unit) {
+    if (text.matches("[+-]?\\d+")) {
+      return new BigInteger(text);
     }
+    long millis = of(text).toMillis();
+    long step = unit.getDuration().toMillis();
+    if (unit.compareTo(ChronoUnit.SECONDS) > 0 && millis % step != 0) {
+      throw new IllegalArgumentException(
+          "'%s' must be whole %s".formatted(text, unit.name().toLowerCase(Locale.ROOT)));
+    }
+    return BigInteger.valueOf(Math.ceilDiv(millis, step));
+  }
+
+  /** Writes whole days as {@code 90d}, and other times as {@code 1h30m}. */
+  public static String text(Duration time) {
+    return time.isPositive() && time.equals(Duration.ofDays(time.toDays()))
+        ? time.toDays() + "d"
+        : time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
   }
 }

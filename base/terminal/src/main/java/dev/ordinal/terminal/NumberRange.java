@@ -26,8 +26,7 @@ public record NumberRange(
     if (!(argument.userObject() instanceof AnnotatedElement declared)) {
       return Optional.empty();
     }
-    String name =
-        argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
+    String name = nameOf(argument);
     Within.Decimal decimal = declared.getAnnotation(Within.Decimal.class);
     if (decimal != null) {
       return Optional.of(
@@ -44,6 +43,10 @@ public record NumberRange(
     long max = isInt ? Math.min(whole.max(), Integer.MAX_VALUE) : whole.max();
     return Optional.of(
         new NumberRange(name, exact(min), exact(max), whole.max() != Long.MAX_VALUE, whole.hint()));
+  }
+
+  static String nameOf(ArgSpec argument) {
+    return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
   }
 
   /** The error for the first number in {@code value} that is out of range; empty if none is. */

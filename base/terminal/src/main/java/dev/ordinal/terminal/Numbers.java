@@ -1,11 +1,17 @@
 package dev.ordinal.terminal;
 
+import com.google.common.collect.Range;
+import dev.ordinal.common.Amount;
+import java.lang.reflect.AnnotatedElement;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
@@ -26,25 +32,37 @@ final class Numbers {
         .registerConverter(Long.class, Numbers::longOf)
         .registerConverter(double.class, Numbers::doubleOf)
         .registerConverter(Double.class, Numbers::doubleOf)
+        .registerConverter(boolean.class, new Grammar.Flag())
+        .registerConverter(Boolean.class, new Grammar.Flag())
         .registerConverter(URI.class, Numbers::urlOf);
   }
 
   private static int intOf(String word) {
-    return wholeNumber(word, Integer.SIZE).intValue();
+    return toInt(wholeNumber(word));
   }
 
   static long longOf(String word) {
-    return wholeNumber(word, Long.SIZE).longValue();
+    return toLong(wholeNumber(word));
   }
 
-  private static BigInteger wholeNumber(String word, int bits) {
-    BigInteger number;
+  private static BigInteger wholeNumber(String word) {
     try {
-      number = new BigInteger(word);
+      return new BigInteger(word);
     } catch (NumberFormatException _) {
       throw new TypeConversionException(
           "'%s' must be a whole number in digits only, without separator or unit".formatted(word));
     }
+  }
+
+  static int toInt(BigInteger number) {
+    return fitting(number, Integer.SIZE).intValue();
+  }
+
+  static long toLong(BigInteger number) {
+    return fitting(number, Long.SIZE).longValue();
+  }
+
+  private static BigInteger fitting(BigInteger number, int bits) {
     if (number.bitLength() >= bits) {
       throw new Overflow(number);
     }
@@ -52,7 +70,7 @@ final class Numbers {
   }
 
   /** Unlike {@link Double#parseDouble}, this takes neither {@code NaN} nor {@code 2d} for 2. */
-  private static double doubleOf(String word) {
+  static double doubleOf(String word) {
     double number;
     try {
       number = new BigDecimal(word).doubleValue();
@@ -79,7 +97,7 @@ final class Numbers {
   }
 
   /** A whole number that does not fit its type. */
-  private static final class Overflow extends IllegalArgumentException {
+  static final class Overflow extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
     private final BigInteger number;
@@ -104,11 +122,37 @@ final class Numbers {
       Optional<String> objection =
           NumberRange.of(argument)
               .filter(_ -> verb.matchedArgs().contains(argument) || isConfigured(command, argument))
-              .flatMap(range -> range.objection(argument.getValue()));
+              .flatMap(range -> range.objection(argument.getValue()))
+              .or(() -> timeObjection(argument));
       if (objection.isPresent()) {
         throw new ParameterException(command.commandLine(), objection.get());
       }
     }
+  }
+
+  private static Optional<String> timeObjection(ArgSpec argument) {
+    if (argument.userObject() instanceof AnnotatedElement declared
+        && declared.getAnnotation(Within.Time.class) instanceof Within.Time range
+        && argument.getValue() instanceof Duration time
+        && !time.equals(Durations.NEVER)
+        && !Range.closed(Durations.of(range.min()), Durations.of(range.max())).contains(time)) {
+      return Optional.of(
+          "%s must be %s to %s, was %s"
+              .formatted(
+                  NumberRange.nameOf(argument), range.min(), range.max(), Durations.text(time)));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a warning for each amount of CPU that was probably meant as cores. */
+  static List<String> warnings(ParseResult verb) {
+    return verb.matchedOptionsSet().stream()
+        .filter(option -> Stream.of(option.converters()).anyMatch(Grammar.Cpu.class::isInstance))
+        .flatMap(option ->
+            Amount.CPU_UNITS
+                .warning(option.longestName(), option.originalStringValues().getLast())
+                .stream())
+        .toList();
   }
 
   private static boolean isConfigured(CommandSpec command, ArgSpec argument) {

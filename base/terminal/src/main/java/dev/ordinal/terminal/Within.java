@@ -24,4 +24,12 @@ public @interface Within {
 
     double max();
   }
+
+  /** The same for a duration, with bounds such as {@code 1s}. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Time {
+    String min();
+
+    String max();
+  }
 }

@@ -22,7 +22,7 @@ class DurationsTest {
     "1 hour 30 Minutes, PT90M"
   })
   void numbersWithUnitsAreAdded(String text, Duration expected) {
-    assertThat(new Durations.Converter().convert(text)).isEqualTo(expected);
+    assertThat(new Grammar.TimeWithUnit().convert(text)).isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -37,7 +37,7 @@ class DurationsTest {
     "999999999w 1s, is too long"
   })
   void anErrorNamesTheTextAndTheReason(String text, String reason) {
-    assertThatThrownBy(() -> new Durations.Converter().convert(text))
+    assertThatThrownBy(() -> new Grammar.TimeWithUnit().convert(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessageStartingWith("'" + text + "' " + reason);
   }

@@ -17,6 +17,7 @@ import dev.ordinal.simulation.Revision;
 import dev.ordinal.simulation.mutants.Mutant;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Failures;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -65,7 +66,8 @@ public final class ChaosMain extends Verb {
   @Within(min = 1)
   @Option(
       names = "--seconds",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "Seconds of faults in each run; default ${DEFAULT-VALUE}.")
   private int seconds = 30;
 

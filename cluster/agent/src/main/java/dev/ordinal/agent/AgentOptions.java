@@ -13,6 +13,7 @@ import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -52,14 +53,16 @@ public final class AgentOptions {
   @Option(
       names = "--cpu",
       paramLabel = "UNITS",
-      description = "CPU for tasks, 1024 a core. Default: all cores.")
+      converter = Grammar.Cpu.class,
+      description = "CPU for tasks, such as 8cores. A core has 1024 units. Default: all cores.")
   private int cpu = Runtime.getRuntime().availableProcessors() * CPU_UNITS_A_CORE;
 
   @Within(min = 1)
   @Option(
       names = "--memory",
       paramLabel = "MIB",
-      description = "Memory for tasks. Default: four fifths of the machine's.")
+      converter = Grammar.Mebibytes.class,
+      description = "Memory for tasks, such as 16g. Default: four fifths of the machine's.")
   private int memory = (int) (machineBytes() * MEMORY_SHARE / BYTES_A_MIB);
 
   @Option(
@@ -88,6 +91,7 @@ public final class AgentOptions {
   @Option(
       names = "--log-container-max",
       paramLabel = "MIB",
+      converter = Grammar.Mebibytes.class,
       description = "The newest output kept of each container (default: ${DEFAULT-VALUE}).")
   private int logContainerMib = OutputLimits.CONTAINER_MIB;
 
@@ -95,6 +99,7 @@ public final class AgentOptions {
   @Option(
       names = "--log-total-max",
       paramLabel = "MIB",
+      converter = Grammar.Mebibytes.class,
       description = "The output kept of all containers together (default: ${DEFAULT-VALUE}).")
   private int logTotalMib = OutputLimits.TOTAL_MIB;
 
@@ -102,8 +107,11 @@ public final class AgentOptions {
   @Option(
       names = "--stop-timeout",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "The stopTimeout of containers that have none (default: ${DEFAULT-VALUE}).")
   private int stopTimeoutSeconds = 30;
+
+  private List<String> doubts = List.of();
 
   private static long machineBytes() {
     return ManagementFactory.getPlatformMXBean(com.sun.management.OperatingSystemMXBean.class)
@@ -114,13 +122,18 @@ public final class AgentOptions {
   public static AgentOptions parse(List<String> words) {
     AgentOptions options = new AgentOptions();
     try {
-      CommandLines.parse(options, words);
+      options.doubts = CommandLines.parse(options, words);
     } catch (ParameterException wrong) {
       throw new IllegalArgumentException(
           "the options of the agent are wrong: " + wrong.getMessage(), wrong);
     }
     options.check();
     return options;
+  }
+
+  /** Returns what {@link #parse} has found doubtful. */
+  public List<String> warnings() {
+    return doubts;
   }
 
   void check() {

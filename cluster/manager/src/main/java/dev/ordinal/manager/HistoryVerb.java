@@ -12,7 +12,7 @@ import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,14 +32,15 @@ final class HistoryVerb extends ClusterVerb {
   @Within(min = 1)
   @Option(
       names = "--mib",
-      paramLabel = "N",
+      paramLabel = "MIB",
+      converter = Grammar.Mebibytes.class,
       description = "Delete the oldest records above this size. A new store has 4096.")
   private @Nullable Integer mebibytes;
 
   @Option(
       names = "--keep",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.TimeWithUnit.class,
       description = "Keep the outcomes of jobs and wishes for this time. A new store has 1d.")
   private @Nullable Duration keep;
 

@@ -5,7 +5,10 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.model.ClusterLimits;
+import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -22,11 +25,12 @@ final class LimitsVerb extends StoreVerb {
 
   @Option(
       names = "--lost-after",
-      paramLabel = "TIME",
+      paramLabel = "TIME|never",
+      converter = Grammar.TimeOrNever.class,
       description =
           "End a task whose agent has been cut off for this time, such as 5m, or never. It holds"
               + " for jobs, wishes and RunTask that start from now on. A new cluster has never.")
-  private @Nullable String lostAfter;
+  private @Nullable Duration lostAfter;
 
   @Option(
       names = "--run-task-waits",
@@ -39,9 +43,10 @@ final class LimitsVerb extends StoreVerb {
   @Option(
       names = "--wait",
       paramLabel = "TIME",
+      converter = Grammar.Time.class,
       description =
           "How long such a task waits, also one that waits already. A new cluster has 30m.")
-  private @Nullable String wait;
+  private @Nullable Duration wait;
 
   @Within(min = 0, max = ClusterLimits.WAITING_MAX)
   @Option(
@@ -78,8 +83,8 @@ final class LimitsVerb extends StoreVerb {
     Long lostAfterSeconds =
         switch (lostAfter) {
           case null -> before.lostAfterSeconds();
-          case NEVER -> null;
-          case String time -> Long.valueOf(Seconds.of(time));
+          case Duration time when time.equals(Durations.NEVER) -> null;
+          case Duration time -> Long.valueOf(Seconds.of(time));
         };
     boolean alwaysWaits =
         switch (waits) {

@@ -9,6 +9,7 @@ import dev.ordinal.manager.secrets.SecretKeyOption;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.FromFile;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.RequireTlsOption;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
@@ -61,14 +62,15 @@ public final class ManagerMain extends Verb {
       description = "Limit of container instances in a new cluster (default: ${DEFAULT-VALUE}).")
   private long instancesMax = Manager.Settings.INSTANCES_MAX;
 
-  @Within(min = 0)
   @Option(
       names = "--keep-stopped",
+      defaultValue = "24",
       paramLabel = "HOURS",
+      converter = Grammar.TimeOrHours.class,
       description =
           "How long stopped tasks, deregistered instances and deleted services can be described"
               + " (default: ${DEFAULT-VALUE}).")
-  private int keepStoppedHours = 24;
+  private Duration keepStopped = Duration.ZERO;
 
   @Option(
       names = "--access-key",
@@ -118,7 +120,7 @@ public final class ManagerMain extends Verb {
                 realm.realm(),
                 secrets,
                 instancesMax,
-                Duration.ofHours(keepStoppedHours),
+                keepStopped,
                 secretKey.file(),
                 Optional.ofNullable(advertised),
                 Optional.ofNullable(accessKeys)));

@@ -17,6 +17,8 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.network.Cidr;
 import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.ClusterNetwork;
+import dev.ordinal.terminal.Grammar;
+import dev.ordinal.terminal.Switch;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
@@ -36,8 +38,9 @@ final class NetworkVerb extends StoreVerb {
   @Parameters(
       arity = "0..1",
       paramLabel = "on|off",
+      converter = Grammar.OnOff.class,
       description = "It holds for the tasks that start from now on.")
-  private @Nullable String setting;
+  private @Nullable Switch setting;
 
   @Option(
       names = "--range",
@@ -57,6 +60,7 @@ final class NetworkVerb extends StoreVerb {
   @Option(
       names = "--mtu",
       paramLabel = "BYTES",
+      converter = Grammar.Bytes.class,
       description = "The largest packet between tasks. At first 0: each machine derives it.")
   private @Nullable Integer mtu;
 
@@ -79,10 +83,7 @@ final class NetworkVerb extends StoreVerb {
 
   @Override
   int run(ClusterStore store, String cluster) {
-    Preconditions.checkArgument(
-        setting == null || setting.matches("on|off"),
-        "the network is on or off, not '%s'",
-        setting);
+
     Preconditions.checkArgument(
         publish == null || publish.matches("all|balancers"),
         "--publish is all or balancers, not '%s'",
@@ -101,7 +102,7 @@ final class NetworkVerb extends StoreVerb {
   private void change(Draft draft, Catalog seen, String cluster) {
     ClusterFeatures features = FeatureRows.of(draft, cluster);
     ClusterNetwork before = features.network();
-    if (before == null && !"on".equals(setting)) {
+    if (before == null && setting != Switch.ON) {
       Preconditions.checkArgument(!hasOptions(), "the network is off; add the word on");
       return;
     }
@@ -110,8 +111,8 @@ final class NetworkVerb extends StoreVerb {
             ? before.range()
             : newRange(draft, seen, cluster);
     ClusterNetwork base = Objects.requireNonNullElse(before, ClusterNetwork.in(block));
-    Moment closedAt = "on".equals(setting) ? null : base.closedAt();
-    if ("off".equals(setting) && base.isOpen()) {
+    Moment closedAt = setting == Switch.ON ? null : base.closedAt();
+    if (setting == Switch.OFF && base.isOpen()) {
       List<String> users =
           seen.services(cluster)
               .filter(

@@ -6,7 +6,9 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.share.SharingPolicy;
-import java.util.List;
+import dev.ordinal.terminal.Grammar;
+import dev.ordinal.terminal.Switch;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,14 +19,19 @@ import picocli.CommandLine.Parameters;
     name = "preemption",
     description = "Shows or sets whether tasks are stopped for higher precedence and guarantees.")
 final class PreemptionVerb extends StoreVerb {
-  @Parameters(arity = "0..1", paramLabel = "on|off", description = "It is off in a new cluster.")
-  private @Nullable String setting;
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "on|off",
+      converter = Grammar.OnOff.class,
+      description = "It is off in a new cluster.")
+  private @Nullable Switch setting;
 
   @Option(
       names = "--min-run-time",
       paramLabel = "TIME",
+      converter = Grammar.Time.class,
       description = "No task is preempted until so long after its launch. A new cluster has 0.")
-  private @Nullable String minRunTime;
+  private @Nullable Duration minRunTime;
 
   @Override
   void requireMore(Rights rights, String cluster) {
@@ -35,15 +42,12 @@ final class PreemptionVerb extends StoreVerb {
 
   @Override
   int run(ClusterStore store, String cluster) {
-    if (setting != null && !List.of("on", "off").contains(setting)) {
-      throw new IllegalArgumentException("preemption is on or off, not '%s'".formatted(setting));
-    }
     SharingControl control = new SharingControl(store, cluster);
     if (minRunTime != null) {
       control.setMinRunSeconds(Seconds.of(minRunTime));
     }
     if (setting != null) {
-      control.setPreemption("on".equals(setting));
+      control.setPreemption(setting == Switch.ON);
     }
     SharingPolicy policy = Sharing.policy(store.latest(), cluster);
     out().printf("preemption is %s%n", policy.preemption() ? "on" : "off");

@@ -4,6 +4,7 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
@@ -28,6 +29,7 @@ abstract class TableVerb<T> extends Verb {
       description = "The most rows to print (default: ${DEFAULT-VALUE}).")
   private int limit = Summaries.ROWS_DEFAULT;
 
+  @Mixin private JsonOption json = new JsonOption();
   @Mixin private ManagerOptions manager = new ManagerOptions();
 
   TableVerb(String operation, Class<T> row, String noun) {
@@ -39,6 +41,11 @@ abstract class TableVerb<T> extends Verb {
   abstract Object query(String cluster, int limit);
 
   abstract Table table(Summaries<T> found, RemoteCluster cluster) throws InterruptedException;
+
+  /** Returns the objects that {@code --json} prints, one for each row. */
+  List<?> objects(Summaries<T> found, RemoteCluster cluster) throws InterruptedException {
+    return found.rows();
+  }
 
   /** The warnings about a row, which follow the table on standard error. */
   List<String> warnings(T shown, Moment now) {
@@ -56,7 +63,11 @@ abstract class TableVerb<T> extends Verb {
     try (RemoteCluster cluster = manager.connect()) {
       Summaries<T> found =
           read(cluster.call(operation, query(cluster.name(), limit), JsonNode.class));
-      out().println(table(found, cluster).text());
+      if (json.isOn()) {
+        objects(found, cluster).forEach(json::print);
+      } else {
+        out().println(table(found, cluster).text());
+      }
       found
           .rows()
           .forEach(shown ->

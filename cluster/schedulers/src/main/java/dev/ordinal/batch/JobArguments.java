@@ -4,11 +4,14 @@ import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.WorkOption;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -90,21 +93,25 @@ final class JobArguments {
   @Option(
       names = "--deadline",
       paramLabel = "SECONDS",
-      description = "Stop the job if it is not done after this time. Default: never.")
+      converter = Grammar.LongSeconds.class,
+      description = "Stop the job if it is not done after this time, such as 2h. Default: never.")
   private long deadlineSeconds = 0;
 
   @Within(min = 0)
   @Option(
       names = "--cpu",
       paramLabel = "UNITS",
-      description = "CPU for each task, 1024 a core. Default: as defined.")
+      converter = Grammar.Cpu.class,
+      description =
+          "CPU for each task, such as 2cores. A core has 1024 units. Default: as defined.")
   private @Nullable Integer cpu;
 
   @Within(min = 1)
   @Option(
       names = "--memory",
       paramLabel = "MIB",
-      description = "Memory for each task. Default: as defined.")
+      converter = Grammar.Mebibytes.class,
+      description = "Memory for each task, such as 4g. Default: as defined.")
   private @Nullable Integer memory;
 
   @Option(
@@ -181,9 +188,12 @@ final class JobArguments {
       OptionSpec.Builder flag = OptionSpec.builder(option.flag()).description(option.help());
       workOptions.put(
           option,
-          option.type() == WorkOption.Type.SWITCH
-              ? flag.type(boolean.class).initialValue(false).build()
-              : flag.type(String.class).paramLabel(option.type().name()).build());
+          switch (option.type()) {
+            case SWITCH -> flag.type(boolean.class).initialValue(false).build();
+            case NAME -> flag.type(String.class).paramLabel("NAME").build();
+            case TIME ->
+                flag.type(Duration.class).converters(new Grammar.Time()).paramLabel("TIME").build();
+          });
     }
     workOptions.values().forEach(mixin::addOption);
   }
@@ -204,7 +214,11 @@ final class JobArguments {
             : Stream.concat(Stream.ofNullable(definition), command.stream()).toList();
     WorkOptions options = WorkOptions.NONE;
     for (Map.Entry<WorkOption, OptionSpec> flag : workOptions.entrySet()) {
-      options = options.with(flag.getKey(), flag.getValue().getValue());
+      Object value = flag.getValue().getValue();
+      options =
+          options.with(
+              flag.getKey(),
+              value instanceof Duration time ? Long.valueOf(Seconds.of(time)) : value);
     }
     return JobRequest.builder(cluster, named)
         .command(words)

@@ -6,7 +6,10 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.usage.UsageLedger;
+import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
+import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -19,22 +22,25 @@ final class QueueVerb extends JobVerb {
   @Option(
       names = "--backfill",
       arity = "1",
-      paramLabel = "true|false",
-      description = "Whether other jobs may pass one that does not fit. Default: true.")
+      paramLabel = "on|off",
+      converter = Grammar.Flag.class,
+      description = "Whether other jobs may pass one that does not fit. Default: on.")
   private @Nullable Boolean backfill;
 
   @Within(min = 0, max = Long.MAX_VALUE / 1000)
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
+      converter = Grammar.LongSeconds.class,
       description = "The age at which any waiting work reserves room. Default: 60.")
   private @Nullable Long patienceSeconds;
 
   @Option(
       names = "--preemption",
       arity = "1",
-      paramLabel = "true|false",
-      description = "Whether tasks of less important jobs are stopped for a job. Default: false.")
+      paramLabel = "on|off",
+      converter = Grammar.Flag.class,
+      description = "Whether tasks of less important jobs are stopped for a job. Default: off.")
   private @Nullable Boolean preemption;
 
   @Within(min = 1)
@@ -49,6 +55,7 @@ final class QueueVerb extends JobVerb {
   @Option(
       names = "--half-life",
       paramLabel = "DAYS",
+      converter = Grammar.Days.class,
       description =
           "Order the shares by their past use, which counts half after so many days."
               + " Default: 0, only present use counts.")
@@ -63,10 +70,11 @@ final class QueueVerb extends JobVerb {
   @Option(
       names = "--takeover-after",
       paramLabel = "TIME|never",
+      converter = Grammar.TimeOrNever.class,
       description =
           "Give waiting jobs to the shipped scheduler when theirs has been absent for this time,"
               + " such as 10m. Default: never.")
-  private @Nullable String takeoverAfter;
+  private @Nullable Duration takeoverAfter;
 
   @Override
   int run(Jobs jobs, VerbContext context) {
@@ -102,14 +110,15 @@ final class QueueVerb extends JobVerb {
         takeoverAfter == null ? before.takeoverSeconds() : takeoverSeconds(takeoverAfter));
   }
 
-  private static long takeoverSeconds(String text) {
-    if (text.equalsIgnoreCase("never")) {
+  private static long takeoverSeconds(Duration time) {
+    if (time.equals(Durations.NEVER)) {
       return 0;
     }
-    long seconds = Seconds.of(text);
+    long seconds = Seconds.of(time);
     if (seconds < 1 || seconds > TaskLimits.SECONDS_MAX) {
       throw new IllegalArgumentException(
-          "--takeover-after is 1s to ten years, or never, not '%s'".formatted(text));
+          "--takeover-after is 1s to ten years, or never, not '%s'"
+              .formatted(Durations.text(time)));
     }
     return seconds;
   }

@@ -20,7 +20,7 @@ import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.remote.VerbContext;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,8 +62,8 @@ final class WaitVerb extends JobVerb {
 
   @Option(
       names = "--timeout",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.Time.class,
       description = "Give up after this time, such as 90s or 2h. Default: never.")
   private @Nullable Duration timeout;
 

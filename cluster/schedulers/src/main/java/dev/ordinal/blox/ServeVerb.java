@@ -2,6 +2,7 @@ package dev.ordinal.blox;
 
 import dev.ordinal.manager.program.ListenAddress;
 import dev.ordinal.manager.program.RealmOptions;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.RequireTlsOption;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
@@ -38,6 +39,7 @@ final class ServeVerb implements Callable<Integer> {
   @Option(
       names = "--healthy-after",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description =
           "How long a new daemon must run on one instance before it replaces the others"
               + " (default: ${DEFAULT-VALUE}).")

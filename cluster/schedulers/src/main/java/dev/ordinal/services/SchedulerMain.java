@@ -6,6 +6,7 @@ import dev.ordinal.manager.program.RealmOptions;
 import dev.ordinal.services.dns.DnsServer;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -32,6 +33,7 @@ public final class SchedulerMain extends Verb {
   @Option(
       names = "--healthy-after",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description =
           "How long a task without a health check must run to count as healthy; only then may"
               + " older ones stop for it (default: ${DEFAULT-VALUE}).")
@@ -41,6 +43,7 @@ public final class SchedulerMain extends Verb {
   @Option(
       names = "--drain",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description =
           "How long a task behind a load balancer may finish its requests before it is"
               + " stopped (default: ${DEFAULT-VALUE}).")

@@ -1,6 +1,7 @@
 package dev.ordinal.bench;
 
 import dev.ordinal.bench.load.RandomRows;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.TlsOptions;
 import dev.ordinal.terminal.Within;
 import java.util.ArrayList;
@@ -46,7 +47,8 @@ final class BenchOptions extends TlsOptions {
   @Within(min = 1, max = SECONDS_MAX)
   @Option(
       names = "--seconds",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       defaultValue = "10",
       description = "Length of the measurement (default: ${DEFAULT-VALUE}).")
   private int seconds;
@@ -54,7 +56,8 @@ final class BenchOptions extends TlsOptions {
   @Within(min = 0, max = SECONDS_MAX)
   @Option(
       names = "--warm-up",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       defaultValue = "10",
       description = "Seconds of load before it (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
@@ -70,7 +73,8 @@ final class BenchOptions extends TlsOptions {
   @Within(min = 0, max = 1 << 20)
   @Option(
       names = "--value-bytes",
-      paramLabel = "N",
+      paramLabel = "BYTES",
+      converter = Grammar.Bytes.class,
       defaultValue = "256",
       description = "Size of each value (default: ${DEFAULT-VALUE}).")
   private int valueBytes;

@@ -2,8 +2,8 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.common.Amount;
 import dev.ordinal.server.config.JvmMemory;
-import dev.ordinal.server.config.MemorySize;
 import dev.ordinal.server.config.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,11 +111,23 @@ class LauncherTest {
 
   /** The server refuses a JVM that is too small, so both must read a size in the same way. */
   @ParameterizedTest
-  @ValueSource(strings = {"512m", "777Mi", "1.5 GiB", "2G", "3.333gb", "08g", "0.25t"})
+  @ValueSource(
+      strings = {
+        "512m",
+        "777Mi",
+        "1.5 GiB",
+        "2G",
+        "3.333gb",
+        "08g",
+        "0.25t",
+        "900",
+        "999999k",
+        "999999999B"
+      })
   void theJvmHoldsTheMemoryThatTheServerPlansFor(String size) throws Exception {
     Files.writeString(folder.resolve("node.conf"), "Memory = " + size);
     String flags = shell("bash ordinal server --config node.conf --profile small");
-    long mib = MemorySize.mibOf(size);
+    long mib = Amount.MEBIBYTES.parse(size).longValue();
     JvmMemory jvm =
         new JvmMemory(
             number(flags, "-Xmx") << 20,

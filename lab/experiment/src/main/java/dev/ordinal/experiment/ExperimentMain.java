@@ -3,6 +3,7 @@ package dev.ordinal.experiment;
 import dev.ordinal.experiment.packing.PackingVerb;
 import dev.ordinal.experiment.scale.ScaleVerb;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -51,7 +52,8 @@ public final class ExperimentMain extends Verb {
   @Within.Decimal(min = 0.1, max = 1_000)
   @Option(
       names = "--hours",
-      paramLabel = "H",
+      paramLabel = "HOURS",
+      converter = Grammar.Hours.class,
       description = {
         "Virtual hours of each run for omega.csv; default is 1, or half an hour with --quick. The"
             + " paper has up to 168."

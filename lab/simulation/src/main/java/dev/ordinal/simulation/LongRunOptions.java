@@ -1,5 +1,6 @@
 package dev.ordinal.simulation;
 
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +19,8 @@ final class LongRunOptions {
   @Within.Decimal(min = 0.0001, max = 100_000)
   @Option(
       names = "--hours",
-      paramLabel = "H",
+      paramLabel = "HOURS",
+      converter = Grammar.Hours.class,
       description = {
         "Run for this many hours, such as 0.5, and write a report: first planted bugs, damaged logs"
             + " and crash points, then new seeds."

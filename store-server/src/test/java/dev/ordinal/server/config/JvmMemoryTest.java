@@ -7,7 +7,6 @@ import dev.ordinal.journal.store.StateMemory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JvmMemoryTest {
@@ -52,19 +51,6 @@ class JvmMemoryTest {
     assertThat(state.heapBytes()).isLessThanOrEqualTo(plan.heapMib() * MIB / 2);
     assertThat(plan.heapMib() + plan.directMib() + state.offHeapBytes() / MIB)
         .isBetween(totalMib * 7 / 10, totalMib - 120);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"512m, 512", "512Mi, 512", "2G, 2048", "1.5 GiB, 1536", "08gb, 8192", "1t, 1048576"})
-  void sizesAreReadAsPeopleTypeThem(String typed, long mib) {
-    assertThat(MemorySize.mibOf(typed)).isEqualTo(mib);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "512", "1,5g", "-1g", "2 gigs", "25%", "99999999999999999999g"})
-  void whatIsNoSizeIsRefusedWithExamples(String typed) {
-    assertThatThrownBy(() -> MemorySize.mibOf(typed))
-        .hasMessageContainingAll("'" + typed + "' is no size", "512m");
   }
 
   @Test

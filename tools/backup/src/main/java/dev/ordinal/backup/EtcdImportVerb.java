@@ -7,6 +7,7 @@ import dev.ordinal.server.backup.Restore;
 import dev.ordinal.server.backup.RestorePlan;
 import dev.ordinal.server.backup.RestoredStore;
 import dev.ordinal.server.config.Profile;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.TlsOptions;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
@@ -40,6 +41,7 @@ final class EtcdImportVerb extends Verb {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "How long to wait for an answer of etcd (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 30;
 

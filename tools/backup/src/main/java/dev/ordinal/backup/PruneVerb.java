@@ -3,7 +3,7 @@ package dev.ordinal.backup;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.Pruning;
 import dev.ordinal.backup.error.BackupException;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -21,8 +21,8 @@ final class PruneVerb extends BackupVerb {
   @Option(
       names = "--keep",
       required = true,
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.TimeWithUnit.class,
       description = "Keep every moment of this much of the past, such as 36h or 7d.")
   private Duration keep;
 

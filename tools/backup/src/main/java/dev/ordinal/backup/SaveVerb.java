@@ -9,7 +9,7 @@ import dev.ordinal.backup.save.FollowingBackup;
 import dev.ordinal.backup.save.SourceStore;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.server.net.HostPort;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -45,22 +45,22 @@ final class SaveVerb extends BackupVerb {
 
   @Option(
       names = "--base-every",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.TimeWithUnit.class,
       description = "With --follow: how often to copy the whole store. Default: 1d.")
   private @Nullable Duration baseEvery;
 
   @Option(
       names = "--keep",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.TimeWithUnit.class,
       description = "With --follow: prune to this much of the past, such as 7d. Default: keep all.")
   private @Nullable Duration keep;
 
   @Option(
       names = "--hold",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.TimeWithUnit.class,
       description =
           "With --follow: how long the store keeps changes for a backup that has stopped, from 1m"
               + " to 7d. Default: 1d.")
@@ -78,6 +78,7 @@ final class SaveVerb extends BackupVerb {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "How long to wait for an answer of the store (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 10;
 

@@ -6,6 +6,7 @@ import dev.ordinal.cloud.load.LoadPlan.Phase;
 import dev.ordinal.cloud.load.LoadPlan.Strategy;
 import dev.ordinal.cloud.load.LoadRun;
 import dev.ordinal.cloud.testbed.ProgramProcesses;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -81,6 +82,7 @@ final class CloudLoad extends Verb {
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description =
           "Unmeasured load before the first RunTask, and before the service. Its tasks keep"
               + " running, so it ends sooner if the room runs out. Default: ${DEFAULT-VALUE}.")
@@ -90,6 +92,7 @@ final class CloudLoad extends Verb {
   @Option(
       names = "--row-limit",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "A row makes no more calls after this time. Default: ${DEFAULT-VALUE}.")
   private int rowSeconds = SECONDS_MAX;
 
@@ -112,6 +115,7 @@ final class CloudLoad extends Verb {
   @Option(
       names = "--idle",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "The length of the phase idle. Default: ${DEFAULT-VALUE}.")
   private int idleSeconds = 60;
 

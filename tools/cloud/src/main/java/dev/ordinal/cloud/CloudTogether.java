@@ -3,6 +3,7 @@ package dev.ordinal.cloud;
 import dev.ordinal.cloud.together.Result;
 import dev.ordinal.cloud.together.Together;
 import dev.ordinal.manager.model.SchedulerFigures;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -39,6 +40,7 @@ final class CloudTogether extends Verb {
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "The time limit for each of five steps (default: ${DEFAULT-VALUE}).")
   private int patienceSeconds = 900;
 

@@ -10,6 +10,7 @@ import dev.ordinal.local.Supervisor;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretKeyOption;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -51,6 +52,7 @@ final class CloudUp extends Verb {
   @Option(
       names = "--instance-cpu",
       paramLabel = "UNITS",
+      converter = Grammar.Cpu.class,
       description = "The CPU of each instance, 1024 a core (default: ${DEFAULT-VALUE}).")
   private int instanceCpu = LocalMachine.USUAL.cpu();
 
@@ -58,6 +60,7 @@ final class CloudUp extends Verb {
   @Option(
       names = "--instance-memory",
       paramLabel = "MIB",
+      converter = Grammar.Mebibytes.class,
       description = "The memory of each instance (default: ${DEFAULT-VALUE}).")
   private int instanceMemory = LocalMachine.USUAL.memory();
 

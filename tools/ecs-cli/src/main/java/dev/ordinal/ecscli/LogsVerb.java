@@ -5,6 +5,7 @@ import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.logs.LogSource;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,17 +40,24 @@ final class LogsVerb implements Callable<Integer> {
   @Option(names = "--filter-pattern", paramLabel = "TEXT", description = "Only lines with TEXT.")
   private String pattern = "";
 
-  @Within(min = 1)
-  @Option(names = "--since", paramLabel = "MINUTES", description = "Only the last minutes.")
-  private @Nullable Integer minutes;
+  @Within.Time(min = "1s", max = "999999w")
+  @Option(
+      names = "--since",
+      paramLabel = "MINUTES",
+      converter = Grammar.TimeOrMinutes.class,
+      description = "Only lines of at most this age.")
+  private @Nullable Duration age;
 
   @Option(
       names = "--start-time",
-      paramLabel = "TIME",
+      paramLabel = "TIMESTAMP",
       description = "Only lines from this time on, such as 2026-01-02T15:04:05Z.")
   private @Nullable OffsetDateTime start;
 
-  @Option(names = "--end-time", paramLabel = "TIME", description = "Only lines before this time.")
+  @Option(
+      names = "--end-time",
+      paramLabel = "TIMESTAMP",
+      description = "Only lines before this time.")
   private @Nullable OffsetDateTime end;
 
   @Option(
@@ -62,7 +70,7 @@ final class LogsVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (minutes != null && start != null) {
+    if (age != null && start != null) {
       throw new IllegalArgumentException("give --since or --start-time, not both");
     } else if (isFollowing && end != null) {
       throw new IllegalArgumentException("give --follow or --end-time, not both");
@@ -79,8 +87,8 @@ final class LogsVerb implements Callable<Integer> {
     if (container != null) {
       query = query.withContainer(container);
     }
-    if (minutes != null) {
-      query = query.withSince(Instant.now().minus(Duration.ofMinutes(minutes)));
+    if (age != null) {
+      query = query.withSince(Instant.now().minus(age));
     } else if (start != null) {
       query = query.withSince(start.toInstant());
     }

@@ -1,5 +1,6 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,19 +22,20 @@ final class ServiceVerb {
   @ParentCommand
   private ComposeVerb compose;
 
-  @Within(min = 0, max = 1_440)
+  @Within.Time(min = "0s", max = "1d")
   @Option(
       names = "--timeout",
       scope = ScopeType.INHERIT,
+      defaultValue = "5",
       paramLabel = "MINUTES",
+      converter = Grammar.TimeOrMinutes.class,
       description =
           "How long to wait for a change of the running tasks; 0 does not wait (default: 5).")
-  private int minutes = 5;
+  private Duration timeout = Duration.ZERO;
 
   private int run(Target target, ComposeVerb.Work<ProjectService> work)
       throws IOException, InterruptedException {
-    return compose.run(
-        target, project -> work.on(new ProjectService(project, Duration.ofMinutes(minutes))));
+    return compose.run(target, project -> work.on(new ProjectService(project, timeout)));
   }
 
   @Command(name = "create", description = "Creates the service, without tasks.")

@@ -6,7 +6,7 @@ import dev.ordinal.replay.source.SwfTrace;
 import dev.ordinal.replay.source.TiresiasTrace;
 import dev.ordinal.replay.trace.Pressure;
 import dev.ordinal.replay.trace.Trace;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,8 +61,8 @@ final class FileOptions {
 
   @Option(
       names = "--skip",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.Time.class,
       defaultValue = "0s",
       description = "Leave out the tasks that arrive in this first part, such as 110d.")
   private Duration skip = Duration.ZERO;

@@ -17,8 +17,8 @@ import dev.ordinal.replay.report.ReportText;
 import dev.ordinal.replay.source.RecordedSpan;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.CommandLines;
-import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.FatalErrors;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -87,8 +87,8 @@ public final class ReplayMain extends Verb {
 
   @Option(
       names = "--exec-timeout",
-      paramLabel = "DURATION",
-      converter = Durations.Converter.class,
+      paramLabel = "TIME",
+      converter = Grammar.Time.class,
       defaultValue = "1m",
       description = "The real time that such a command has for each plan. Default: 1m.")
   private Duration timeout = Duration.ZERO;
@@ -105,10 +105,11 @@ public final class ReplayMain extends Verb {
       description = "Add a run in which all schedulers share the cluster, and get tasks in turn.")
   private boolean compete;
 
+  @Within.Time(min = "0s", max = "1d")
   @Option(
       names = "--checkpoint",
       paramLabel = "TIME",
-      converter = RestartCost.class,
+      converter = Grammar.Time.class,
       description =
           "A suspended or preempted task keeps its progress, and each restart costs this time,"
               + " such as 30s or 0. Default: it runs again from its start.")
@@ -138,18 +139,6 @@ public final class ReplayMain extends Verb {
   @Mixin private SpanOptions span = new SpanOptions();
 
   private ReplayMain() {}
-
-  /** Reads a duration of up to a day. Zero needs no unit. */
-  static final class RestartCost implements CommandLine.ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      Duration cost = text.equals("0") ? Duration.ZERO : new Durations.Converter().convert(text);
-      if (cost.compareTo(Duration.ofDays(1)) > 0) {
-        throw new CommandLine.TypeConversionException("a restart costs at most 1d, not " + text);
-      }
-      return cost;
-    }
-  }
 
   public static void main(String[] args) {
     GRPC.setLevel(Level.OFF);

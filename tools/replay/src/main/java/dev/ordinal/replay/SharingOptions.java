@@ -5,6 +5,7 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.replay.play.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class SharingOptions {
   @Option(
       names = "--patience",
       paramLabel = "SECONDS",
+      converter = Grammar.LongSeconds.class,
       description = "The age at which waiting work reserves room (default: ${DEFAULT-VALUE}).")
   private long patienceSeconds = SharingSettings.NONE.patienceSeconds();
 

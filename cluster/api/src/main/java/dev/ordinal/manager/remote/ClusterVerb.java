@@ -120,7 +120,8 @@ public abstract class ClusterVerb extends Verb {
   /** Runs it in a manager, and returns the exit code. The parser then lacks the local options. */
   public final int runFor(VerbCall call, VerbContext context, PrintWriter out, PrintWriter err) {
     ofManager = context;
-    CommandLine line = CommandLines.of(this, new PlainErrors()).setCommandName(call.verb());
+    CommandLine line =
+        CommandLines.ofForwarded(this, new PlainErrors()).setCommandName(call.verb());
     localOptions().forEach(spec()::remove);
     return line.setOut(out).setErr(err).execute(call.words().toArray(String[]::new));
   }

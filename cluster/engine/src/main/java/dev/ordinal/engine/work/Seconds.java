@@ -2,7 +2,7 @@ package dev.ordinal.engine.work;
 
 import dev.ordinal.terminal.Durations;
 import java.time.Duration;
-import java.util.Optional;
+import java.time.temporal.ChronoUnit;
 
 /** Turns the durations that users give into whole seconds. */
 public final class Seconds {
@@ -10,12 +10,7 @@ public final class Seconds {
 
   /** Parses a number of seconds, or a duration with units. */
   public static long of(String text) {
-    String plain = text.strip();
-    Optional<Duration> time = Durations.parse(plain.matches("\\d+") ? plain + "s" : plain);
-    return of(
-        time.orElseThrow(() ->
-            new IllegalArgumentException(
-                "'%s' is no duration; write one such as 90s, 30m or 2h".formatted(text))));
+    return of(Durations.of(text, ChronoUnit.SECONDS));
   }
 
   /** Returns the length of {@code time}, rounded up. */

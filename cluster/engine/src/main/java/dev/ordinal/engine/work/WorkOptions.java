@@ -6,9 +6,9 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.scheduler.chain.Topology;
+import dev.ordinal.terminal.Switch;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -77,14 +77,7 @@ public record WorkOptions(Map<WorkOption, String> values) {
     return switch (option.type()) {
       case NAME -> text;
       case TIME -> Seconds.of(text) + "s";
-      case SWITCH ->
-          switch (text.toLowerCase(Locale.ROOT)) {
-            case "true", "1" -> "true";
-            case "false", "0", "" -> null;
-            default ->
-                throw new IllegalArgumentException(
-                    "%s is true or false, not '%s'".formatted(option.field(), text));
-          };
+      case SWITCH -> Switch.isSet(text) ? "true" : null;
     };
   }
 

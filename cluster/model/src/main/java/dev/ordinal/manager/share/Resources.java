@@ -1,5 +1,6 @@
 package dev.ordinal.manager.share;
 
+import dev.ordinal.common.Amount;
 import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.scheduler.chain.Gpu;
@@ -48,21 +49,23 @@ public record Resources(long cpu, long memory, long gpuMilli) {
           .toPlainString();
     }
 
-    /** Reads a {@link #number}, or throws {@link IllegalArgumentException}. */
+    /** Reads a {@link #number} or an {@link Amount}, or throws {@link IllegalArgumentException}. */
     public long parse(String text) {
-      if (!text.matches(this == GPU ? "[0-9]{1,12}(\\.[0-9]{1,3})?" : "[0-9]{1,12}")) {
+      String number =
+          switch (this) {
+            case CPU -> Amount.CPU_UNITS.parse(text).toString();
+            case MEMORY -> Amount.MEBIBYTES.parse(text).toString();
+            case GPU -> text;
+          };
+      if (!number.matches("[0-9]{1,12}(\\.[0-9]{1,3})?")) {
         throw new IllegalArgumentException(
             "%s takes a number of %s, not '%s'"
                 .formatted(
                     word,
-                    switch (this) {
-                      case CPU -> "units, such as 4096";
-                      case MEMORY -> "MiB, such as 4096";
-                      case GPU -> "GPUs, such as 2 or 0.25";
-                    },
+                    this == GPU ? "GPUs, such as 2 or 0.25" : "at most 12 digits, from 0",
                     text));
       }
-      return new BigDecimal(text).movePointRight(this == GPU ? GPU_DIGITS : 0).longValueExact();
+      return new BigDecimal(number).movePointRight(this == GPU ? GPU_DIGITS : 0).longValueExact();
     }
 
     /** The {@link #number} with its unit. */

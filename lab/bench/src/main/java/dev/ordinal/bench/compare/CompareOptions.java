@@ -4,6 +4,7 @@ import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.SystemSetup;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +54,8 @@ final class CompareOptions {
   @Within(min = 1, max = 3_600)
   @Option(
       names = "--seconds",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       defaultValue = "3",
       description = "Length of each window (default: ${DEFAULT-VALUE}).")
   private int seconds;
@@ -61,7 +63,8 @@ final class CompareOptions {
   @Within(min = 0, max = 3_600)
   @Option(
       names = "--warm-up",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       defaultValue = "20",
       description = "Seconds of load at the start and before each row (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
@@ -69,7 +72,8 @@ final class CompareOptions {
   @Within(min = 0, max = 3_600)
   @Option(
       names = "--row-warm-up",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "Seconds of load before each row (default: as --warm-up).")
   private @Nullable Integer rowWarmUpSeconds;
 
@@ -87,16 +91,19 @@ final class CompareOptions {
   @Within(min = 1, max = 3_600)
   @Option(
       names = "--trial-seconds",
-      paramLabel = "S",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       defaultValue = "2",
       description = "Length of the trial of each of --connections (default: ${DEFAULT-VALUE}).")
   private int trialSeconds;
 
+  @Within(min = 1)
   @Option(
       names = "--memory",
-      paramLabel = "SIZE",
+      paramLabel = "MIB",
+      converter = Grammar.LongMebibytes.class,
       description = "Memory of each replica of Ordinal, as for the verb server, such as 2GiB.")
-  private @Nullable String memory;
+  private @Nullable Long memory;
 
   @Within(min = 1_000, max = 10_000_000)
   @Option(
@@ -111,7 +118,8 @@ final class CompareOptions {
   @Within(min = 8, max = 65_536)
   @Option(
       names = "--value-bytes",
-      paramLabel = "N",
+      paramLabel = "BYTES",
+      converter = Grammar.Bytes.class,
       defaultValue = "256",
       description = "Size of each value, 8 to 65,536 (default: ${DEFAULT-VALUE}).")
   private int valueBytes;
@@ -220,7 +228,7 @@ final class CompareOptions {
   SystemSetup setup(Set<BenchRow> possible) {
     int most =
         rows().stream().filter(possible::contains).mapToInt(row -> row.keys(keys)).max().orElse(0);
-    return new SystemSetup(replicas, etcd, memory, most, valueBytes);
+    return new SystemSetup(replicas, etcd, memoryText(), most, valueBytes);
   }
 
   /** What a store holds during {@code row}. */
@@ -293,6 +301,10 @@ final class CompareOptions {
         windows,
         seconds,
         rowWarmUpSeconds(),
-        memory);
+        memoryText());
+  }
+
+  private @Nullable String memoryText() {
+    return memory == null ? null : memory + "MiB";
   }
 }

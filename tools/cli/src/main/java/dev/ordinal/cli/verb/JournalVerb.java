@@ -10,6 +10,7 @@ import dev.ordinal.client.RetentionPolicy;
 import dev.ordinal.client.RetentionStatus;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.util.List;
@@ -138,7 +139,8 @@ public final class JournalVerb extends StoreVerb {
       @Within(min = 0, max = Long.MAX_VALUE / MIB)
           @Option(
               names = "--mib",
-              paramLabel = "N",
+              paramLabel = "MIB",
+              converter = Grammar.LongMebibytes.class,
               description =
                   "The limit for the state on each disk, in MiB: 16 or more."
                       + " 0: only the disks limit it.")
@@ -168,14 +170,16 @@ public final class JournalVerb extends StoreVerb {
       @Within(min = 0, max = Long.MAX_VALUE / MIB)
           @Option(
               names = "--mib",
-              paramLabel = "N",
-              description = "Retain at most N MiB of written keys and values.")
+              paramLabel = "MIB",
+              converter = Grammar.LongMebibytes.class,
+              description = "Retain at most this size of written keys and values.")
           @Nullable Long mebibytes,
       @Within(min = 0, max = Long.MAX_VALUE / 1000)
           @Option(
               names = "--seconds",
-              paramLabel = "N",
-              description = "Retain at most N seconds of replicated time.")
+              paramLabel = "SECONDS",
+              converter = Grammar.LongSeconds.class,
+              description = "Retain at most this much replicated time.")
           @Nullable Long seconds) {
     return store.run((client, out) -> {
       if (orders != null || mebibytes != null || seconds != null) {
@@ -212,6 +216,7 @@ public final class JournalVerb extends StoreVerb {
           @Option(
               names = "--lease",
               paramLabel = "SECONDS",
+              converter = Grammar.LongSeconds.class,
               defaultValue = "0",
               description = "The hold expires after this time. Default: it stays until released.")
           long leaseSeconds) {

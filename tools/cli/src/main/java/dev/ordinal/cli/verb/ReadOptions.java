@@ -2,6 +2,7 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.OrderId;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.util.Objects;
@@ -27,6 +28,7 @@ final class ReadOptions {
   @Option(
       names = "--max-age",
       paramLabel = "MILLIS",
+      converter = Grammar.LongMillis.class,
       description = "Accept a state that is stale by at most MILLIS (bounded staleness).")
   private @Nullable Long ageMillisMax;
 

@@ -6,6 +6,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.common.Printable;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
@@ -27,6 +28,7 @@ class Store extends StoreOptions {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
       description = "How long to wait for an answer (default: ${DEFAULT-VALUE}).")
   private int timeoutSeconds = 10;
 

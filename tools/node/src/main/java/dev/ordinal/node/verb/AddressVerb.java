@@ -6,7 +6,7 @@ import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.NodeSettings;
 import dev.ordinal.node.service.NodeService;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -32,7 +32,7 @@ public final class AddressVerb implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "5m",
-      converter = Durations.Converter.class,
+      converter = Grammar.Time.class,
       description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
 

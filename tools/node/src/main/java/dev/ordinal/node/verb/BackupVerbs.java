@@ -10,6 +10,8 @@ import dev.ordinal.node.folder.BackupPlan;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
+import dev.ordinal.terminal.Within;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -45,18 +47,19 @@ public final class BackupVerbs {
               description = "s3://BUCKET/PREFIX, or a folder that all servers share.")
           String address,
       @Mixin BackupOptions options,
-      @Option(
+      @Within.Time(min = "1s", max = "3650d")
+          @Option(
               names = "--keep",
               paramLabel = "TIME",
               defaultValue = "7d",
-              converter = Lifetime.class,
+              converter = Grammar.TimeWithUnit.class,
               description = "How much of the past can be restored (default: ${DEFAULT-VALUE}).")
           Duration keep,
       @Option(
               names = "--timeout",
               paramLabel = "TIME",
               defaultValue = "10m",
-              converter = Durations.Converter.class,
+              converter = Grammar.Time.class,
               description = "How long to wait for the first copy (default: ${DEFAULT-VALUE}).")
           Duration timeout)
       throws InterruptedException {
@@ -93,7 +96,7 @@ public final class BackupVerbs {
                         s3.key().map(key -> "the access key " + key.id()).orElse("their roles")))
             .orElse("");
     return "the servers keep %s in %s%s"
-        .formatted(Lifetime.text(plan.keep()), plan.destination(), access);
+        .formatted(Durations.text(plan.keep()), plan.destination(), access);
   }
 
   private static Messages.Progress progress(NodeFolder folder, Instant begun) {

@@ -12,7 +12,7 @@ import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.server.config.Profile;
 import dev.ordinal.server.data.Formatting;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.MomentArgument;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ public final class InitVerb implements Callable<Integer> {
       names = "--certificate-life",
       paramLabel = "TIME",
       defaultValue = "90d",
-      converter = Durations.Converter.class,
+      converter = Grammar.TimeWithUnit.class,
       description =
           "How long a server's certificate is valid (default: ${DEFAULT-VALUE}). It is"
               + " renewed after half of that.")

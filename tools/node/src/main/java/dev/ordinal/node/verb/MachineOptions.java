@@ -17,7 +17,7 @@ import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.service.NodeService;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ final class MachineOptions {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "5m",
-      converter = Durations.Converter.class,
+      converter = Grammar.Time.class,
       description = "How long to wait until the node works (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
 
@@ -98,6 +98,7 @@ final class MachineOptions {
     }
     AgentOptions options = AgentOptions.parse(agentOptions);
     options.checkGpus();
+    options.warnings().forEach(System.err::println);
     if (runsTasks && !options.usesDocker()) {
       System.err.printf(
           "warning: without '-- --docker', tasks run as plain processes of the user %s%n",

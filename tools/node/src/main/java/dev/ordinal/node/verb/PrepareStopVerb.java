@@ -12,7 +12,7 @@ import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -34,7 +34,7 @@ public final class PrepareStopVerb implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "2m",
-      converter = Durations.Converter.class,
+      converter = Grammar.Time.class,
       description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
 

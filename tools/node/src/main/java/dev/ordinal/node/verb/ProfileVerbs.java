@@ -11,7 +11,9 @@ import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Profiles;
 import dev.ordinal.node.registry.Upgrades;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,11 +56,12 @@ public final class ProfileVerbs {
               paramLabel = "DIR",
               description = "The folder to write. It must not exist.")
           Path out,
-      @Option(
+      @Within.Time(min = "1s", max = "3650d")
+          @Option(
               names = "--ttl",
               paramLabel = "TIME",
               defaultValue = "365d",
-              converter = Lifetime.class,
+              converter = Grammar.TimeWithUnit.class,
               description = "How long it is valid (default: ${DEFAULT-VALUE}).")
           Duration life,
       @Option(names = "--admin", description = "Give it all rights. By default it has none.")

@@ -18,7 +18,7 @@ import dev.ordinal.server.data.StoreLineage;
 import dev.ordinal.server.data.UnsafeRecovery;
 import dev.ordinal.server.wiring.ServerExit;
 import dev.ordinal.terminal.Complaint;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class RecoverVerb implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "5m",
-      converter = Durations.Converter.class,
+      converter = Grammar.Time.class,
       description = "How long to wait until the node works (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
 

@@ -2,7 +2,7 @@ package dev.ordinal.node.verb;
 
 import dev.ordinal.node.enrol.JoinClient;
 import dev.ordinal.node.folder.NodeFolder;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
@@ -15,7 +15,7 @@ final class RemovalOptions {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "10m",
-      converter = Durations.Converter.class,
+      converter = Grammar.Time.class,
       description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
 

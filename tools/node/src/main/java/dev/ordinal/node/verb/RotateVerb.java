@@ -3,7 +3,7 @@ package dev.ordinal.node.verb;
 import dev.ordinal.node.enrol.KeyRotation;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.NodeDirOption;
-import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class RotateVerb implements Callable<Integer> {
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "5m",
-      converter = Durations.Converter.class,
+      converter = Grammar.Time.class,
       description = "How long to wait (default: ${DEFAULT-VALUE}).")
   private Duration timeout = Duration.ZERO;
 

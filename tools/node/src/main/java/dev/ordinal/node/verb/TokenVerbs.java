@@ -4,6 +4,7 @@ import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
 import dev.ordinal.node.registry.JoinToken;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
 import java.time.Duration;
@@ -52,10 +53,11 @@ public final class TokenVerbs {
         description = "What it makes of a machine (default: ${DEFAULT-VALUE}).")
     private Role role = Role.WORKER;
 
+    @Within.Time(min = "1s", max = "3650d")
     @Option(
         names = "--ttl",
         paramLabel = "TIME",
-        converter = Lifetime.class,
+        converter = Grammar.TimeWithUnit.class,
         description = "How long it is valid. Default: 1h for a server, 24h for a worker.")
     private @Nullable Duration life;
 
