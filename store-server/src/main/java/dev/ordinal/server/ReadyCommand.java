@@ -1,10 +1,15 @@
 package dev.ordinal.server;
 
+import com.google.protobuf.util.JsonFormat;
+import com.google.protobuf.util.Structs;
+import com.google.protobuf.util.Values;
 import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.FileDefaults;
 import dev.ordinal.server.data.Stores;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.Failures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -37,27 +42,42 @@ final class ReadyCommand implements Callable<Integer> {
       description = "The file that the replica's server was started with.")
   private String config = "";
 
+  @Option(names = "--json", description = "Print JSON, one object a line.")
+  private boolean json;
+
+  private record Answer(boolean isReady, String reason) {
+    String json() throws IOException {
+      return JsonFormat.printer()
+          .omittingInsignificantWhitespace()
+          .print(Structs.of("ready", Values.of(isReady), "reason", Values.of(reason)));
+    }
+  }
+
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
+    Answer answer = check();
+    System.out.println(json ? answer.json() : answer.reason());
+    return answer.isReady() ? 0 : NOT_READY;
+  }
+
+  private Answer check() {
     Addressing.Endpoints endpoints = server().endpoints();
     HostPort address = endpoints.metrics() == null ? endpoints.clients() : endpoints.metrics();
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.setSoTimeout(WAIT_MILLIS_MAX);
       socket.connect(reachable(address), WAIT_MILLIS_MAX);
       if (endpoints.metrics() == null) {
-        System.out.println("accepts clients on " + address);
-        return 0;
+        return new Answer(true, "accepts clients on " + address);
       }
-      return ask(socket) ? 0 : NOT_READY;
+      return ask(socket);
     } catch (IOException e) {
-      System.out.printf("no answer from %s: %s%n", address, e.getMessage());
-      return NOT_READY;
+      return new Answer(false, "no answer from %s: %s".formatted(address, e.getMessage()));
     }
   }
 
   private ServerCommand server() {
     ServerCommand server = new ServerCommand(Stores.DIRECT);
-    CommandLine line = new CommandLine(server).setCaseInsensitiveEnumValuesAllowed(true);
+    CommandLine line = CommandLines.of(server, Failures.NONE_EXPECTED);
     String[] arguments = {"--config", config};
     try {
       line.setDefaultValueProvider(FileDefaults.of(arguments, line.getCommandSpec()));
@@ -76,12 +96,13 @@ final class ReadyCommand implements Callable<Integer> {
         : bound;
   }
 
-  /** Prints the body of the response, which gives the reason. */
-  private static boolean ask(Socket socket) throws IOException {
+  /** The body of the response gives the reason. */
+  private static Answer ask(Socket socket) throws IOException {
     socket.getOutputStream().write("GET /ready HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
     InputStream in = socket.getInputStream();
     String answer = new String(in.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
-    System.out.println(answer.substring(answer.indexOf("\r\n\r\n") + 1).strip());
-    return answer.matches("(?s)HTTP/1\\.[01] 200 .*");
+    return new Answer(
+        answer.matches("(?s)HTTP/1\\.[01] 200 .*"),
+        answer.substring(answer.indexOf("\r\n\r\n") + 1).strip());
   }
 }

@@ -103,6 +103,11 @@ public final class Durations {
   public static String text(Duration time) {
     return time.isPositive() && time.equals(Duration.ofDays(time.toDays()))
         ? time.toDays() + "d"
-        : time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
+        : textWithoutDays(time);
+  }
+
+  /** The same, but a day is {@code 24h}. */
+  public static String textWithoutDays(Duration time) {
+    return time.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
   }
 }

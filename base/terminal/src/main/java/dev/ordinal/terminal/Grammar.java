@@ -1,8 +1,12 @@
 package dev.ordinal.terminal;
 
 import dev.ordinal.common.Amount;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -63,6 +67,25 @@ public sealed interface Grammar<T> extends ITypeConverter<T> {
     @Override
     public Duration parse(String text) {
       return Durations.of(text, ChronoUnit.HOURS);
+    }
+  }
+
+  /** An age such as {@code 2h}, or a time with a zone. A bare number could be either. */
+  final class Since implements Grammar<Instant> {
+    @Override
+    public Instant parse(String text) {
+      return parse(text, Clock.system(ZoneId.systemDefault()));
+    }
+
+    static Instant parse(String text, Clock clock) {
+      Optional<Duration> age = Durations.parse(text);
+      if (age.isPresent()) {
+        return clock.instant().minus(age.get());
+      } else if (MomentArgument.parse(text, clock) instanceof MomentArgument.AtTime(Instant time)) {
+        return time;
+      }
+      throw new IllegalArgumentException(
+          "write an age such as 10m, or a time with a zone, not '%s'".formatted(text));
     }
   }
 

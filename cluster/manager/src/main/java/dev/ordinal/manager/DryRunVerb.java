@@ -20,13 +20,16 @@ import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.placement.Needs;
 import dev.ordinal.manager.placement.PlacementRules;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.waiting.Objection;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.terminal.Table;
 import dev.ordinal.terminal.Within;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -60,6 +63,27 @@ final class DryRunVerb extends StoreVerb {
       description = "The share that they count towards (default: ${DEFAULT-VALUE}).")
   private String share = Entitlement.DEFAULT_SHARE;
 
+  @Mixin private JsonOption json = new JsonOption();
+
+  private record Result(
+      long order,
+      int wanted,
+      int starting,
+      List<String> reasons,
+      List<Victim> victims,
+      boolean preemption) {}
+
+  private record Victim(String task, String group, String share, int precedence, String instance) {
+    static Victim of(Allocation task) {
+      return new Victim(
+          task.id(),
+          task.group(),
+          task.entitlement().share(),
+          task.entitlement().precedence(),
+          task.slot().instance());
+    }
+  }
+
   @Override
   void requireMore(Rights rights, String cluster) {
     rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
@@ -79,39 +103,53 @@ final class DryRunVerb extends StoreVerb {
     Resources each = Resources.of(Needs.of(known));
     PreemptionPlan plan =
         Preemption.dryRun(seen, tasks, count, gang, new Moment(store.host().clock().millis()));
-    out()
-        .printf(
-            "At order ID %d, %d of %s would start, and %s would be preempted.%n",
-            seen.order(),
-            plan.slots().size(),
-            Phrases.count(count, "task"),
-            Phrases.count(plan.victims().size(), "task"));
+    List<String> reasons = new ArrayList<>();
     if (plan.slots().size() < count) {
       limits
           .refusal(who, null, each.times(count), Resources.NONE)
           .map(WaitWords::line)
-          .ifPresent(out()::println);
-      out().println("Preemption cannot make more room; see 'ordinal cluster explain'.");
-      Objection.sentences(plan.objections()).stream().map(Printable::line).forEach(out()::println);
+          .ifPresent(reasons::add);
+      reasons.add("Preemption cannot make more room; see 'ordinal cluster explain'.");
+      reasons.addAll(Objection.sentences(plan.objections()));
     }
-    if (!plan.victims().isEmpty()) {
-      out().println(table(plan.victims()).text());
-      if (!Sharing.policy(seen, cluster).preemption()) {
-        out().println("Preemption is off. Switch it on with 'ordinal cluster preemption on'.");
-      }
-    }
+    Result result =
+        new Result(
+            seen.order(),
+            count,
+            plan.slots().size(),
+            reasons,
+            plan.victims().stream().map(Victim::of).toList(),
+            Sharing.policy(seen, cluster).preemption());
+    json.printOr(result, () -> print(result));
     return 0;
   }
 
-  private static Table table(List<Allocation> victims) {
+  private void print(Result result) {
+    out()
+        .printf(
+            "At order ID %d, %d of %s would start, and %s would be preempted.%n",
+            result.order(),
+            result.starting(),
+            Phrases.count(result.wanted(), "task"),
+            Phrases.count(result.victims().size(), "task"));
+    result.reasons().stream().map(Printable::line).forEach(out()::println);
+    if (!result.victims().isEmpty()) {
+      out().println(table(result.victims()).text());
+      if (!result.preemption()) {
+        out().println("Preemption is off. Switch it on with 'ordinal cluster preemption on'.");
+      }
+    }
+  }
+
+  private static Table table(List<Victim> victims) {
     Table table = new Table("task", "group", "share", "precedence", "instance");
     victims.forEach(each ->
         table.row(
-            Phrases.shortId(each.id()),
+            Phrases.shortId(each.task()),
             each.group(),
-            each.entitlement().share(),
-            each.entitlement().precedence(),
-            Phrases.shortId(each.slot().instance())));
+            each.share(),
+            each.precedence(),
+            Phrases.shortId(each.instance())));
     return table;
   }
 }

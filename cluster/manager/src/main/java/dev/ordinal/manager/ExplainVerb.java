@@ -6,9 +6,12 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.PlacementConstraint;
+import dev.ordinal.manager.program.JsonOption;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,6 +29,10 @@ final class ExplainVerb extends StoreVerb {
       description = "An additional constraint in the cluster query language.")
   private List<String> expressions = List.of();
 
+  @Mixin private JsonOption json = new JsonOption();
+
+  private record Line(String instance, String reason, @Nullable String detail) {}
+
   @Override
   void requireMore(Rights rights, String cluster) {
     rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
@@ -37,6 +44,12 @@ final class ExplainVerb extends StoreVerb {
         expressions.stream().map(each -> new PlacementConstraint("memberOf", each)).toList();
     PlacementExplanation found =
         PlacementExplanation.of(clusters.latest(), cluster, definition, constraints);
+    if (json.isOn()) {
+      found
+          .reasons()
+          .forEach((id, reason) -> json.print(new Line(id, reason, found.details().get(id))));
+      return 0;
+    }
     for (Map.Entry<String, String> each : found.reasons().entrySet()) {
       String detail = found.details().get(each.getKey());
       String more = detail == null ? "" : " (" + detail + ")";

@@ -10,12 +10,14 @@ import dev.ordinal.manager.directory.FeatureUpkeep;
 import dev.ordinal.manager.inspect.MachineFindings;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.network.FileSource;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,6 +51,10 @@ final class FileSystemVerb extends StoreVerb {
   @Option(names = "--remove", description = "Forget its source. No file is deleted.")
   private boolean removes;
 
+  @Mixin private JsonOption json = new JsonOption();
+
+  private record Line(String id, FileSource source, int instances, List<String> problems) {}
+
   private int changes() {
     return Booleans.countTrue(export != null, path != null, removes);
   }
@@ -77,6 +83,8 @@ final class FileSystemVerb extends StoreVerb {
               FeatureRows.CLUSTERS, cluster, FeatureRows.of(draft, cluster).with(named, source())));
       // The next task must already avoid the machines that have not found it.
       new FeatureUpkeep(store, cluster).run();
+    }
+    if (changes() > 0 && !json.isOn()) {
       out()
           .println(
               Printable.line(
@@ -98,20 +106,27 @@ final class FileSystemVerb extends StoreVerb {
   }
 
   private void print(MachineFindings findings) {
-    Table table = new Table("file system", "source", "instances");
-    List<String> problems = new ArrayList<>();
     int machines = findings.machines().size();
+    List<Line> lines = new ArrayList<>();
     FeatureRows.of(findings.catalog(), findings.cluster())
         .fileSystems()
         .forEach((name, source) -> {
           if (id == null || id.equals(name)) {
-            List<String> own = findings.aboutFileSystem(name);
-            table.row(
-                name, source.toString(), "%d of %d".formatted(machines - own.size(), machines));
-            problems.addAll(own);
+            List<String> problems = findings.aboutFileSystem(name);
+            lines.add(new Line(name, source, machines - problems.size(), problems));
           }
         });
+    if (json.isOn()) {
+      lines.forEach(json::print);
+      return;
+    }
+    Table table = new Table("file system", "source", "instances");
+    lines.forEach(each ->
+        table.row(each.id(), each.source(), "%d of %d".formatted(each.instances(), machines)));
     out().println(table.text().stripTrailing());
-    problems.forEach(sentence -> out().println(Printable.line(sentence)));
+    lines.stream()
+        .flatMap(each -> each.problems().stream())
+        .map(Printable::line)
+        .forEach(out()::println);
   }
 }

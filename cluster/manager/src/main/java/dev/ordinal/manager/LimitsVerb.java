@@ -5,6 +5,7 @@ import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.model.ClusterLimits;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Durations;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal cluster limits}. */
@@ -55,6 +57,8 @@ final class LimitsVerb extends StoreVerb {
       description = "How many such tasks wait at a time. A new cluster has 1000.")
   private @Nullable Integer waitingMax;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   void requireMore(Rights rights, String cluster) {
     if (lostAfter != null || waits != null || wait != null || waitingMax != null) {
@@ -69,6 +73,11 @@ final class LimitsVerb extends StoreVerb {
       store.update(draft -> LimitRows.put(draft, cluster, changed(LimitRows.of(draft, cluster))));
     }
     ClusterLimits now = LimitRows.of(store.latest(), cluster);
+    json.printOr(now, () -> print(now));
+    return 0;
+  }
+
+  private void print(ClusterLimits now) {
     out()
         .printf(
             "lost-after      %s%nrun-task-waits  %s%nwait            %ds%nwaiting-max     %d%n",
@@ -76,7 +85,6 @@ final class LimitsVerb extends StoreVerb {
             now.alwaysWaits() ? "always" : "managed",
             now.waitSeconds(),
             now.waitingMax());
-    return 0;
   }
 
   private ClusterLimits changed(ClusterLimits before) {

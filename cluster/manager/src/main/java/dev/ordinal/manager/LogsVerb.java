@@ -7,19 +7,16 @@ import dev.ordinal.manager.logs.LogPrinter;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
-import dev.ordinal.terminal.Durations;
-import dev.ordinal.terminal.MomentArgument;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -50,8 +47,9 @@ final class LogsVerb extends Verb {
   @Option(
       names = "--since",
       paramLabel = "TIME",
+      converter = Grammar.Since.class,
       description = "Only newer lines: an age such as 90s, 10m, 2h or 1d, or a time with a zone.")
-  private @Nullable String since;
+  private @Nullable Instant since;
 
   @Within(min = 0)
   @Option(
@@ -75,9 +73,11 @@ final class LogsVerb extends Verb {
 
   @Mixin private ManagerOptions managers = new ManagerOptions();
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
-    long sinceMillis = since == null ? 0 : time(since, Instant.now()).toEpochMilli();
+    long sinceMillis = since == null ? 0 : since.toEpochMilli();
     try (RemoteCluster cluster = managers.connect()) {
       NamedTasks named = cluster.resolve(target);
       boolean isOne =
@@ -90,6 +90,9 @@ final class LogsVerb extends Verb {
               new FileOutputStream(FileDescriptor.err),
               !isOne && !noPrefix,
               timestamps);
+      if (json.isOn()) {
+        printer.useJson();
+      }
       if (named.kind() == TaskSelection.Kind.JOB) {
         printer.number(numbers(cluster, named));
       }
@@ -119,19 +122,5 @@ final class LogsVerb extends Verb {
                 return Optional.empty();
               }
             });
-  }
-
-  /** Reads the value of {@code --since}. */
-  static Instant time(String text, Instant now) {
-    Optional<Duration> age = Durations.parse(text);
-    if (age.isPresent()) {
-      return now.minus(age.get());
-    }
-    Clock clock = Clock.fixed(now, ZoneId.systemDefault());
-    if (MomentArgument.parse(text, clock) instanceof MomentArgument.AtTime(Instant time)) {
-      return time;
-    }
-    throw new IllegalArgumentException(
-        "--since is an age such as 10m, or a time with a zone, not '%s'".formatted(text));
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.manager;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.base.Preconditions;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.access.Rights;
@@ -17,6 +18,7 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.network.Cidr;
 import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.ClusterNetwork;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Switch;
 import dev.ordinal.terminal.Table;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -70,6 +73,15 @@ final class NetworkVerb extends StoreVerb {
       description = "Which ports of new awsvpc tasks get a host port. At first all.")
   private @Nullable String publish;
 
+  @Mixin private JsonOption json = new JsonOption();
+
+  private record Result(
+      @JsonUnwrapped ClusterSettings.Network network,
+      List<Member> instances,
+      List<String> problems) {}
+
+  private record Member(String instance, @Nullable String address, @Nullable Cidr subnet) {}
+
   private boolean hasOptions() {
     return range != null || port != null || mtu != null || publish != null;
   }
@@ -94,7 +106,11 @@ final class NetworkVerb extends StoreVerb {
     Catalog seen = store.latest();
     FeatureRows.network(seen, cluster)
         .ifPresentOrElse(
-            network -> print(seen, cluster, network), () -> out().println("network  off"));
+            network -> print(seen, cluster, network),
+            () ->
+                json.printOr(
+                    new Result(ClusterSettings.Network.OFF, List.of(), List.of()),
+                    () -> out().println("network  off")));
     return 0;
   }
 
@@ -167,6 +183,21 @@ final class NetworkVerb extends StoreVerb {
   }
 
   private void print(Catalog seen, String cluster, ClusterNetwork network) {
+    MachineFindings findings = new MachineFindings(seen, cluster);
+    List<Member> members =
+        findings.machines().stream()
+            .map(state ->
+                new Member(
+                    state.id(),
+                    state.instance().address().orElse(null),
+                    FeatureRows.report(seen, cluster, state.id()).subnet()))
+            .toList();
+    Result result =
+        new Result(ClusterSettings.Network.of(network), members, findings.aboutNetwork(_ -> true));
+    json.printOr(result, () -> print(network, result));
+  }
+
+  private void print(ClusterNetwork network, Result result) {
     out()
         .printf(
             "network  %s%nrange    %s%nport     %d%nmtu      %s%npublish  %s%n",
@@ -175,15 +206,14 @@ final class NetworkVerb extends StoreVerb {
             network.port(),
             network.mtu() == 0 ? "derived" : Integer.toString(network.mtu()),
             network.publishesAll() ? "all" : "balancers");
-    MachineFindings findings = new MachineFindings(seen, cluster);
     Table table = new Table("instance", "address", "subnet");
-    for (InstanceState state : findings.machines()) {
+    for (Member each : result.instances()) {
       table.row(
-          Phrases.shortId(state.id()),
-          state.instance().address().orElse("-"),
-          Objects.toString(FeatureRows.report(seen, cluster, state.id()).subnet(), "-"));
+          Phrases.shortId(each.instance()),
+          Objects.toString(each.address(), "-"),
+          Objects.toString(each.subnet(), "-"));
     }
     out().printf("%n%s%n", table.text().stripTrailing());
-    findings.aboutNetwork(_ -> true).forEach(sentence -> out().println(Printable.line(sentence)));
+    result.problems().forEach(sentence -> out().println(Printable.line(sentence)));
   }
 }

@@ -5,12 +5,14 @@ import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Switch;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -33,6 +35,8 @@ final class PreemptionVerb extends StoreVerb {
       description = "No task is preempted until so long after its launch. A new cluster has 0.")
   private @Nullable Duration minRunTime;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   void requireMore(Rights rights, String cluster) {
     if (setting != null || minRunTime != null) {
@@ -50,7 +54,11 @@ final class PreemptionVerb extends StoreVerb {
       control.setPreemption(setting == Switch.ON);
     }
     SharingPolicy policy = Sharing.policy(store.latest(), cluster);
-    out().printf("preemption is %s%n", policy.preemption() ? "on" : "off");
+    if (json.isOn()) {
+      json.print(ClusterSettings.Preemption.of(policy));
+      return 0;
+    }
+    out().printf("preemption is %s%n", Switch.text(policy.preemption()));
     if (minRunTime != null || policy.minRunSeconds() > 0) {
       out().printf("the minimum run time is %ds%n", policy.minRunSeconds());
     }

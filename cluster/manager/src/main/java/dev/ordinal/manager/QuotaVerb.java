@@ -1,5 +1,7 @@
 package dev.ordinal.manager;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.common.Amount;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
@@ -7,6 +9,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.inspect.ShareReport;
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
@@ -15,7 +18,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,8 +36,8 @@ final class QuotaVerb extends StoreVerb {
       paramLabel = "RESOURCE=N",
       split = ",",
       description =
-          "What the share can take back from others, such as cpu=4096,memory=8192,gpu=0.5."
-              + " CPU is in units, memory in MiB. Other resources keep their value.")
+          "What the share can take back from others, such as cpu=4cores,memory=8g,gpu=0.5."
+              + " Bare numbers are CPU units and MiB. Other resources keep their value.")
   private Map<String, String> guarantee = new TreeMap<>();
 
   @Option(
@@ -44,6 +49,11 @@ final class QuotaVerb extends StoreVerb {
 
   @Option(names = "--remove", description = "Remove the whole quota.")
   private boolean remove;
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  /** The use of a share is counted only while it has a quota. */
+  private record Result(String share, @JsonUnwrapped Quota quota, @Nullable Resources used) {}
 
   @Override
   void requireMore(Rights rights, String cluster) {
@@ -62,34 +72,48 @@ final class QuotaVerb extends StoreVerb {
     } else if (remove) {
       boolean hadQuota = Sharing.policy(store.latest(), cluster).counts(share);
       control.removeQuota(share);
-      out()
-          .println(
-              hadQuota
-                  ? "removed the quota of share " + share
-                  : "share %s has no quota, so nothing was removed".formatted(share));
+      printNone(
+          hadQuota
+              ? "removed the quota of share " + share
+              : "share %s has no quota, so nothing was removed".formatted(share));
       return 0;
     } else if (sets) {
       control.setQuota(share, before.changed(guarantee, ceiling));
+      warn("--guarantee", guarantee);
+      warn("--ceiling", ceiling);
     }
     print(store.latest(), cluster);
     return 0;
   }
 
+  private void warn(String option, Map<String, String> amounts) {
+    Amount.CPU_UNITS
+        .warning(option + " cpu", amounts.getOrDefault("cpu", ""))
+        .ifPresent(err()::println);
+  }
+
+  private void printNone(String text) {
+    json.printOr(new Result(share, Quota.NONE, null), () -> out().println(text));
+  }
+
   private void print(Catalog seen, String cluster) {
     SharingPolicy policy = Sharing.policy(seen, cluster);
     if (!policy.counts(share)) {
-      out().printf("share %s has no quota%n", share);
+      printNone("share %s has no quota".formatted(share));
       return;
     }
     Quota quota = policy.quota(share);
     Resources used = Sharing.usage(seen, cluster, share);
-    out()
-        .printf(
-            "share %s: guarantee %s; ceiling %s; used %s%n",
-            share,
-            words(quota.guarantee(), 0),
-            words(quota.ceiling(), Resources.NO_LIMIT),
-            words(used, 0));
+    json.printOr(
+        new Result(share, quota, used),
+        () ->
+            out()
+                .printf(
+                    "share %s: guarantee %s; ceiling %s; used %s%n",
+                    share,
+                    words(quota.guarantee(), 0),
+                    words(quota.ceiling(), Resources.NO_LIMIT),
+                    words(used, 0)));
     excess(
             policy.quotas().values().stream().map(Quota::guarantee),
             ShareReport.capacity(seen, cluster))

@@ -1,7 +1,10 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.SchedulerFigures;
+import dev.ordinal.manager.program.JsonOption;
+import dev.ordinal.manager.remote.AnyClusterOption;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import java.time.Instant;
@@ -11,6 +14,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /** {@code ordinal cluster schedulers}. */
 @Command(
@@ -19,10 +23,35 @@ import picocli.CommandLine.Command;
         "Shows for each running scheduler how many tasks it tried to place, how old its"
             + " view of the clusters was, and its conflicts, by cause and by instance.")
 final class SchedulersVerb extends ClusterVerb {
+  @Mixin private AnyClusterOption cluster = new AnyClusterOption();
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  private record Line(
+      String scheduler,
+      Moment since,
+      SchedulerFigures.Tasks tasks,
+      SchedulerFigures.Views views,
+      Map<?, Long> conflicts,
+      Map<String, Long> instances) {}
+
   @Override
   protected int run(VerbContext context) {
+    cluster.check(context);
     context.rights().requireAll(false);
     List<SchedulerFigures> schedulers = context.store().current().schedulers();
+    if (json.isOn()) {
+      schedulers.forEach(each ->
+          json.print(
+              new Line(
+                  each.scheduler(),
+                  each.since(),
+                  each.tasks(),
+                  each.views(),
+                  each.conflicts(),
+                  each.instances())));
+      return 0;
+    }
     schedulers.forEach(each -> out().print(told(each)));
     out().printf("%d schedulers%n", schedulers.size());
     return 0;

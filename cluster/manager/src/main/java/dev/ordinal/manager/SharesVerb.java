@@ -3,6 +3,7 @@ package dev.ordinal.manager;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.ShareReport;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.manager.share.Resources;
@@ -33,12 +34,18 @@ final class SharesVerb extends Verb {
 
   @Mixin private ManagerOptions manager = new ManagerOptions();
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   public Integer call() throws InterruptedException {
     try (RemoteCluster cluster = manager.connect()) {
       ShareReport report =
           cluster.call(
               ShareReport.OPERATION, new ShareReport.Query(cluster.name()), ShareReport.class);
+      if (json.isOn()) {
+        json.print(limited(report));
+        return 0;
+      }
       out().println(shares(report).text());
       out().printf("%nPreemption is %s.%n", report.preemption() ? "on" : "off");
       printCapacity(report);
@@ -57,6 +64,18 @@ final class SharesVerb extends Verb {
       }
       return 0;
     }
+  }
+
+  private ShareReport limited(ShareReport all) {
+    return new ShareReport(
+        all.preemption(),
+        all.supported(),
+        all.paused(),
+        all.capacity(),
+        all.shares(),
+        all.preemptions().stream().limit(limit).toList(),
+        all.reservations(),
+        all.reservationCount());
   }
 
   private void printCapacity(ShareReport report) {

@@ -10,12 +10,15 @@ import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.logs.LogSource;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Verb;
 import dev.ordinal.terminal.Within;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,26 +47,32 @@ final class WhyVerb extends Verb {
 
   @Mixin private ManagerOptions manager = new ManagerOptions();
 
+  @Mixin private JsonOption json = new JsonOption();
+
+  private record Result(Diagnosis.Cause cause, List<String> sentences, @Nullable Tail output) {}
+
+  /** The last lines of a container, or the problem that hides them. */
+  private record Tail(
+      String task, String container, List<String> lines, @Nullable String problem) {}
+
   @Override
   public Integer call() throws InterruptedException {
     try (RemoteCluster cluster = manager.connect()) {
       Diagnosis diagnosis =
           cluster.call(
               Diagnosis.OPERATION, new NamedTasks.Query(cluster.name(), name), Diagnosis.class);
-      diagnosis.sentences().forEach(sentence -> out().println(Printable.line(sentence)));
-      if (diagnosis.output() != null && tail > 0) {
-        out().println();
-        printOutput(cluster, diagnosis.output());
-      }
+      Result result =
+          new Result(
+              diagnosis.cause(),
+              diagnosis.sentences(),
+              diagnosis.output() != null && tail > 0 ? read(cluster, diagnosis.output()) : null);
+      json.printOr(result, () -> print(result));
       return 0;
     }
   }
 
   /** The diagnosis stands without the output, so a failure to read it is no error. */
-  private void printOutput(RemoteCluster cluster, Diagnosis.Output output)
-      throws InterruptedException {
-    String whose =
-        "container %s in task %s".formatted(output.container(), Phrases.shortId(output.task()));
+  private Tail read(RemoteCluster cluster, Diagnosis.Output output) throws InterruptedException {
     LogQuery query =
         LogQuery.of(output.cluster(), output.task())
             .withContainer(output.container())
@@ -73,17 +82,29 @@ final class WhyVerb extends Verb {
       for (Optional<LogEntry> entry = reader.next(); entry.isPresent(); entry = reader.next()) {
         lines.add(shown(entry.get()));
       }
-      out()
-          .println(
-              (lines.isEmpty() ? "There is no output of %s." : "The last output of %s:")
-                  .formatted(whose));
-      lines.forEach(line -> out().println("  " + line));
+      return new Tail(output.task(), output.container(), List.copyOf(lines), null);
     } catch (ChannelException e) {
-      out()
-          .println(
-              Printable.line(
-                  "The output of %s cannot be read: %s".formatted(whose, e.getMessage())));
+      return new Tail(output.task(), output.container(), List.of(), String.valueOf(e.getMessage()));
     }
+  }
+
+  private void print(Result result) {
+    result.sentences().forEach(sentence -> out().println(Printable.line(sentence)));
+    Tail output = result.output();
+    if (output != null) {
+      out().printf("%n%s%n", Printable.line(heading(output)));
+      output.lines().forEach(line -> out().println("  " + line));
+    }
+  }
+
+  private static String heading(Tail output) {
+    String whose =
+        "container %s in task %s".formatted(output.container(), Phrases.shortId(output.task()));
+    if (output.problem() != null) {
+      return "The output of %s cannot be read: %s".formatted(whose, output.problem());
+    }
+    return (output.lines().isEmpty() ? "There is no output of %s." : "The last output of %s:")
+        .formatted(whose);
   }
 
   private static String shown(LogEntry entry) {

@@ -16,6 +16,7 @@ import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.WorkOption;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,9 +85,9 @@ final class JobFile {
       double retries,
       @Nullable List<Double> retryOn,
       @Nullable List<Double> failOn,
-      double deadline,
-      @Nullable Double cpu,
-      @Nullable Double memory,
+      @Nullable String deadline,
+      @Nullable String cpu,
+      @Nullable String memory,
       @Nullable String gpus,
       @Nullable List<String> gpuModels,
       @Nullable String strategy,
@@ -95,7 +96,11 @@ final class JobFile {
       @JsonAnySetter @JsonSetter(contentNulls = Nulls.SET) Map<String, JsonNode> others) {
     JobRequest request(String cluster) {
       WorkOptions options = workOptions(others);
-      if (deadline > JobRequest.DEADLINE_SECONDS_MAX || deadline != Math.rint(deadline)) {
+      double seconds =
+          requireNonNullElse(amount("deadline", deadline, new Grammar.LongSeconds()), 0.0);
+      Double units = amount("cpu", cpu, new Grammar.Cpu());
+      Double mebibytes = amount("memory", memory, new Grammar.Mebibytes());
+      if (seconds > JobRequest.DEADLINE_SECONDS_MAX || seconds != Math.rint(seconds)) {
         throw new IllegalArgumentException(
             "a deadline is at most %d seconds, and whole, not %s"
                 .formatted(JobRequest.DEADLINE_SECONDS_MAX, deadline));
@@ -114,11 +119,11 @@ final class JobFile {
           .precedence(precedence == null ? null : Precedence.parse(plain(precedence)))
           .share(requireNonNullElse(share, Entitlement.DEFAULT_SHARE))
           .retries(whole("retries", retries))
-          .deadlineSeconds((long) deadline)
+          .deadlineSeconds((long) seconds)
           .settings(
               new TaskSettings(
-                  cpu == null ? null : whole("cpu", cpu),
-                  memory == null ? null : whole("memory", memory),
+                  units == null ? null : whole("cpu", units),
+                  mebibytes == null ? null : whole("memory", mebibytes),
                   gpus,
                   gpuModels,
                   strategy,
@@ -160,6 +165,23 @@ final class JobFile {
     return new IllegalArgumentException(
         "there is no field '%s'; the fields are %s, %s"
             .formatted(field, own, WorkOption.names(WorkOption::field)));
+  }
+
+  /** Reads a number of JSON, or a text with a unit. An empty text is a gap in a table. */
+  private static @Nullable Double amount(
+      String field, @Nullable String text, Grammar<? extends Number> grammar) {
+    if (text == null || text.isBlank() || text.equals("null")) {
+      return null;
+    }
+    String plain = text.strip();
+    try {
+      return plain.matches("[-+.\\deE]+")
+          ? Double.parseDouble(plain)
+          : grammar.parse(plain).doubleValue();
+    } catch (IllegalArgumentException wrong) {
+      throw new IllegalArgumentException(
+          "the field '%s' is wrong: %s".formatted(field, wrong.getMessage()), wrong);
+    }
   }
 
   private static int whole(String field, double number) {

@@ -37,20 +37,23 @@ final class Lines {
    * @param turn what the job gets now; empty: it has nothing to start
    */
   static String of(JobState state, Optional<Prediction> turn) {
-    return of(state, turn.map(Lines::of).orElseGet(() -> withoutTurn(state)));
+    return of(JobLine.of(state, reason(state, turn)));
   }
 
-  static String of(JobState state, String why) {
-    Job job = state.job();
+  static String of(JobLine job) {
     String what =
         line(
             job.name(),
-            state.status().name(),
-            "%d/%d".formatted(state.count(JobTask.State.SUCCEEDED), job.request().count()),
-            Integer.toString(job.shownPriority()),
-            job.request().share());
+            job.state().name(),
+            "%d/%d".formatted(job.succeeded(), job.count()),
+            Integer.toString(job.priority()),
+            job.share());
+    return (what + job.reason()).stripTrailing();
+  }
 
-    return (what + why).stripTrailing();
+  /** Says what a job gets now, or why it has nothing to start. */
+  static String reason(JobState state, Optional<Prediction> turn) {
+    return turn.map(Lines::of).orElseGet(() -> withoutTurn(state));
   }
 
   private static String withoutTurn(JobState state) {

@@ -10,9 +10,11 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -36,16 +38,21 @@ final class ListVerb extends JobVerb {
   @Option(names = "--summary", description = "Only count the jobs in each state.")
   private boolean summary;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   int run(Jobs jobs, VerbContext context) {
 
     Catalog seen = jobs.store().current();
-    if (seen.cluster(readableCluster(jobs)).isEmpty()) {
-      out().println(summary ? Lines.summary(List.of()) : Lines.HEAD);
-    } else if (summary) {
-      out().println(Lines.summary(filter.count(seen, readableCluster(jobs))));
-    } else {
+    boolean exists = seen.cluster(readableCluster(jobs)).isPresent();
+    if (summary) {
+      Collection<JobState.Status> states =
+          exists ? filter.count(seen, readableCluster(jobs)) : List.of();
+      json.printOr(JobCounts.of(states), () -> out().println(Lines.summary(states)));
+    } else if (exists) {
       list(jobs, seen, context);
+    } else {
+      printHead();
     }
     EarlyDeletion.warning(seen).ifPresent(err()::println);
     return 0;
@@ -64,28 +71,26 @@ final class ListVerb extends JobVerb {
             && Job.SHELF.names(seen, "").skip(LOADED_MAX).findAny().isPresent();
     found = Iterators.concat(first.iterator(), found);
     List<JobState> running = new ArrayList<>();
-    out().println(Lines.HEAD);
+    printHead();
     // The output fails when a reader such as `head` has had enough.
     while (found.hasNext() && !out().checkError()) {
       JobState state = found.next();
       Job job = state.job();
 
+      String reason;
       if (!waits(state)) {
-        out().println(Lines.of(state, Optional.empty()));
+        reason = Lines.reason(state, Optional.empty());
       } else if (job.customScheduler() != null) {
-        out()
-            .println(
-                Lines.of(
-                    state,
-                    CustomSchedulers.explain(ignoresOrder ? seen : mirrored.get(), state)
-                        .orElseThrow()));
+        reason =
+            CustomSchedulers.explain(ignoresOrder ? seen : mirrored.get(), state).orElseThrow();
       } else {
-        out()
-            .println(
-                ignoresOrder
-                    ? alone(seen, state, jobs.now())
-                    : Lines.of(state, forecast.get().turn(job.name())));
+        reason =
+            ignoresOrder
+                ? alone(seen, state, jobs.now())
+                : Lines.reason(state, forecast.get().turn(job.name()));
       }
+      JobLine line = JobLine.of(state, reason);
+      json.printOr(line, () -> out().println(Lines.of(line)));
       if (!job.isOver() && state.present() > 0) {
         running.add(state);
       }
@@ -93,19 +98,23 @@ final class ListVerb extends JobVerb {
     JobDiagnosis.warnings(seen, readableCluster(jobs), running).forEach(err()::println);
   }
 
+  private void printHead() {
+    if (!json.isOn()) {
+      out().println(Lines.HEAD);
+    }
+  }
+
   private static boolean waits(JobState state) {
     return state.job().isOpen() && state.count(JobTask.State.WAITING) > state.paused();
   }
 
-  /** Returns the line of a waiting job, with the reason that holds whatever else waits. */
+  /** Returns the reason of a waiting job that holds whatever else waits. */
   private static String alone(Catalog seen, JobState state, Moment now) {
     Job job = state.job();
-    return Lines.of(
-        state,
-        Forecast.of(seen, job.request().cluster(), Stream.of(state), List.of(), now)
-            .reason(job.name())
-            .map(WaitWords::line)
-            .map(Printable::line)
-            .orElse("It waits for its turn; 'batch explain' says more."));
+    return Forecast.of(seen, job.request().cluster(), Stream.of(state), List.of(), now)
+        .reason(job.name())
+        .map(WaitWords::line)
+        .map(Printable::line)
+        .orElse("It waits for its turn; 'batch explain' says more.");
   }
 }

@@ -4,6 +4,7 @@ import dev.ordinal.batch.model.Queue;
 import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.usage.UsageLedger;
 import dev.ordinal.terminal.Durations;
@@ -14,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code ordinal batch queue}: shows and changes the settings of a queue. */
@@ -76,10 +78,17 @@ final class QueueVerb extends JobVerb {
               + " such as 10m. Default: never.")
   private @Nullable Duration takeoverAfter;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Override
   int run(Jobs jobs, VerbContext context) {
 
     Queue queue = jobs.change(readableCluster(jobs), this::changed);
+    json.printOr(queue, () -> print(queue));
+    return 0;
+  }
+
+  private void print(Queue queue) {
     out()
         .printf(
             "backfill: %s%npatience: %d s%npreemption: %s%n",
@@ -92,7 +101,6 @@ final class QueueVerb extends JobVerb {
     }
     queue.schedulers().forEach((share, name) -> out().printf("scheduler of %s: %s%n", share, name));
     queue.weights().forEach((share, weight) -> out().printf("%s: %d%n", share, weight));
-    return 0;
   }
 
   private Queue changed(Queue before) {

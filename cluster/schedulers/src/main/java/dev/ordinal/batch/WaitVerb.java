@@ -19,6 +19,7 @@ import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
@@ -67,6 +68,8 @@ final class WaitVerb extends JobVerb {
       description = "Give up after this time, such as 90s or 2h. Default: never.")
   private @Nullable Duration timeout;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   /** Whether the full archive may have deleted one of the selected jobs. */
   private boolean isIncomplete;
 
@@ -82,7 +85,7 @@ final class WaitVerb extends JobVerb {
     }
 
     Collection<JobState.Status> states = await(jobs, context);
-    out().println(Lines.summary(states));
+    json.printOr(JobCounts.of(states), () -> out().println(Lines.summary(states)));
     if (isIncomplete) {
       err()
           .println(

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,5 +89,12 @@ class JobFileTest {
     assertThat(read(form.formatted(floats, second), StandardCharsets.UTF_8))
         .hasSize(2)
         .isEqualTo(read(clean + "\n" + second, StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void amountsTakeTheUnitsOfTheCommandLine() throws IOException {
+    String units = "{'name':'a','image':'i','cpu':'2cores','memory':'4g','deadline':'2h'}";
+    String bare = "{'name':'a','image':'i','cpu':2048,'memory':4096,'deadline':7.2e3}";
+    assertThat(read(units, StandardCharsets.UTF_8)).isEqualTo(read(bare, StandardCharsets.UTF_8));
   }
 }

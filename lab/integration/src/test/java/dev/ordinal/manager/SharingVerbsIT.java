@@ -122,7 +122,7 @@ class SharingVerbsIT {
     assertThat(run(2, "quota a --remove --ceiling cpu=1")).contains("excludes");
     assertThat(run(2, "preemption maybe")).contains("on or off");
     assertThat(run(1, "pause mine --cluster other")).contains("no cluster 'other'");
-    assertThat(run(2, "quota a --ceiling memory=4G")).contains("MiB", "not '4G'");
+    assertThat(run(2, "quota a --ceiling memory=4h")).contains("MiB", "not '4h'");
     assertThat(run(0, "quota a")).contains("no quota");
   }
 

@@ -6,6 +6,7 @@ import dev.ordinal.ecscli.compose.ComposeOptions;
 import dev.ordinal.ecscli.compose.ComposeProject;
 import dev.ordinal.ecscli.compose.Definition;
 import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -124,11 +125,15 @@ final class ComposeVerb {
   }
 
   @Command(name = "config", description = "Prints the task definition as JSON. Needs no manager.")
-  void config() {
+  void config(@Mixin JsonOption json) {
     CommandLine line = command.commandLine();
     Definition definition = Project.read(project(), line.getErr()).definition();
     JsonMapper mapper = Times.SECONDS.mapper();
-    line.getOut().println(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(definition));
+    json.printOr(
+        definition,
+        () ->
+            line.getOut()
+                .println(mapper.writerWithDefaultPrettyPrinter().writeValueAsString(definition)));
   }
 
   @Command(name = "create", description = "Registers the task definition, if it has changed.")
@@ -160,9 +165,8 @@ final class ComposeVerb {
   }
 
   @Command(name = "ps", aliases = "list", description = "Lists the containers of the project.")
-  int ps(@Mixin Target target) throws IOException, InterruptedException {
-    return run(
-        target, project -> new ProjectTasks(project).table().forEach(project.out()::println));
+  int ps(@Mixin Target target, @Mixin JsonOption json) throws IOException, InterruptedException {
+    return run(target, project -> new ProjectTasks(project).table().print(json, target.out()));
   }
 
   @Command(name = "scale", description = "Changes the number of tasks.")

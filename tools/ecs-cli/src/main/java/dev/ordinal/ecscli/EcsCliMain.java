@@ -4,6 +4,7 @@ import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Within;
@@ -190,9 +191,9 @@ public final class EcsCliMain {
   }
 
   @Command(name = "ps", description = "Lists the containers of the cluster.")
-  void ps(@Mixin Target target) throws IOException, InterruptedException {
+  void ps(@Mixin Target target, @Mixin JsonOption json) throws IOException, InterruptedException {
     try (ClusterApi api = target.connect()) {
-      TaskTable.of(api, Map.of()).lines().forEach(target.out()::println);
+      TaskTable.of(api, Map.of()).print(json, target.out());
     }
   }
 

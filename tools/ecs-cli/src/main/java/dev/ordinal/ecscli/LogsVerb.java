@@ -2,9 +2,11 @@ package dev.ordinal.ecscli;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.logs.LogEntry;
+import dev.ordinal.manager.logs.LogLine;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.logs.LogSource;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -65,6 +67,8 @@ final class LogsVerb implements Callable<Integer> {
       description = "Begin each line with its time.")
   private boolean hasTimes;
 
+  @Mixin private JsonOption json = new JsonOption();
+
   @Option(names = "--task-def", paramLabel = "ANY", description = "Has no effect.")
   void ignore(String any) {}
 
@@ -101,6 +105,8 @@ final class LogsVerb implements Callable<Integer> {
       LogEntry entry = next.get();
       if (entry.source() == LogSource.NOTICE) {
         target.err().println(Printable.line("note: " + entry.text()));
+      } else if (isWanted(entry) && json.isOn()) {
+        out.println(JsonOption.line(LogLine.of(entry, null)));
       } else if (isWanted(entry)) {
         out.print(hasTimes && isAtLineStart ? entry.time() + "\t" : "");
         out.write(entry.bytes());

@@ -46,8 +46,8 @@ record ProjectService(Project project, Duration patience) {
                 project.api().cluster(), project.name()));
   }
 
-  List<String> table() throws InterruptedException {
-    return TaskTable.of(project.api(), Map.of("serviceName", project.name())).lines();
+  TaskTable table() throws InterruptedException {
+    return TaskTable.of(project.api(), Map.of("serviceName", project.name()));
   }
 
   void create(int count, ServiceOptions options) throws InterruptedException {

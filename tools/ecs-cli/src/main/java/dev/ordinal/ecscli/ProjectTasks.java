@@ -49,9 +49,9 @@ record ProjectTasks(Project project) {
         .toList();
   }
 
-  List<String> table() throws InterruptedException {
+  TaskTable table() throws InterruptedException {
     TaskTable all = TaskTable.of(project.api(), Map.of("family", project.name()));
-    return new TaskTable(mine(all.tasks()).toList()).lines();
+    return new TaskTable(mine(all.tasks()).toList());
   }
 
   /** Starts a task if there is none; otherwise replaces those of older definitions. */

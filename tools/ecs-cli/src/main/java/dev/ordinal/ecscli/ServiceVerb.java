@@ -1,5 +1,6 @@
 package dev.ordinal.ecscli;
 
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.io.IOException;
@@ -64,8 +65,8 @@ final class ServiceVerb {
   }
 
   @Command(name = "ps", aliases = "list", description = "Lists the containers of the service.")
-  int ps(@Mixin Target target) throws IOException, InterruptedException {
-    return run(target, service -> service.table().forEach(target.out()::println));
+  int ps(@Mixin Target target, @Mixin JsonOption json) throws IOException, InterruptedException {
+    return run(target, service -> service.table().print(json, target.out()));
   }
 
   @Command(name = "scale", description = "Changes the number of tasks.")

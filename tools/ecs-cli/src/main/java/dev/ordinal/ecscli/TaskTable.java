@@ -1,11 +1,13 @@
 package dev.ordinal.ecscli;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.program.JsonOption;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** A table of containers, with the columns of the original. */
@@ -18,6 +20,36 @@ record TaskTable(List<JsonNode> tasks) {
     List<JsonNode> tasks = new ArrayList<>(api.tasks("RUNNING", filter));
     tasks.addAll(api.tasks("STOPPED", filter));
     return new TaskTable(tasks);
+  }
+
+  /** A container as {@code --json} prints it. */
+  private record Line(
+      String task,
+      String container,
+      String state,
+      @Nullable JsonNode exitCode,
+      String reason,
+      List<String> ports,
+      String taskDefinition) {}
+
+  void print(JsonOption json, PrintWriter out) {
+    if (json.isOn()) {
+      tasks.forEach(
+          task -> task.path("containers").forEach(each -> json.print(object(task, each))));
+    } else {
+      lines().forEach(out::println);
+    }
+  }
+
+  private static Line object(JsonNode task, JsonNode container) {
+    return new Line(
+        name(task, "taskArn"),
+        container.path("name").asString(),
+        container.path("lastStatus").asString(),
+        container.get("exitCode"),
+        reason(task, container),
+        ports(container),
+        name(task, "taskDefinitionArn"));
   }
 
   List<String> lines() {
@@ -47,11 +79,7 @@ record TaskTable(List<JsonNode> tasks) {
     return Stream.of(
             "%s/%s".formatted(name(task, "taskArn"), container.path("name").asString()),
             state(task, container),
-            container
-                .path("networkBindings")
-                .valueStream()
-                .map(TaskTable::port)
-                .collect(Collectors.joining(", ")),
+            String.join(", ", ports(container)),
             name(task, "taskDefinitionArn"))
         .map(Printable::of)
         .toList();
@@ -69,10 +97,18 @@ record TaskTable(List<JsonNode> tasks) {
       return state;
     }
     JsonNode exit = container.path("exitCode");
-    String reason = container.path("reason").asString(task.path("stoppedReason").asString(""));
+    String reason = reason(task, container);
     return state
         + (exit.isMissingNode() ? "" : " ExitCode: " + exit.asInt())
         + (reason.isEmpty() ? "" : " Reason: " + reason);
+  }
+
+  private static String reason(JsonNode task, JsonNode container) {
+    return container.path("reason").asString(task.path("stoppedReason").asString(""));
+  }
+
+  private static List<String> ports(JsonNode container) {
+    return container.path("networkBindings").valueStream().map(TaskTable::port).toList();
   }
 
   private static String port(JsonNode binding) {

@@ -3,6 +3,7 @@ package dev.ordinal.node;
 import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.node.backup.BackupState;
 import dev.ordinal.node.enrol.ServerCredentials;
 import dev.ordinal.node.folder.KeyBundle;
@@ -20,10 +21,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -104,6 +108,11 @@ final class ServiceVerbs {
     private static final String READY = "ready";
 
     @Mixin private NodeDirOption dir = new NodeDirOption();
+    @Mixin private JsonOption json = new JsonOption();
+
+    private record Result(boolean works, List<Line> processes, List<String> notes) {}
+
+    private record Line(String process, @Nullable Long pid, String log, String state) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -111,7 +120,9 @@ final class ServiceVerbs {
       RunFiles files = new RunFiles(folder.dir());
       Optional<String> removal = folder.removal();
       if (removal.isPresent()) {
-        out().println(removal.get());
+        json.printOr(
+            new Result(false, List.of(), List.of(removal.get())),
+            () -> out().println(removal.get()));
         return 1;
       }
       Map<NodeProcess, String> states = new LinkedHashMap<>();
@@ -120,20 +131,39 @@ final class ServiceVerbs {
       }
       boolean programsWork = files.isReady();
       states.put(NodeProcess.PROGRAMS, programsWork ? files.workingState() : hindrance(files));
-      Table table = new Table("PROCESS", "PID", "LOG", "STATE");
+      List<Line> lines = new ArrayList<>();
       states.forEach((process, state) ->
-          table.row(
-              process.label(),
-              files.process(process).map(each -> Long.toString(each.pid())).orElse("-"),
-              files.log(process),
-              state));
-      out().println(table.text().stripTrailing());
-      LostAddress.of(folder.settings()).ifPresent(why -> out().println("address: " + why));
-      BackupState.of(folder).ifPresent(backup -> out().println(backup.text(Instant.now())));
+          lines.add(
+              new Line(
+                  process.label(),
+                  files.process(process).map(ProcessHandle::pid).orElse(null),
+                  files.log(process).toString(),
+                  state)));
+      boolean works = programsWork && states.getOrDefault(NodeProcess.REPLICA, READY).equals(READY);
+      Result result = new Result(works, lines, notes(folder));
+      json.printOr(result, () -> print(result));
+      return result.works() ? 0 : 1;
+    }
+
+    private static List<String> notes(NodeFolder folder) {
+      List<String> notes = new ArrayList<>();
+      LostAddress.of(folder.settings()).ifPresent(why -> notes.add("address: " + why));
+      BackupState.of(folder).ifPresent(backup -> notes.add(backup.text(Instant.now())));
       if (folder.bundle().saved().flatMap(KeyBundle::rotation).isPresent()) {
-        out().println("keys: a rotation is under way; 'ordinal node rotate' finishes it");
+        notes.add("keys: a rotation is under way; 'ordinal node rotate' finishes it");
       }
-      return programsWork && states.getOrDefault(NodeProcess.REPLICA, READY).equals(READY) ? 0 : 1;
+      return notes;
+    }
+
+    private void print(Result result) {
+      Table table = new Table("PROCESS", "PID", "LOG", "STATE");
+      result
+          .processes()
+          .forEach(each ->
+              table.row(
+                  each.process(), Objects.toString(each.pid(), "-"), each.log(), each.state()));
+      out().println(table.text().stripTrailing());
+      result.notes().forEach(out()::println);
     }
 
     private String hindrance(RunFiles files) throws IOException {

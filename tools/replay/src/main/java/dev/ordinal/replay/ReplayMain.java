@@ -2,6 +2,7 @@ package dev.ordinal.replay;
 
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.cli.StoreFailures;
+import dev.ordinal.common.Amount;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.replay.measure.Measures;
 import dev.ordinal.replay.measure.Report;
@@ -216,9 +217,13 @@ public final class ReplayMain extends Verb {
     if (contenders.isEmpty() && runs.isEmpty()) {
       throw usage("there is no scheduler to run; name a Java file or a shipped one, or use --exec");
     }
+    Amount cpu = givenOption("span").isPresent() ? Amount.CPU_UNITS : Amount.MILLICORES;
     Player player =
         new Player(
-            trace, new Conditions(sharing.settings(trace), restartCost, faults), seed, progress);
+            trace,
+            new Conditions(sharing.settings(trace, cpu), restartCost, faults),
+            seed,
+            progress);
     // The user's schedulers run first, so that a mistake in them shows at once.
     int first = runs.size();
     contenders.reversed().forEach(each -> runs.add(first, player.play(each.name(), List.of(each))));

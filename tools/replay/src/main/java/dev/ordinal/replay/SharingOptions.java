@@ -1,12 +1,14 @@
 package dev.ordinal.replay;
 
 import com.google.common.base.Splitter;
+import dev.ordinal.common.Amount;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.replay.play.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,13 +24,14 @@ final class SharingOptions {
       names = "--guarantee",
       paramLabel = "SHARE:AMOUNTS",
       description =
-          "What a share can take back, such as vision:cpu=64000,gpu=8. It needs --preemption.")
+          "What a share can take back, such as vision:cpu=64cores,gpu=8. It needs --preemption.")
   private List<String> guarantees = List.of();
 
   @Option(
       names = "--ceiling",
       paramLabel = "SHARE:AMOUNTS",
-      description = "The most that a share may use, in the same form. A core is cpu=1000.")
+      description =
+          "The most that a share may use, in the same form. In a file, a core is cpu=1000.")
   private List<String> ceilings = List.of();
 
   @Option(names = "--preemption", description = "Stop tasks for higher ranks and for guarantees.")
@@ -44,8 +47,10 @@ final class SharingOptions {
 
   /**
    * Throws {@link IllegalArgumentException} for an option that would have no effect on the trace.
+   *
+   * @param cpu the unit of CPU in the trace
    */
-  SharingSettings settings(Trace trace) {
+  SharingSettings settings(Trace trace, Amount cpu) {
     if (!guarantees.isEmpty() && !preempts) {
       throw new IllegalArgumentException(
           "--guarantee has no effect without --preemption; add that");
@@ -57,11 +62,13 @@ final class SharingOptions {
     SortedMap<String, Quota> quotas = new TreeMap<>();
     for (String text : ceilings) {
       String share = share(text, shares);
-      quotas.put(share, quotas.getOrDefault(share, Quota.NONE).changed(Map.of(), amounts(text)));
+      quotas.put(
+          share, quotas.getOrDefault(share, Quota.NONE).changed(Map.of(), amounts(text, cpu)));
     }
     for (String text : guarantees) {
       String share = share(text, shares);
-      quotas.put(share, quotas.getOrDefault(share, Quota.NONE).changed(amounts(text), Map.of()));
+      quotas.put(
+          share, quotas.getOrDefault(share, Quota.NONE).changed(amounts(text, cpu), Map.of()));
     }
     return new SharingSettings(quotas, preempts, patienceSeconds);
   }
@@ -85,7 +92,17 @@ final class SharingOptions {
     return share;
   }
 
-  private static Map<String, String> amounts(String text) {
-    return Splitter.on(',').withKeyValueSeparator('=').split(text.substring(text.indexOf(':') + 1));
+  private static Map<String, String> amounts(String text, Amount cpu) {
+    Map<String, String> amounts =
+        new HashMap<>(
+            Splitter.on(',')
+                .withKeyValueSeparator('=')
+                .split(text.substring(text.indexOf(':') + 1)));
+    String typed = amounts.getOrDefault("cpu", "none");
+    if (!typed.equals("none")) {
+      cpu.warning("cpu", typed).ifPresent(System.err::println);
+      amounts.put("cpu", cpu.parse(typed).toString());
+    }
+    return amounts;
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.logs;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.program.JsonOption;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,6 +36,7 @@ public final class LogPrinter {
   private @Nullable LogEntry named;
 
   private String name = "";
+  private boolean isJson;
 
   private Function<String, Optional<Integer>> numbers = _ -> Optional.empty();
 
@@ -46,6 +48,11 @@ public final class LogPrinter {
     this.err = new Sink(err);
     this.withNames = withNames;
     this.withTimes = withTimes;
+  }
+
+  /** Prints each entry of a container as a {@link LogLine} on standard output. */
+  public void useJson() {
+    isJson = true;
   }
 
   /** Puts the number that a task has in its job before its name. {@code byId} finds it. */
@@ -88,6 +95,11 @@ public final class LogPrinter {
   }
 
   void print(LogEntry entry) throws IOException {
+    if (isJson && entry.source() != LogSource.NOTICE) {
+      out.write(
+          JsonOption.line(LogLine.of(entry, numbers.apply(entry.task()).orElse(null))) + "\n");
+      return;
+    }
     Sink sink = entry.source() == LogSource.STDOUT ? out : err;
     // Keeps the order where both streams lead to one terminal.
     (entry.source() == LogSource.STDOUT ? err : out).stream.flush();

@@ -1,7 +1,12 @@
 package dev.ordinal.manager.remote;
 
+import com.google.common.base.Preconditions;
+import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.terminal.FromFile;
 import java.net.URI;
 import java.util.List;
@@ -40,8 +45,26 @@ final class ManagerAccess {
 
   /** The cluster at these managers; the caller closes it. */
   RemoteCluster connect(String cluster) {
+    return connect(managers(AwsEnvironment.ofProcess()), cluster);
+  }
+
+  /** The same at the managers that run on the store of these addresses. */
+  RemoteCluster connectByStore(List<String> addresses, String cluster) {
+    Preconditions.checkArgument(managers.isEmpty(), "give --addresses or --manager, not both");
+    try (OrdinalClient client = OrdinalClient.builder(addresses).name("ordinal").build()) {
+      List<URI> urls = ManagerRow.urls(new DirectStore(client).current());
+      if (urls.isEmpty()) {
+        throw new EcsException(
+            EcsException.Kind.SERVER,
+            "This command needs a manager, and none runs on the store at %s. Start one.",
+            String.join(",", addresses));
+      }
+      return connect(urls, cluster);
+    }
+  }
+
+  private RemoteCluster connect(List<URI> urls, String cluster) {
     AwsEnvironment aws = AwsEnvironment.ofProcess();
-    List<URI> urls = managers(aws);
     return new RemoteCluster(aws.http(urls), urls, aws.signer(accessKey, region), cluster);
   }
 

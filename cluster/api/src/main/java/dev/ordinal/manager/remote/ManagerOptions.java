@@ -1,6 +1,7 @@
 package dev.ordinal.manager.remote;
 
 import dev.ordinal.terminal.TlsOptions;
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -14,12 +15,21 @@ public final class ManagerOptions extends TlsOptions {
       description = "The cluster (default: ${DEFAULT-VALUE}).")
   private String cluster = "default";
 
+  @Option(
+      names = "--addresses",
+      split = ",",
+      paramLabel = "HOST:PORT",
+      description = "Replicas of the store, which name its managers. In place of --manager.")
+  private List<String> addresses = List.of();
+
   public String cluster() {
     return cluster;
   }
 
   /** The cluster at these managers; the caller closes it. */
   public RemoteCluster connect() {
-    return access.connect(cluster);
+    return addresses.isEmpty()
+        ? access.connect(cluster)
+        : access.connectByStore(addresses, cluster);
   }
 }

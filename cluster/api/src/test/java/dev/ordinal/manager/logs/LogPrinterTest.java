@@ -57,4 +57,18 @@ class LogPrinterTest {
     assertThat(LogPrinter.isBrokenPipe(broken)).isTrue();
     assertThat(LogPrinter.isBrokenPipe(new IOException("No space left on device"))).isFalse();
   }
+
+  @Test
+  void jsonPutsBothStreamsOnStandardOutputAndEscapesTheirText() throws IOException {
+    LogPrinter printer = new LogPrinter(out, err, false, false);
+    printer.useJson();
+    printer.print(entry("web", LogSource.STDERR, "\033[2J\302\233"));
+    printer.print(entry("db", LogSource.NOTICE, "away\n"));
+    printer.flush();
+
+    assertThat(out.toString(ISO_8859_1))
+        .hasLineCount(1)
+        .contains("\"source\":\"STDERR\",\"text\":\"\\u001B[2J\\u009B\",\"partial\":true");
+    assertThat(err.toString(ISO_8859_1)).isEqualTo("ordinal: away\n");
+  }
 }

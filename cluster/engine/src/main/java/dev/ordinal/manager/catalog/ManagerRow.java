@@ -1,6 +1,8 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
+import java.net.URI;
+import java.util.List;
 
 /**
  * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
@@ -25,5 +27,13 @@ public record ManagerRow(
         .scan(Keys.MANAGERS.under())
         .flatMap(row -> seen.documents().tryReadPart(row, ManagerRow.class).stream())
         .allMatch(ManagerRow::knowsPlans);
+  }
+
+  /** Returns where the running managers listen. */
+  public static List<URI> urls(Catalog seen) {
+    return seen.documents()
+        .readable(seen.view().scan(Keys.MANAGERS.under()), ManagerAddress.class)
+        .map(each -> URI.create(each.value().url()))
+        .toList();
   }
 }

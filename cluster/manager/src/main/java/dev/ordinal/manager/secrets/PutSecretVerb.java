@@ -1,6 +1,7 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.client.OrderId;
+import dev.ordinal.manager.remote.AnyClusterOption;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
@@ -47,6 +48,8 @@ final class PutSecretVerb extends ClusterVerb {
 
   @Mixin private SecretKeyOption key = new SecretKeyOption();
 
+  @Mixin private AnyClusterOption cluster = new AnyClusterOption();
+
   private SecretReference reference() {
     if (!stray.isEmpty()) {
       throw usage(
@@ -74,6 +77,7 @@ final class PutSecretVerb extends ClusterVerb {
 
   @Override
   protected int run(VerbContext context) throws IOException {
+    cluster.check(context);
     SecretReference reference = reference();
     String value = new String(context.input().readAllBytes(), StandardCharsets.UTF_8);
     OrderId order =

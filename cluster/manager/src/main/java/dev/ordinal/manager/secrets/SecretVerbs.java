@@ -1,6 +1,8 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.program.JsonOption;
+import dev.ordinal.manager.remote.AnyClusterOption;
 import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.secrets.syntax.SecretReference;
@@ -10,6 +12,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -35,13 +38,26 @@ public final class SecretVerbs {
     return new SecretStore(context.store().client());
   }
 
+  /** A secret as {@code --json} prints it. A damaged one has no key. */
+  private record Line(String name, @Nullable String key, long order) {}
+
   @Command(name = "list", description = "Lists the names of secrets, and the key of each.")
   static final class ListVerb extends ClusterVerb {
     private static final String ROW = "%-8s  %10s  %s%n";
 
+    @Mixin private JsonOption json = new JsonOption();
+    @Mixin private AnyClusterOption cluster = new AnyClusterOption();
+
     @Override
     protected int run(VerbContext context) {
+      cluster.check(context);
       Stream<SecretStore.Stored> secrets = secrets(context, "", false).list();
+      if (json.isOn()) {
+        secrets.forEach(each ->
+            json.print(
+                new Line(each.name(), each.keyId().orElse(null), each.modifiedAt().value())));
+        return 0;
+      }
       out().printf(ROW, "KEY", "ORDER ID", "NAME");
       secrets.forEach(each ->
           out()
@@ -59,8 +75,11 @@ public final class SecretVerbs {
     @Parameters(paramLabel = "NAME", description = "As in 'ordinal cluster secret list'.")
     private String name = "";
 
+    @Mixin private AnyClusterOption cluster = new AnyClusterOption();
+
     @Override
     protected int run(VerbContext context) throws UnusableSecretException {
+      cluster.check(context);
       String stored = SecretReference.parse(name).name();
       if (!secrets(context, stored, true).delete(stored)) {
         throw new UnusableSecretException(
@@ -94,8 +113,11 @@ public final class SecretVerbs {
   static final class RekeyVerb extends ClusterVerb {
     @Mixin private SecretKeyOption key = new SecretKeyOption();
 
+    @Mixin private AnyClusterOption cluster = new AnyClusterOption();
+
     @Override
     protected int run(VerbContext context) throws IOException {
+      cluster.check(context);
       SecretStore secrets = secrets(context, "", true);
       Keyring keys = key.keys(storeOptions(), context);
       for (String name : secrets.outdated(keys)) {

@@ -1,8 +1,10 @@
 package dev.ordinal.blox.demo;
 
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.terminal.CheckedPort;
 import java.net.URI;
 import java.util.List;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -16,6 +18,12 @@ public abstract class BloxEndpoint {
       paramLabel = "ANY",
       description = "Has no effect.")
   void ignore(List<String> any) {}
+
+  @Mixin private JsonOption json = new JsonOption();
+
+  JsonOption json() {
+    return json;
+  }
 
   /** The server's URL, without a path. */
   abstract String address();

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.program.JsonOption;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -112,7 +113,9 @@ public final class DemoCall {
   }
 
   private int print(Exchange exchange, boolean withStatus) {
-    System.out.printf("== Blox Demo CLI - %s ==%n%n", title);
+    if (!target.json().isOn()) {
+      System.out.printf("== Blox Demo CLI - %s ==%n%n", title);
+    }
     try (HttpClient http = aws.http(List.of(URI.create(target.address() + "/")))) {
       HttpResponse<String> response = exchange.over(http);
       if (response.statusCode() != OK) {
@@ -123,6 +126,10 @@ public final class DemoCall {
             response.uri(),
             Printable.line(response.body().strip()));
         return REFUSED;
+      }
+      if (target.json().isOn()) {
+        System.out.println(JsonOption.line(MAPPER.readTree(response.body())));
+        return 0;
       }
       if (withStatus) {
         System.out.printf("HTTP Response Code: %d%n", response.statusCode());

@@ -2,6 +2,7 @@ package dev.ordinal.node.verb;
 
 import dev.ordinal.backup.destination.LocalPaths;
 import dev.ordinal.backup.destination.PortableDestination;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.node.backup.TrialRestore;
 import dev.ordinal.node.folder.BackupPlan;
 import dev.ordinal.node.folder.KeyBundle;
@@ -9,9 +10,11 @@ import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.server.data.StoreLineage;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,6 +45,11 @@ final class BackupVerifyVerb implements Callable<Integer> {
           "A folder with room for one replica. Default: the system's folder for temporary files.")
   private @Nullable Path scratch;
 
+  @Mixin private JsonOption json = new JsonOption();
+
+  /** A backup that fails the check ends the verb with an error instead. */
+  private record Result(boolean verified, List<String> notes) {}
+
   @Override
   public Integer call() throws InterruptedException {
     LocalPaths.require("--scratch", scratch);
@@ -49,9 +57,13 @@ final class BackupVerifyVerb implements Callable<Integer> {
         address == null
             ? ofServer(dir.folder())
             : new TrialRestore(options.portable(address), options.passphrase());
+    List<String> notes = new CopyOnWriteArrayList<>();
     trial.run(
         Objects.requireNonNullElse(scratch, Path.of(System.getProperty("java.io.tmpdir"))),
-        System.out::println);
+        json.isOn() ? notes::add : System.out::println);
+    if (json.isOn()) {
+      json.print(new Result(true, notes));
+    }
     return 0;
   }
 

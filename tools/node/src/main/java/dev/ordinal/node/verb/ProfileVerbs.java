@@ -1,5 +1,6 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ProfileFolder;
 import dev.ordinal.node.enrol.ServerAccess;
@@ -18,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -91,16 +94,25 @@ public final class ProfileVerbs {
     }
   }
 
+  private record Line(String name, String state, Instant expiry) {}
+
   @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the profiles.")
-  void list(@Mixin NodeDirOption dir) {
+  void list(@Mixin NodeDirOption dir, @Mixin JsonOption json) {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
-      Table table = new Table("NAME", "STATE", "EXPIRES");
+      List<Line> lines = new ArrayList<>();
       KeyBundle.Keys newest = server.folder().bundle().read().newest();
       for (Profiles.Entry each : Profiles.all(server.client().snapshot())) {
         String valid = each.isOf(newest) ? "valid" : "outdated";
         String ended = each.revoked() ? "revoked" : "expired";
-        table.row(each.name(), each.isValid(Instant.now()) ? valid : ended, each.expiry());
+        lines.add(
+            new Line(each.name(), each.isValid(Instant.now()) ? valid : ended, each.expiry()));
       }
+      if (json.isOn()) {
+        lines.forEach(json::print);
+        return;
+      }
+      Table table = new Table("NAME", "STATE", "EXPIRES");
+      lines.forEach(each -> table.row(each.name(), each.state(), each.expiry()));
       System.out.println(table.text());
     }
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.node.enrol.ServerAccess;
 import dev.ordinal.node.folder.NodeDirOption;
 import dev.ordinal.node.folder.Role;
@@ -79,8 +80,12 @@ public final class TokenVerbs {
       name = "list",
       mixinStandardHelpOptions = true,
       description = "Lists the valid tokens, without their secrets.")
-  void list(@Mixin NodeDirOption dir) {
+  void list(@Mixin NodeDirOption dir, @Mixin JsonOption json) {
     try (ServerAccess server = new ServerAccess(dir.folder())) {
+      if (json.isOn()) {
+        server.tokens().valid(Instant.now()).forEach(json::print);
+        return;
+      }
       Table table = new Table("ID", "ROLE", "CLUSTER", "EXPIRES", "USES LEFT");
       server
           .tokens()

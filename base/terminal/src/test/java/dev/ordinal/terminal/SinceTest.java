@@ -1,15 +1,18 @@
-package dev.ordinal.manager;
+package dev.ordinal.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LogsVerbTest {
-  private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
+class SinceTest {
+  private static final Clock NOW =
+      Clock.fixed(Instant.parse("2026-03-02T10:00:00Z"), ZoneOffset.UTC);
 
   @ParameterizedTest
   @CsvSource({
@@ -22,14 +25,14 @@ class LogsVerbTest {
     "2026-01-01T12:00:00+02:00, 2026-01-01T10:00:00Z"
   })
   void sinceIsAnAgeOrATime(String text, Instant time) {
-    assertThat(LogsVerb.time(text, NOW)).isEqualTo(time);
+    assertThat(Grammar.Since.parse(text, NOW)).isEqualTo(time);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "10", "-1m", "yesterday", "+999999999-01-01T00:00:00Z"})
   void anythingElseIsRefused(String text) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> LogsVerb.time(text, NOW))
+        .isThrownBy(() -> Grammar.Since.parse(text, NOW))
         .withMessageContaining("'" + text + "'");
   }
 }
