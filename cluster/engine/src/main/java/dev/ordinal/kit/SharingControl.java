@@ -1,5 +1,6 @@
 package dev.ordinal.kit;
 
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
@@ -46,9 +47,12 @@ public record SharingControl(ClusterStore store, String cluster) {
     change(policy -> policy.withQuota(share, quota));
   }
 
-  /** Removes a quota. Its counters are deleted some time after its last task. */
+  /** Removes a quota and its default size. Its counters are deleted some time after its last task. */
   public void removeQuota(String share) {
     change(policy -> policy.withQuota(share, null));
+if (store.latest().on(Confinements.DEFAULTS.in(cluster), share).isPresent()) {
+ store.update(draft -> draft.delete(Confinements.DEFAULTS.in(cluster), share));
+}
   }
 
   public void setPreemption(boolean isOn) {

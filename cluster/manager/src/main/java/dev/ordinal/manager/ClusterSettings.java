@@ -1,5 +1,7 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.FeatureRows;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 record ClusterSettings(
     String cluster,
     Preemption preemption,
-    SortedMap<String, Quota> quotas,
+    SortedMap<String, Quota> quotas, SortedMap<String, DefaultSize> defaultSizes,
     SortedSet<String> paused,
     ClusterLimits limits,
     Network network,
@@ -64,7 +66,7 @@ record ClusterSettings(
     return new ClusterSettings(
         cluster,
         Preemption.of(policy),
-        policy.quotas(),
+        policy.quotas(), Confinements.stored(seen, cluster),
         policy.paused(),
         LimitRows.of(seen, cluster),
         FeatureRows.network(seen, cluster).map(Network::of).orElse(Network.OFF),

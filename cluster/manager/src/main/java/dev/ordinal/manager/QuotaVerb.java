@@ -1,5 +1,7 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.model.DefaultSize;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.common.Amount;
 import dev.ordinal.kit.SharingControl;
@@ -47,28 +49,30 @@ final class QuotaVerb extends StoreVerb {
       description = "The most that it may use, in the same form. cpu=none removes that limit.")
   private Map<String, String> ceiling = new TreeMap<>();
 
-  @Option(names = "--remove", description = "Remove the whole quota.")
+  @Mixin private DefaultSizeOption size = new DefaultSizeOption();
+
+@Option(names = "--remove", description = "Remove the whole quota.")
   private boolean remove;
 
   @Mixin private JsonOption json = new JsonOption();
 
   /** The use of a share is counted only while it has a quota. */
-  private record Result(String share, @JsonUnwrapped Quota quota, @Nullable Resources used) {}
+  private record Result(String share, @JsonUnwrapped Quota quota, @Nullable Resources used, @Nullable DefaultSize defaultSize) {}
 
   @Override
   void requireMore(Rights rights, String cluster) {
-    if (remove || !guarantee.isEmpty() || !ceiling.isEmpty()) {
-      rights.requireAll(true);
-    }
-  }
+    if (remove || sets()) { rights.requireAll(true); } }
+
+private boolean sets() {
+ return !guarantee.isEmpty() || !ceiling.isEmpty() || size.isGiven();
+}
 
   @Override
   int run(ClusterStore store, String cluster) {
     SharingControl control = new SharingControl(store, cluster);
     Quota before = Sharing.policy(store.latest(), cluster).quota(Entitlement.checkedName(share));
-    boolean sets = !guarantee.isEmpty() || !ceiling.isEmpty();
-    if (remove && sets) {
-      throw new IllegalArgumentException("--remove excludes --guarantee and --ceiling");
+    if (remove && sets()) {
+      throw new IllegalArgumentException("--remove excludes --guarantee, --ceiling and --default-size");
     } else if (remove) {
       boolean hadQuota = Sharing.policy(store.latest(), cluster).counts(share);
       control.removeQuota(share);
@@ -77,8 +81,13 @@ final class QuotaVerb extends StoreVerb {
               ? "removed the quota of share " + share
               : "share %s has no quota, so nothing was removed".formatted(share));
       return 0;
-    } else if (sets) {
-      control.setQuota(share, before.changed(guarantee, ceiling));
+    } else if (sets()) {
+DefaultSize _ = size.changed(DefaultSize.USUAL); // A wrong size must change nothing.
+control.setQuota(share, before.changed(guarantee, ceiling));
+if (size.isGiven()) {
+ store.update(draft -> draft.put(Confinements.DEFAULTS.in(cluster), share, size.changed(Confinements.defaults(draft, cluster, share))));
+ size.warning().ifPresent(err()::println);
+}
       warn("--guarantee", guarantee);
       warn("--ceiling", ceiling);
     }
@@ -93,7 +102,7 @@ final class QuotaVerb extends StoreVerb {
   }
 
   private void printNone(String text) {
-    json.printOr(new Result(share, Quota.NONE, null), () -> out().println(text));
+    json.printOr(new Result(share, Quota.NONE, null, null), () -> out().println(text));
   }
 
   private void print(Catalog seen, String cluster) {
@@ -104,16 +113,16 @@ final class QuotaVerb extends StoreVerb {
     }
     Quota quota = policy.quota(share);
     Resources used = Sharing.usage(seen, cluster, share);
-    json.printOr(
-        new Result(share, quota, used),
+    Optional<DefaultSize> defaults = seen.on(Confinements.DEFAULTS.in(cluster), share);
+json.printOr(new Result(share, quota, used, defaults.orElse(null)),
         () ->
             out()
                 .printf(
-                    "share %s: guarantee %s; ceiling %s; used %s%n",
+                    "share %s: guarantee %s; ceiling %s; used %s%s%n",
                     share,
                     words(quota.guarantee(), 0),
                     words(quota.ceiling(), Resources.NO_LIMIT),
-                    words(used, 0)));
+                    words(used, 0), defaults.map(each -> "; default size " + words(new Resources(each.cpu(), each.memory(), 0), 0)).orElse("")));
     excess(
             policy.quotas().values().stream().map(Quota::guarantee),
             ShareReport.capacity(seen, cluster))

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.catalog;
 
+import java.util.SortedMap;
+import java.util.TreeMap;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.model.Confinement;
@@ -20,6 +22,14 @@ public final class Confinements {
   public static final Shelf<DefaultSize> DEFAULTS = new Shelf<>("default-sizes", DefaultSize.class);
 
   private Confinements() {}
+
+/** Returns the defaults that the operator has set, by share. */
+public static SortedMap<String, DefaultSize> stored(Catalog seen, String cluster) {
+  SortedMap<String, DefaultSize> all = new TreeMap<>();
+  Shelf<DefaultSize> shelf = DEFAULTS.in(cluster);
+  shelf.names(seen, "").forEach(share -> seen.on(shelf, share).ifPresent(size -> all.put(share, size)));
+  return all;
+}
 
   /** Returns the operator's default, or else the usual one as far as the ceiling allows it. */
   public static DefaultSize defaults(Catalog seen, String cluster, String share) {

@@ -1,5 +1,6 @@
 package dev.ordinal.testkit.reference;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.access.Rights;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ChangeRecordsTest {
   private static final Rights RED = Product.member("red");
 
-  private final SimulatedCluster cluster = SimulatedCluster.builder().managers(2).start();
+  private final SimulatedCluster cluster = SimulatedCluster.builder().managers(2).startAt(Instant.parse("2020-01-01T00:00:00Z")).start();
   private final Product product = new Product(cluster);
 
   @AfterEach

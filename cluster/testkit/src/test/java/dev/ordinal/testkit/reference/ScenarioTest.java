@@ -24,7 +24,7 @@ class ScenarioTest {
               // They only read.
               "(Describe|List|Get|Discover).*",
               "batch (explain|schedules)",
-              "cluster (audit|changes|dry-run|explain|schedulers|shares|usage)",
+              "cluster (audit|changes|dry-run|explain|schedulers|settings|shares|usage)",
               // They change the settings or labels of a resource.
               "cluster (file-system|network)",
               "(Put|Delete)(AccountSetting.*|Attributes)",

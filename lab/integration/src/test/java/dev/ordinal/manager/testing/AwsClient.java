@@ -33,13 +33,20 @@ public record AwsClient(HttpClient http, int port, String key, String secret) {
     } else {
       request.header("Content-Type", "application/x-www-form-urlencoded");
     }
-    AwsV4HttpSigner.create()
+    sign(request, parts[0], body);
+return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+}
+
+/** Adds the headers of a signature for this service. */
+public void sign(HttpRequest.Builder request, String service, String body) {
+HttpRequest plain = request.build();
+AwsV4HttpSigner.create()
         .sign(signing ->
             signing
                 .identity(AwsCredentialsIdentity.create(key, secret))
-                .request(SdkHttpRequest.builder().method(SdkHttpMethod.POST).uri(uri).build())
+                .request(SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(plain.method())).uri(plain.uri()).build())
                 .payload(ContentStreamProvider.fromUtf8String(body))
-                .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, parts[0])
+                .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                 .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1"))
         .request()
         .forEachHeader((header, values) -> {
@@ -47,6 +54,5 @@ public record AwsClient(HttpClient http, int port, String key, String secret) {
             request.header(header, values.getFirst());
           }
         });
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
   }
 }
