@@ -26,7 +26,7 @@ class TeamOperationsIT {
   private static final Path RULES = Path.of("src/test/resources/team-rules.txt");
 
   /** The word in the commands and variables of speech, and the signs of its output. */
-  private static final Pattern PRIVATE = Pattern.compile("sesame|c is ready|logStreamName");
+  private static final Pattern PRIVATE = Pattern.compile("sesame|c is ready|firstEventTimestamp");
 
   private static final Pattern DENIED = Pattern.compile("may not |AccessDenied");
 
