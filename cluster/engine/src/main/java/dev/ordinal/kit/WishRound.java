@@ -1,5 +1,6 @@
 package dev.ordinal.kit;
 
+import java.util.Collections;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.ordinal.engine.Engine;
@@ -214,11 +215,9 @@ final class WishRound {
         row.flatMap(each -> queuedAt(wish, each))
             .map(time -> template.with(template.options().queuedAt(time)))
             .orElse(template);
-    return IntStream.range(0, wish.count())
-        .mapToObj(index -> self.taskId(wish.name(), index, attempt))
-        .filter(id -> !started.contains(id))
-        .map(id -> new NewTask(queued, id, where(wish)))
-        .toList();
+    List<String> ids = IntStream.range(0, wish.count()).mapToObj(index -> self.taskId(wish.name(), index, attempt)).toList();
+List<TaskTemplate> ranks = row.isPresent() && ids.size() > 1 ? GangRanks.of(queued, ids) : Collections.nCopies(ids.size(), queued);
+return IntStream.range(0, ids.size()).filter(rank -> !started.contains(ids.get(rank))).mapToObj(rank -> new NewTask(ranks.get(rank), ids.get(rank), where(wish))).toList();
   }
 
   /** Returns since when a submission waits for the attempt that is about to start. */

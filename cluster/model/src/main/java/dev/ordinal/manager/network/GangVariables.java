@@ -4,10 +4,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The variables by which the tasks of a gang meet. A scheduler sets two, and a manager the rest.
+ * The variables by which the tasks of a gang meet. A manager adds the address and the port.
  */
 public final class GangVariables {
-  /** The ID of the task with rank 0. */
+  /** The number of a task, from 0. */
+public static final String RANK = "ORDINAL_TASK";
+
+public static final String COUNT = "ORDINAL_TASKS";
+
+/** The ID of the task with rank 0. */
   public static final String MAIN_TASK = "ORDINAL_MAIN_TASK";
 
   /** {@code awsvpc} if the tasks get addresses of their own in place of the mode {@code host}. */

@@ -26,7 +26,7 @@ public final class JobVariables {
         && request.optionsOrNone().batch() == null) {
       return all;
     }
-    all.put("ORDINAL_TASKS", Integer.toString(request.count()));
+    all.put(GangVariables.COUNT, Integer.toString(request.count()));
     all.put("AWS_BATCH_JOB_ID", childId(job, number));
     all.put("AWS_BATCH_JOB_ATTEMPT", Integer.toString(slice.part(number).starts() + 1));
     all.put("AWS_BATCH_JQ_NAME", request.cluster());

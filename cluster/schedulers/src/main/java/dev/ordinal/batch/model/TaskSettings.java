@@ -1,5 +1,7 @@
 package dev.ordinal.batch.model;
 
+import dev.ordinal.manager.network.GangVariables;
+import dev.ordinal.batch.model.TaskSettingsBuilder;
 import com.google.common.primitives.Ints;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.PlacementStrategy;
@@ -45,7 +47,7 @@ public record TaskSettings(
   public static final String STRATEGY_USUAL = "binpack:memory";
 
   private static final String JOB_VARIABLE = "ORDINAL_JOB";
-  private static final String TASK_VARIABLE = "ORDINAL_TASK";
+  
 
   public TaskSettings {
     topology = Topology.ANY.equals(topology) ? null : topology;
@@ -60,10 +62,10 @@ public record TaskSettings(
             ? null
             : Collections.unmodifiableSortedMap(new TreeMap<>(environment));
     if (environment != null
-        && (environment.containsKey(JOB_VARIABLE) || environment.containsKey(TASK_VARIABLE))) {
+        && (environment.containsKey(JOB_VARIABLE) || environment.containsKey(GangVariables.RANK))) {
       throw new IllegalArgumentException(
           "the scheduler sets %s and %s; choose another name"
-              .formatted(JOB_VARIABLE, TASK_VARIABLE));
+              .formatted(JOB_VARIABLE, GangVariables.RANK));
     }
   }
 
@@ -94,7 +96,7 @@ public record TaskSettings(
   public static Optional<Integer> numberOf(Task task) {
     return task.overrides().containerOverrides().stream()
         .flatMap(each -> Stream.ofNullable(each.environment()).flatMap(List::stream))
-        .filter(variable -> TASK_VARIABLE.equals(variable.name()))
+        .filter(variable -> GangVariables.RANK.equals(variable.name()))
         .findFirst()
         .map(variable -> Ints.tryParse(String.valueOf(variable.value())))
         .filter(number -> number >= 0);
@@ -108,7 +110,7 @@ public record TaskSettings(
       SortedMap<String, String> defaults) {
     List<KeyValuePair> variables = new ArrayList<>();
     variables.add(new KeyValuePair(JOB_VARIABLE, job));
-    variables.add(new KeyValuePair(TASK_VARIABLE, Integer.toString(number)));
+    variables.add(new KeyValuePair(GangVariables.RANK, Integer.toString(number)));
     SortedMap<String, String> all = new TreeMap<>(defaults);
     if (environment != null) {
       all.putAll(environment);
