@@ -196,7 +196,7 @@ public record Ownership(Rights rights, String cluster) {
   /** Refuses to read the output of these tasks if all of it is hidden. */
   public void requireOutput(String name, List<Task> tasks) {
     if (!tasks.isEmpty() && tasks.stream().allMatch(this::hides)) {
-      throw foreign("read the output of " + name, tasks.getFirst().entitlement().share());
+      throw foreign("read the logs of " + name, tasks.getFirst().entitlement().share());
     }
   }
 
