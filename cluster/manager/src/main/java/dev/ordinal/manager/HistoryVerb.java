@@ -94,7 +94,8 @@ final class HistoryVerb extends ClusterVerb {
     out()
         .printf(
             Locale.ROOT,
-            "tasks   %,d%njobs    %,d%noldest  %s%nsize    %,d MiB%nlimit   %,d MiB%s%nkeep    %s%n",
+            "tasks   %,d%njobs    %,d%noldest  %s%nsize    %,d MiB%nlimit   %,d MiB%s%n"
+                + "keep    %s%n",
             result.tasks(),
             result.jobs(),
             Objects.toString(result.oldest(), "-"),

@@ -43,8 +43,8 @@ class CommandTreeTest {
 
   private static final Pattern QUANTITY_WORD =
       Pattern.compile(
-          "(?i)\\b(timeout|deadline|duration|interval|patience|ttl|keep|millis|seconds|minutes|hours|days"
-              + "|bytes|[kmg]ib|memory|cpu|true)\\b");
+          "(?i)\\b(timeout|deadline|duration|interval|patience|ttl|keep|millis|seconds"
+              + "|minutes|hours|days|bytes|[kmg]ib|memory|cpu|true)\\b");
 
   /** Verbs that change something, or run a server or a campaign. Any other verb reads. */
   private static final Pattern ACTS =

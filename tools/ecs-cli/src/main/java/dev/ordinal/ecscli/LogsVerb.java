@@ -42,7 +42,7 @@ final class LogsVerb implements Callable<Integer> {
   @Option(names = "--filter-pattern", paramLabel = "TEXT", description = "Only lines with TEXT.")
   private String pattern = "";
 
-  @Within.Time(min = "1s", max = "999999w")
+  @Within.Time(min = "1s", max = "9999999d")
   @Option(
       names = "--since",
       paramLabel = "MINUTES",

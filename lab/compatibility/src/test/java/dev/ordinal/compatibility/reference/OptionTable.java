@@ -2,6 +2,7 @@ package dev.ordinal.compatibility.reference;
 
 import dev.ordinal.compatibility.Commands;
 import dev.ordinal.terminal.NumberRange;
+import dev.ordinal.terminal.Within;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.math.BigDecimal;
@@ -89,6 +90,10 @@ final class OptionTable {
   }
 
   private static String range(ArgSpec argument) {
+    if (argument.userObject() instanceof AnnotatedElement declared
+        && declared.getAnnotation(Within.Time.class) instanceof Within.Time time) {
+      return time.min() + " to " + time.max();
+    }
     return NumberRange.of(argument).map(OptionTable::range).orElse("");
   }
 
