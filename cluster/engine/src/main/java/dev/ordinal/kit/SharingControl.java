@@ -1,6 +1,5 @@
 package dev.ordinal.kit;
 
-import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
@@ -13,6 +12,7 @@ import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -47,12 +47,14 @@ public record SharingControl(ClusterStore store, String cluster) {
     change(policy -> policy.withQuota(share, quota));
   }
 
-  /** Removes a quota and its default size. Its counters are deleted some time after its last task. */
+  /**
+   * Removes a quota and its default size. Its counters are deleted some time after its last task.
+   */
   public void removeQuota(String share) {
     change(policy -> policy.withQuota(share, null));
-if (store.latest().on(Confinements.DEFAULTS.in(cluster), share).isPresent()) {
- store.update(draft -> draft.delete(Confinements.DEFAULTS.in(cluster), share));
-}
+    if (store.latest().on(Confinements.DEFAULTS.in(cluster), share).isPresent()) {
+      store.update(draft -> draft.delete(Confinements.DEFAULTS.in(cluster), share));
+    }
   }
 
   public void setPreemption(boolean isOn) {

@@ -1,6 +1,5 @@
 package dev.ordinal.kit;
 
-import java.util.Collections;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import dev.ordinal.engine.Engine;
@@ -31,6 +30,7 @@ import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Planner;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.scheduler.chain.Topology;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -215,9 +215,18 @@ final class WishRound {
         row.flatMap(each -> queuedAt(wish, each))
             .map(time -> template.with(template.options().queuedAt(time)))
             .orElse(template);
-    List<String> ids = IntStream.range(0, wish.count()).mapToObj(index -> self.taskId(wish.name(), index, attempt)).toList();
-List<TaskTemplate> ranks = row.isPresent() && ids.size() > 1 ? GangRanks.of(queued, ids) : Collections.nCopies(ids.size(), queued);
-return IntStream.range(0, ids.size()).filter(rank -> !started.contains(ids.get(rank))).mapToObj(rank -> new NewTask(ranks.get(rank), ids.get(rank), where(wish))).toList();
+    List<String> ids =
+        IntStream.range(0, wish.count())
+            .mapToObj(index -> self.taskId(wish.name(), index, attempt))
+            .toList();
+    List<TaskTemplate> ranks =
+        row.isPresent() && ids.size() > 1
+            ? GangRanks.of(queued, ids)
+            : Collections.nCopies(ids.size(), queued);
+    return IntStream.range(0, ids.size())
+        .filter(rank -> !started.contains(ids.get(rank)))
+        .mapToObj(rank -> new NewTask(ranks.get(rank), ids.get(rank), where(wish)))
+        .toList();
   }
 
   /** Returns since when a submission waits for the attempt that is about to start. */

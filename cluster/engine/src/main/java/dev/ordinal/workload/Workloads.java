@@ -62,6 +62,9 @@ public final class Workloads {
   /** Returns the task's rank and share. A task of release 0.3.0 does not store its priority. */
   public Entitlement entitlement(Task task) {
     Entitlement stored = task.entitlement();
+    if (task.setup().entitlement() != null) {
+      return stored;
+    }
     int priority = jobs.request(task).map(JobWorkloads.Request::priority).orElse(stored.priority());
     return new Entitlement(stored.precedence(), priority, stored.share(), stored.scheduler());
   }

@@ -1,49 +1,71 @@
 package dev.ordinal.manager;
 
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Mixin;
-import dev.ordinal.manager.catalog.ChangeRecord;
-import dev.ordinal.manager.history.ChangeSearch;
-import java.time.temporal.ChronoUnit;
-import dev.ordinal.manager.access.ClusterRight;
-import dev.ordinal.manager.model.EcsException;
-import java.util.EnumSet;
-import java.time.Instant;
-import dev.ordinal.manager.program.JsonOption;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import dev.ordinal.manager.remote.OneClusterVerb;
-import java.util.regex.Pattern;
-import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.common.Printable;
-import dev.ordinal.terminal.Table;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.catalog.ChangeRecord;
+import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.history.ChangeSearch;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.JsonOption;
+import dev.ordinal.manager.remote.OneClusterVerb;
 import dev.ordinal.manager.remote.VerbContext;
-import dev.ordinal.terminal.Within;
 import dev.ordinal.terminal.Grammar;
+import dev.ordinal.terminal.Table;
+import dev.ordinal.terminal.Within;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code ordinal cluster changes}. */
-@Command(name = "changes", sortOptions = false, description = "Lists who has changed what, run a command in a task, or been refused.")
+@Command(
+    name = "changes",
+    sortOptions = false,
+    description = "Lists who has changed what, run a command in a task, or been refused.")
 final class ChangesVerb extends OneClusterVerb {
-  private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b");
+  private static final Pattern ID =
+      Pattern.compile("\\b([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b");
 
   @Option(names = "--caller", paramLabel = "NAME", description = "Only those of this identity.")
   private String caller = "";
 
-  @Option(names = "--resource", paramLabel = "[KIND/]NAME", description = "Only those about this resource, such as web, job/train or a task's ID.")
+  @Option(
+      names = "--resource",
+      paramLabel = "[KIND/]NAME",
+      description = "Only those about this resource, such as web, job/train or a task's ID.")
   private String resource = "";
 
-  @Option(names = "--kind", paramLabel = "change|shell|refusal", split = ",", description = "Only these kinds.")
+  @Option(
+      names = "--kind",
+      paramLabel = "change|shell|refusal",
+      split = ",",
+      description = "Only these kinds.")
   private List<ChangeRecord.Kind> kinds = List.of();
 
-  @Option(names = "--since", paramLabel = "TIME", converter = Grammar.Since.class, description = "Only newer ones: an age such as 2h, or a time with a zone.")
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      converter = Grammar.Since.class,
+      description = "Only newer ones: an age such as 2h, or a time with a zone.")
   private @Nullable Instant since;
 
-  @Option(names = "--until", paramLabel = "TIME", converter = Grammar.Since.class, description = "Only older ones, in the same form.")
+  @Option(
+      names = "--until",
+      paramLabel = "TIME",
+      converter = Grammar.Since.class,
+      description = "Only older ones, in the same form.")
   private @Nullable Instant until;
 
   @Within(min = 1, max = 10_000)
-  @Option(names = "--limit", paramLabel = "N", description = "Show the newest so many (default: ${DEFAULT-VALUE}).")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Show the newest so many (default: ${DEFAULT-VALUE}).")
   private int limit = 100;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -53,7 +75,8 @@ final class ChangesVerb extends OneClusterVerb {
     String cluster = cluster(context.rights(), ClusterRight.READ_CLUSTER);
     // The records of a deleted cluster stay readable.
     var _ = context.store().current().cluster(cluster).orElseThrow(EcsException::clusterNotFound);
-    List<ChangeSearch.Found> found = search(cluster).newest(limit + 1, context.store(), context.rights());
+    List<ChangeSearch.Found> found =
+        search(cluster).newest(limit + 1, context.store(), context.rights());
     List<ChangeSearch.Found> shown = found.stream().limit(limit).toList().reversed();
     if (json.isOn()) {
       shown.forEach(json::print);
@@ -70,18 +93,30 @@ final class ChangesVerb extends OneClusterVerb {
     long from = since == null ? 0 : Math.max(0, since.toEpochMilli());
     long to = until == null ? Long.MAX_VALUE : until.toEpochMilli();
     if (from >= to) {
-      throw new IllegalArgumentException("--until %s leaves no time after --since; swap them".formatted(until));
+      throw new IllegalArgumentException(
+          "--until %s leaves no time after --since; swap them".formatted(until));
     }
-    return new ChangeSearch(cluster, kinds.isEmpty() ? EnumSet.allOf(ChangeRecord.Kind.class) : EnumSet.copyOf(kinds),
-        caller, resource.replaceFirst("^arn:.*/", ""), from, to, Long.MAX_VALUE);
+    return new ChangeSearch(
+        cluster,
+        kinds.isEmpty() ? EnumSet.allOf(ChangeRecord.Kind.class) : EnumSet.copyOf(kinds),
+        caller,
+        resource.replaceFirst("^arn:.*/", ""),
+        from,
+        to,
+        Long.MAX_VALUE);
   }
 
   private static Table table(List<ChangeSearch.Found> shown) {
     Table table = new Table("time", "caller", "kind", "operation", "resources", "detail");
     for (ChangeSearch.Found each : shown) {
       ChangeRecord record = each.record();
-      table.row(Instant.ofEpochMilli(record.time().millis()).truncatedTo(ChronoUnit.SECONDS), cell(record.caller()), record.kind().word(), cell(record.operation()),
-          record.resources().isEmpty() ? "-" : cell(Phrases.some(record.resources())), cell(record.detail()));
+      table.row(
+          Instant.ofEpochMilli(record.time().millis()).truncatedTo(ChronoUnit.SECONDS),
+          cell(record.caller()),
+          record.kind().word(),
+          cell(record.operation()),
+          record.resources().isEmpty() ? "-" : cell(Phrases.some(record.resources())),
+          cell(record.detail()));
     }
     return table;
   }

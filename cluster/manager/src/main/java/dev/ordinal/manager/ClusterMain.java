@@ -24,7 +24,7 @@ import picocli.CommandLine.Command;
       SharesVerb.class,
       UsageVerb.class,
       HistoryVerb.class,
-ChangesVerb.class,
+      ChangesVerb.class,
       SettingsVerb.class,
       QuotaVerb.class,
       PreemptionVerb.class,

@@ -1,15 +1,15 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.manager.catalog.Confinements;
-import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.model.ClusterLimits;
+import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.manager.network.Cidr;
 import dev.ordinal.manager.network.ClusterNetwork;
 import dev.ordinal.manager.network.FileSource;
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 record ClusterSettings(
     String cluster,
     Preemption preemption,
-    SortedMap<String, Quota> quotas, SortedMap<String, DefaultSize> defaultSizes,
+    SortedMap<String, Quota> quotas,
+    SortedMap<String, DefaultSize> defaultSizes,
     SortedSet<String> paused,
     ClusterLimits limits,
     Network network,
@@ -66,7 +67,8 @@ record ClusterSettings(
     return new ClusterSettings(
         cluster,
         Preemption.of(policy),
-        policy.quotas(), Confinements.stored(seen, cluster),
+        policy.quotas(),
+        Confinements.stored(seen, cluster),
         policy.paused(),
         LimitRows.of(seen, cluster),
         FeatureRows.network(seen, cluster).map(Network::of).orElse(Network.OFF),

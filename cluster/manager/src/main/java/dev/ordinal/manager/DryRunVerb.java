@@ -66,7 +66,6 @@ final class DryRunVerb extends StoreVerb {
       description = "The share that they count towards (default: ${DEFAULT-VALUE}).")
   private String share = Entitlement.DEFAULT_SHARE;
 
-  private Rights caller = Rights.ALL;
   @Mixin private JsonOption json = new JsonOption();
 
   private record Result(
@@ -91,14 +90,12 @@ final class DryRunVerb extends StoreVerb {
   @Override
   void requireMore(Rights rights, String cluster) {
     rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
-    caller = rights;
   }
 
   @Override
   int run(ClusterStore store, String cluster) {
     Catalog seen = store.latest();
-    Optional<Confinement> team =
-        Confinements.of(seen, caller.in(cluster), Entitlement.checkedName(share));
+    Optional<Confinement> team = Confinements.of(seen, caller(), Entitlement.checkedName(share));
     // The request is of no scheduler, so no pause applies.
     Entitlement who =
         new Entitlement(

@@ -4,8 +4,14 @@ import dev.ordinal.engine.planning.PlacementExplanation;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.DefinitionRights;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.PlacementConstraint;
+import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.program.JsonOption;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +35,12 @@ final class ExplainVerb extends StoreVerb {
       description = "An additional constraint in the cluster query language.")
   private List<String> expressions = List.of();
 
+  @Option(
+      names = "--share",
+      paramLabel = "NAME",
+      description = "The team whose limits apply, for a member of several.")
+  private String share = Entitlement.DEFAULT_SHARE;
+
   @Mixin private JsonOption json = new JsonOption();
 
   private record Line(String instance, String reason, @Nullable String detail) {}
@@ -36,14 +48,21 @@ final class ExplainVerb extends StoreVerb {
   @Override
   void requireMore(Rights rights, String cluster) {
     rights.require(ClusterRight.READ_FAMILY, DefinitionRights.family(definition));
+    if (!share.equals(Entitlement.DEFAULT_SHARE) && !caller().isOfTeam()) {
+      throw new IllegalArgumentException("--share is only for members of teams; leave it out");
+    }
   }
 
   @Override
   int run(ClusterStore clusters, String cluster) {
     List<PlacementConstraint> constraints =
         expressions.stream().map(each -> new PlacementConstraint("memberOf", each)).toList();
-    PlacementExplanation found =
-        PlacementExplanation.of(clusters.latest(), cluster, definition, constraints);
+    Catalog seen = clusters.latest();
+    TaskDefinition sized =
+        Confinement.apply(
+            Confinements.addTo(List.of(new Tag(Entitlement.SHARE_TAG, share)), seen, caller()),
+            seen.usableDefinition(definition));
+    PlacementExplanation found = PlacementExplanation.of(seen, cluster, sized, constraints);
     if (json.isOn()) {
       found
           .reasons()

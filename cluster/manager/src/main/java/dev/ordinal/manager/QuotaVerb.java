@@ -1,15 +1,15 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.manager.catalog.Confinements;
-import dev.ordinal.manager.model.DefaultSize;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.common.Amount;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.inspect.ShareReport;
+import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.share.Quota;
@@ -51,28 +51,36 @@ final class QuotaVerb extends StoreVerb {
 
   @Mixin private DefaultSizeOption size = new DefaultSizeOption();
 
-@Option(names = "--remove", description = "Remove the whole quota.")
+  @Option(names = "--remove", description = "Remove the whole quota.")
   private boolean remove;
 
   @Mixin private JsonOption json = new JsonOption();
 
   /** The use of a share is counted only while it has a quota. */
-  private record Result(String share, @JsonUnwrapped Quota quota, @Nullable Resources used, @Nullable DefaultSize defaultSize) {}
+  private record Result(
+      String share,
+      @JsonUnwrapped Quota quota,
+      @Nullable Resources used,
+      @Nullable DefaultSize defaultSize) {}
 
   @Override
   void requireMore(Rights rights, String cluster) {
-    if (remove || sets()) { rights.requireAll(true); } }
+    if (remove || sets()) {
+      rights.requireAll(true);
+    }
+  }
 
-private boolean sets() {
- return !guarantee.isEmpty() || !ceiling.isEmpty() || size.isGiven();
-}
+  private boolean sets() {
+    return !guarantee.isEmpty() || !ceiling.isEmpty() || size.isGiven();
+  }
 
   @Override
   int run(ClusterStore store, String cluster) {
     SharingControl control = new SharingControl(store, cluster);
     Quota before = Sharing.policy(store.latest(), cluster).quota(Entitlement.checkedName(share));
     if (remove && sets()) {
-      throw new IllegalArgumentException("--remove excludes --guarantee, --ceiling and --default-size");
+      throw new IllegalArgumentException(
+          "--remove excludes --guarantee, --ceiling and --default-size");
     } else if (remove) {
       boolean hadQuota = Sharing.policy(store.latest(), cluster).counts(share);
       control.removeQuota(share);
@@ -82,12 +90,16 @@ private boolean sets() {
               : "share %s has no quota, so nothing was removed".formatted(share));
       return 0;
     } else if (sets()) {
-DefaultSize _ = size.changed(DefaultSize.USUAL); // A wrong size must change nothing.
-control.setQuota(share, before.changed(guarantee, ceiling));
-if (size.isGiven()) {
- store.update(draft -> draft.put(Confinements.DEFAULTS.in(cluster), share, size.changed(Confinements.defaults(draft, cluster, share))));
- size.warning().ifPresent(err()::println);
-}
+      DefaultSize _ = size.changed(DefaultSize.USUAL); // A wrong size must change nothing.
+      control.setQuota(share, before.changed(guarantee, ceiling));
+      if (size.isGiven()) {
+        store.update(draft ->
+            draft.put(
+                Confinements.DEFAULTS.in(cluster),
+                share,
+                size.changed(Confinements.defaults(draft, cluster, share))));
+        size.warning().ifPresent(err()::println);
+      }
       warn("--guarantee", guarantee);
       warn("--ceiling", ceiling);
     }
@@ -114,7 +126,8 @@ if (size.isGiven()) {
     Quota quota = policy.quota(share);
     Resources used = Sharing.usage(seen, cluster, share);
     Optional<DefaultSize> defaults = seen.on(Confinements.DEFAULTS.in(cluster), share);
-json.printOr(new Result(share, quota, used, defaults.orElse(null)),
+    json.printOr(
+        new Result(share, quota, used, defaults.orElse(null)),
         () ->
             out()
                 .printf(
@@ -122,7 +135,12 @@ json.printOr(new Result(share, quota, used, defaults.orElse(null)),
                     share,
                     words(quota.guarantee(), 0),
                     words(quota.ceiling(), Resources.NO_LIMIT),
-                    words(used, 0), defaults.map(each -> "; default size " + words(new Resources(each.cpu(), each.memory(), 0), 0)).orElse("")));
+                    words(used, 0),
+                    defaults
+                        .map(each ->
+                            "; default size "
+                                + words(new Resources(each.cpu(), each.memory(), 0), 0))
+                        .orElse("")));
     excess(
             policy.quotas().values().stream().map(Quota::guarantee),
             ShareReport.capacity(seen, cluster))

@@ -65,8 +65,13 @@ final class SettingsVerb extends OneClusterVerb {
           table.row("cluster quota " + share + " --ceiling", amounts(quota.ceiling()));
           table.row("cluster quota " + share + " --guarantee", amounts(quota.guarantee()));
         });
-    settings.defaultSizes().forEach((share, size) -> table.row("cluster quota " + share + " --default-size", "cpu=" + size.cpu() + ",memory=" + size.memory()));
-settings.paused().forEach(scheduler -> table.row("cluster pause", scheduler));
+    settings
+        .defaultSizes()
+        .forEach((share, size) ->
+            table.row(
+                "cluster quota " + share + " --default-size",
+                "cpu=" + size.cpu() + ",memory=" + size.memory()));
+    settings.paused().forEach(scheduler -> table.row("cluster pause", scheduler));
   }
 
   private static void addLimits(Table table, ClusterLimits limits) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.inspect.TaskSelection;
@@ -9,6 +10,8 @@ import dev.ordinal.manager.remote.VerbContext;
 
 /** A verb that works on the live state of one active cluster. */
 abstract class StoreVerb extends OneClusterVerb {
+  private Rights rights = Rights.ALL;
+
   /** Returns the exit code. */
   abstract int run(ClusterStore store, String cluster);
 
@@ -20,9 +23,15 @@ abstract class StoreVerb extends OneClusterVerb {
 
   @Override
   protected final int run(VerbContext context) {
-    String cluster = cluster(context.rights(), ClusterRight.READ_CLUSTER);
-    requireMore(context.rights(), cluster);
+    rights = context.rights();
+    String cluster = cluster(rights, ClusterRight.READ_CLUSTER);
+    requireMore(rights, cluster);
     ClusterStore store = context.mirror().get();
     return run(store, TaskSelection.activeCluster(store.current(), cluster));
+  }
+
+  /** Returns what the caller may do with the cluster's work, while the verb runs. */
+  final Ownership caller() {
+    return caller(rights);
   }
 }

@@ -3,6 +3,7 @@ package dev.ordinal.batch;
 import com.google.common.collect.Iterables;
 import dev.ordinal.batch.model.Dependency;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.access.Ownership;
@@ -118,9 +119,17 @@ final class BulkSubmission {
   }
 
   private void requireEqual(Job asked, Job known) {
+    JobOptions options =
+        asked.request().optionsOrNone().withConfinement(known.request().confinement().orElse(null));
     // Later lines depend on the stored job, so this one is checked under that identity.
     JobRequest request =
-        admission.check(asked.withFirstSubmittedAt(known.id().firstSubmittedAt())).job().request();
+        admission
+            .check(
+                asked
+                    .withRequest(asked.request().with(options))
+                    .withFirstSubmittedAt(known.id().firstSubmittedAt()))
+            .job()
+            .request();
     if (!known.request().equals(known.trimmed() ? request.withoutDetails() : request)) {
       throw EcsException.client(
           "A different job has this name already.%s",

@@ -3,6 +3,7 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.JobVariables;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.JobDefinition;
@@ -29,7 +30,8 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
     }
     String cluster = job.job().request().cluster();
     boolean isInNetwork =
-        (allowsNetwork(seen, job.task().definition()) || mustLeaveHost(job))
+        (allowsNetwork(seen, job.task().definition())
+                || ResolvedTask.mustLeaveHost(job.job(), job.task().definition()))
             && places.values().stream()
                 .allMatch(id ->
                     seen.instance(cluster, id)
@@ -41,12 +43,6 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
             ? null
             : seen.instance(cluster, main).flatMap(ContainerInstance::address).orElse(null),
         isInNetwork);
-  }
-
-  /** A team's gang has the network of its host only where there is no other. */
-  private static boolean mustLeaveHost(ResolvedJob job) {
-    return "host".equals(job.task().definition().networkMode())
-        && job.job().request().confinement().filter(each -> !each.usesHost()).isPresent();
   }
 
   /** A definition that a user has written keeps its mode. */

@@ -99,11 +99,17 @@ final class JobAdmission {
 
   /** Returns the request of a team with its share, its limits, and a size for a bare image. */
   private JobRequest confined(JobRequest asked, Ownership caller) {
+    // A repeated submission is checked under the terms of the first.
     Confinement confinement =
         confinements
             .computeIfAbsent(
                 List.of(asked.cluster(), asked.share()),
                 _ -> Confinements.of(seen, caller, asked.share()))
+            .map(fresh ->
+                asked
+                    .confinement()
+                    .filter(first -> first.team().equals(fresh.team()))
+                    .orElse(fresh))
             .orElse(null);
     if (confinement == null) {
       return asked;

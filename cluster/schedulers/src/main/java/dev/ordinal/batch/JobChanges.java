@@ -11,6 +11,7 @@ import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
@@ -38,6 +39,11 @@ public record JobChanges(Jobs jobs) {
                   .withCustomScheduler(
                       new JobAdmission(seen, jobs.rights()).customScheduler(state.job().request()));
           requireRetryable(draft, state);
+          if (job.request().confinement().map(Confinement::usesHost).orElse(true)) {
+            jobs.rights()
+                .in(job.request().cluster())
+                .requireHost("retry job %s, which may reach its host".formatted(name));
+          }
           requireDependencies(draft, job, state);
           Schedules.requireNoOverlap(draft, List.of(job));
           JobAdmission.requireUse(

@@ -18,8 +18,11 @@ class ShareAClusterIT {
 
   @Test
   void thePagePrintsWhatItShowsAndDockerGetsTheLimits() throws Exception {
-    String page = Page.read(PAGE).text().replace("/var/lib/ordinal-node", "$ORDINAL_NODE_DIR")
-        .replace(" -- --docker", " --replica memory=512m --timeout 5m --" + Lan.IN_DOCKER);
+    String page =
+        Page.read(PAGE)
+            .text()
+            .replace("/var/lib/ordinal-node", "$ORDINAL_NODE_DIR")
+            .replace(" -- --docker", " --replica memory=512m --timeout 5m --" + Lan.IN_DOCKER);
     try (Lan lan = new Lan(folder)) {
       Lan.Computer machine = lan.add("one");
       machine.startDocker();
@@ -27,10 +30,21 @@ class ShareAClusterIT {
       for (Tutorial.Step step : Tutorial.of(page).steps()) {
         Tutorial.Type typed = (Tutorial.Type) step;
         profile = typed.command().startsWith(". ") ? typed.command() : profile;
-        String output = machine.run(typed.output().text().contains(": vision-ci may not") ? 1 : 0, profile + "; " + typed.command());
-        assertThat(typed.output().match(output)).as("$ %s%n%s", typed.command(), output).isPresent();
+        String output =
+            machine.run(
+                typed.output().text().contains(": vision-ci may not") ? 1 : 0,
+                profile + "; " + typed.command());
+        assertThat(typed.output().match(output))
+            .as("$ %s%n%s", typed.command(), output)
+            .isPresent();
       }
-      assertThat(machine.run("docker inspect -f '{{.HostConfig.PidsLimit}} {{.HostConfig.Memory}}'" + " $(docker ps -q)").lines()).containsOnly("4096 " + (512 << 20));
+      assertThat(
+              machine
+                  .run(
+                      "docker inspect -f '{{.HostConfig.PidsLimit}} {{.HostConfig.Memory}}'"
+                          + " $(docker ps -q)")
+                  .lines())
+          .containsOnly("4096 " + (512 << 20));
     }
   }
 }

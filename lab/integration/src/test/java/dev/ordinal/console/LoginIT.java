@@ -1,8 +1,5 @@
 package dev.ordinal.console;
 
-import dev.ordinal.manager.access.ClusterRight;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +16,7 @@ import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.console.page.ClusterActions;
 import dev.ordinal.console.page.PageTable;
 import dev.ordinal.console.source.Sources;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
@@ -45,6 +43,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A console with a login, on a store that enforces rules. The console itself may do everything. */
 class LoginIT {
@@ -68,7 +68,7 @@ class LoginIT {
     boss = OrdinalClient.builder(store.addresses()).token(token).build();
     grant("ann", "shop/", Right.READ, Right.SUBSCRIBE);
     grant("reader", "ecs/", Right.READ);
-ecs("CreateCluster", "{}");
+    ecs("CreateCluster", "{}");
     both =
         boss.commit(
                 Transaction.blind()
@@ -224,34 +224,47 @@ ecs("CreateCluster", "{}");
   }
 
   @Test
-void aTeamSeesItsClusterAndChangesOnlyItsOwnService() {
-  grant("red", ClusterRight.TEAM.prefix("default/red"), Right.WRITE);
-  grant("blue", ClusterRight.TEAM.prefix("default/blue"), Right.WRITE);
-  ecs("RegisterTaskDefinition", "{'family':'f','containerDefinitions':[{'name':'c','image':'i','memory':8}]}");
-  String share = "'taskDefinition':'f','tags':[{'key':'ordinal:share','value':'red'}]}";
-  ecs("CreateService", "{'serviceName':'web','desiredCount':0," + share);
-  String task = ecs("RunTask", "{'launchType':'FARGATE'," + share).requiredAt("/tasks/0/taskArn").asString();
-  String scale = "{'action': 'scale', 'cluster': 'default', 'id': 'web', 'count': 1}";
-  try (Visitor red = loggedIn("red"); Visitor blue = loggedIn("blue")) {
-    await().until(() -> blue.status("service?cluster=default&name=web") == 200);
-    assertThat(blue.post("act", scale).body()).contains("FORBIDDEN", "belongs to share red");
-    assertThat(blue.status("logs?cluster=default&name=" + task)).isEqualTo(403);
-    assertThat(blue.status("key?key=ecs/services/default/web")).isEqualTo(403);
-    assertThat(blue.status("services?cluster=other")).isEqualTo(403);
-    assertThat(red.post("act", scale).statusCode()).isEqualTo(200);
-    assertThat(red.view("changes?cluster=default").toString()).contains("UpdateService", "service/web", "desiredCount=1").doesNotContain("blue");
+  void aTeamSeesItsClusterAndChangesOnlyItsOwnService() {
+    grant("red", ClusterRight.TEAM.prefix("default/red"), Right.WRITE);
+    grant("blue", ClusterRight.TEAM.prefix("default/blue"), Right.WRITE);
+    ecs(
+        "RegisterTaskDefinition",
+        "{'family':'f','containerDefinitions':[{'name':'c','image':'i','memory':8}]}");
+    String share = "'taskDefinition':'f','tags':[{'key':'ordinal:share','value':'red'}]}";
+    ecs("CreateService", "{'serviceName':'web','desiredCount':0," + share);
+    String task =
+        ecs("RunTask", "{'launchType':'FARGATE'," + share)
+            .requiredAt("/tasks/0/taskArn")
+            .asString();
+    String scale = "{'action': 'scale', 'cluster': 'default', 'id': 'web', 'count': 1}";
+    try (Visitor red = loggedIn("red");
+        Visitor blue = loggedIn("blue")) {
+      await().until(() -> blue.status("service?cluster=default&name=web") == 200);
+      assertThat(blue.post("act", scale).body()).contains("FORBIDDEN", "belongs to share red");
+      assertThat(blue.status("logs?cluster=default&name=" + task)).isEqualTo(403);
+      assertThat(blue.status("key?key=ecs/services/default/web")).isEqualTo(403);
+      assertThat(blue.status("services?cluster=other")).isEqualTo(403);
+      assertThat(red.post("act", scale).statusCode()).isEqualTo(200);
+      assertThat(red.view("changes?cluster=default").toString())
+          .contains("UpdateService", "service/web", "desiredCount=1")
+          .doesNotContain("blue");
+    }
   }
-}
 
-private static JsonNode ecs(String operation, String body) {
-  try (ClusterStore clusters = new ClusterStore(boss)) {
-    ApiContext site = new ApiContext(clusters, new Realm("us-east-1", "000000000000"), InstantSource.system(), 1);
-    return JsonMapper.shared().readTree(new EcsApi(site).answer(operation, body.replace('\'', '"'), new ApiRequest(operation, "", 0)));
+  private static JsonNode ecs(String operation, String body) {
+    try (ClusterStore clusters = new ClusterStore(boss)) {
+      ApiContext site =
+          new ApiContext(
+              clusters, new Realm("us-east-1", "000000000000"), InstantSource.system(), 1);
+      return JsonMapper.shared()
+          .readTree(
+              new EcsApi(site)
+                  .answer(operation, body.replace('\'', '"'), new ApiRequest(operation, "", 0)));
+    }
   }
-}
 
-@Test
-void aRevokedRightEndsTheOpenStream() {
+  @Test
+  void aRevokedRightEndsTheOpenStream() {
     grant("leaver", "shop/", Right.READ);
     try (Visitor leaver = loggedIn("leaver");
         Stream<String> events = leaver.follow("live").body()) {

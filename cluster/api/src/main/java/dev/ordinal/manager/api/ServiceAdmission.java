@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.ResourceName;
@@ -17,6 +18,7 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +36,12 @@ public record ServiceAdmission(Catalog seen, Ownership caller) {
     rights
         .in(service.clusterName())
         .requireUse(Entitlement.of(service), ServiceRecords.entitlement(catalog, service));
+  }
+
+  /** Whether the caller is a team, and the service has no {@link Confinement} yet. */
+  public static boolean lacksLimits(Rights rights, Catalog catalog, Service service) {
+    return rights.in(service.clusterName()).isOfTeam()
+        && Confinement.in(ServiceRecords.tags(catalog, service)).isEmpty();
   }
 
   List<Tag> tagsOfNew(List<Tag> given) {
@@ -55,14 +63,36 @@ public record ServiceAdmission(Catalog seen, Ownership caller) {
     }
   }
 
-  /** A team's deployment is confined, whoever has created the service. */
-  void admitDeployment(Draft draft, ManagedService managed) {
+  /** Confines a service that a team deploys or lets grow, whoever has created it. */
+  void confine(Draft draft, ManagedService managed) {
     if (caller.isOfTeam()) {
       List<Tag> tags =
           Confinements.addTo(ServiceRecords.tags(draft, managed.service()), seen, caller);
       admit(draft, managed, tags);
+      if (lacksLimits(caller.rights(), draft, managed.service())) {
+        requireNoSharedVolume(managed.service(), Confinement.in(tags).orElseThrow());
+      }
       draft.setTags(
           ResourceName.ofService(caller.cluster(), managed.service().serviceName()), tags);
+    }
+  }
+
+  /** The service would lose its data, because a team's volumes have other names. */
+  private void requireNoSharedVolume(Service service, Confinement confinement) {
+    Optional<String> shared =
+        service.deployments().stream()
+            .flatMap(each -> seen.definition(each.taskDefinition()).stream())
+            .flatMap(definition -> definition.volumes().stream())
+            .filter(each ->
+                each.dockerVolumeConfiguration() != null
+                    && each.dockerVolumeConfiguration().isShared())
+            .map(TaskDefinition.Volume::name)
+            .findFirst();
+    if (shared.isPresent()) {
+      throw EcsException.client(
+          "Service %s has the shared volume %s, and would get the team's %s instead."
+              + " Ask an administrator for this change, or create a new service.",
+          service.serviceName(), shared.get(), confinement.volume(shared.get()));
     }
   }
 

@@ -290,10 +290,13 @@ record ServiceCalls(ApiContext site) {
     }
     updated = updated.with(asked.settings(present.settings()));
     ServiceRules.check(updated, definition);
-    if (deploys) {
+    boolean grows = updated.service().desiredCount() > present.service().desiredCount();
+    if (deploys || (grows && ServiceAdmission.lacksLimits(rights, draft, present.service()))) {
       new ServiceAdmission(
               site.store().await(draft.order()), rights.in(present.service().clusterName()))
-          .admitDeployment(draft, updated);
+          .confine(draft, updated);
+    }
+    if (deploys) {
       beginFeatures(draft, updated, connect);
     }
     return updated;

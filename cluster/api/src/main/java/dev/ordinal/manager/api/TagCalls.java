@@ -11,6 +11,7 @@ import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Realm;
@@ -56,7 +57,9 @@ record TagCalls(ApiContext site) {
           List<Tag> before = tags(draft, resource);
           List<Tag> after = change.apply(before);
           requireOwner(rights, draft, resource, after);
-          setTags(draft, resource, before, after);
+          if (!after.equals(before)) {
+            setTags(draft, resource, before, after);
+          }
         });
     return new Done();
   }
@@ -76,7 +79,18 @@ record TagCalls(ApiContext site) {
         // An administrator can remove a tag that is not valid.
         caller.requireChange(
             usual, rights.hasAll(true) ? usual : usual.with(before), usual.with(after));
+        Confinement.in(before).ifPresent(each -> requireSameTeam(each, after));
       }
+    }
+  }
+
+  private static void requireSameTeam(Confinement confinement, List<Tag> after) {
+    if (after.stream()
+        .anyMatch(tag ->
+            tag.key().equals(Entitlement.SHARE_TAG) && !tag.value().equals(confinement.team()))) {
+      throw EcsException.invalid(
+          "The service has the limits and volumes of team %s. Create a new one in the other share.",
+          confinement.team());
     }
   }
 

@@ -52,20 +52,14 @@ public record PlacementExplanation(
    */
   public static PlacementExplanation of(
       Catalog seen, String cluster, String definition, List<PlacementConstraint> constraints) {
-    List<InstanceState> instances = seen.instanceStates(seen.activeCluster(cluster));
-    return on(
-        instances,
-        seen.usableDefinition(definition),
-        constraints,
-        ReservationRows.in(seen, seen.activeCluster(cluster)));
+    return of(seen, seen.activeCluster(cluster), seen.usableDefinition(definition), constraints);
   }
 
-  /** Explains the placement on these instances only. */
-  private static PlacementExplanation on(
-      List<InstanceState> instances,
-      TaskDefinition known,
-      List<PlacementConstraint> constraints,
-      Reservations reserved) {
+  /** The same for a definition that may differ from the stored one. */
+  public static PlacementExplanation of(
+      Catalog seen, String cluster, TaskDefinition known, List<PlacementConstraint> constraints) {
+    List<InstanceState> instances = seen.instanceStates(cluster);
+    Reservations reserved = ReservationRows.in(seen, cluster);
     Rules rules = PlacementRules.of("family:" + known.family(), known, constraints, List.of());
     Need need = Needs.of(known);
     SortedMap<String, String> reasons = new TreeMap<>();

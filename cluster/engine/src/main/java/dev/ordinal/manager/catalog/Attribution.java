@@ -1,8 +1,8 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.client.Mirror;
 import com.google.common.base.Suppliers;
 import dev.ordinal.client.Group;
+import dev.ordinal.client.Mirror;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
@@ -143,27 +143,43 @@ public final class Attribution {
     return Operation.put(kind.key(now, id + "." + records++), Documents.write(record)).asBlind();
   }
 
-/** Works like {@link OrdinalClient#transact}, as a part of the current request. */
-public static <T> Transacted<T> transact(OrdinalClient client, Function<TransactionView, T> body) {
-  return transact(client, client::transact, body);
-}
+  /** Works like {@link OrdinalClient#transact}, as a part of the current request. */
+  public static <T> Transacted<T> transact(
+      OrdinalClient client, Function<TransactionView, T> body) {
+    return transact(client, client::transact, body);
+  }
 
-/** The same on a mirror, and with further labels. */
-static <T> Transacted<T> transact(OrdinalClient client, Mirror mirror, Map<String, String> labels, Function<TransactionView, T> body) {
-  return transact(client, each -> client.transact(mirror, view -> {
-    labels.forEach(view::label);
-    return each.apply(view);
-  }), body);
-}
+  /** The same on a mirror, and with further labels. */
+  static <T> Transacted<T> transact(
+      OrdinalClient client,
+      Mirror mirror,
+      Map<String, String> labels,
+      Function<TransactionView, T> body) {
+    return transact(
+        client,
+        each ->
+            client.transact(
+                mirror,
+                view -> {
+                  labels.forEach(view::label);
+                  return each.apply(view);
+                }),
+        body);
+  }
 
-private static <T> Transacted<T> transact(OrdinalClient client, Function<Function<TransactionView, T>, Transacted<T>> method, Function<TransactionView, T> body) {
+  private static <T> Transacted<T> transact(
+      OrdinalClient client,
+      Function<Function<TransactionView, T>, Transacted<T>> method,
+      Function<TransactionView, T> body) {
     Attribution request = of(client).orElse(null);
     if (request == null) {
       return method.apply(body);
     }
     Transacted<T> done = method.apply(view -> request.write(view, body, true));
-    return mayBeForRecord(done.outcome()) ? method.apply(view -> request.write(view, body, false)) : done;
-}
+    return mayBeForRecord(done.outcome())
+        ? method.apply(view -> request.write(view, body, false))
+        : done;
+  }
 
   private <T> T write(TransactionView view, Function<TransactionView, T> body, boolean isRecorded) {
     GroupView writes = new GroupView(view);

@@ -15,7 +15,6 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.RetainedRange;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transacted;
-import dev.ordinal.client.TransactionView;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
@@ -326,15 +325,20 @@ public final class ClusterStore implements Clusters, AutoCloseable {
    */
   @Override
   public <T> T change(Function<Draft, T> body) {
-Transacted<T> done;
-try {
- done = Attribution.transact(client, mirror, labels, view -> body.apply(new Draft(view, documents, labels.get(SCHEDULER_LABEL))));
-} catch (OrdinalException failure) {
- throw StoreErrors.failed(failure);
-}
-Catalog _ = await(StoreErrors.requireCommitted(done.outcome()));
-return done.value();
-}
+    Transacted<T> done;
+    try {
+      done =
+          Attribution.transact(
+              client,
+              mirror,
+              labels,
+              view -> body.apply(new Draft(view, documents, labels.get(SCHEDULER_LABEL))));
+    } catch (OrdinalException failure) {
+      throw StoreErrors.failed(failure);
+    }
+    Catalog _ = await(StoreErrors.requireCommitted(done.outcome()));
+    return done.value();
+  }
 
   /** As {@link #change}, without a result. */
   public void update(Consumer<Draft> change) {

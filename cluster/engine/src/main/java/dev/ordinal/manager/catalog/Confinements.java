@@ -1,7 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import java.util.SortedMap;
-import java.util.TreeMap;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.model.Confinement;
@@ -12,6 +10,8 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.share.Resources;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Stores the default sizes of shares, and derives the {@link Confinement} of new work from them.
@@ -23,13 +23,15 @@ public final class Confinements {
 
   private Confinements() {}
 
-/** Returns the defaults that the operator has set, by share. */
-public static SortedMap<String, DefaultSize> stored(Catalog seen, String cluster) {
-  SortedMap<String, DefaultSize> all = new TreeMap<>();
-  Shelf<DefaultSize> shelf = DEFAULTS.in(cluster);
-  shelf.names(seen, "").forEach(share -> seen.on(shelf, share).ifPresent(size -> all.put(share, size)));
-  return all;
-}
+  /** Returns the defaults that the operator has set, by share. */
+  public static SortedMap<String, DefaultSize> stored(Catalog seen, String cluster) {
+    SortedMap<String, DefaultSize> all = new TreeMap<>();
+    Shelf<DefaultSize> shelf = DEFAULTS.in(cluster);
+    shelf
+        .names(seen, "")
+        .forEach(share -> seen.on(shelf, share).ifPresent(size -> all.put(share, size)));
+    return all;
+  }
 
   /** Returns the operator's default, or else the usual one as far as the ceiling allows it. */
   public static DefaultSize defaults(Catalog seen, String cluster, String share) {

@@ -56,7 +56,6 @@ public final class DirectStore implements Clusters {
       Transacted<T> done =
           Attribution.transact(
               client,
-              
               view -> {
                 GroupView writes = new GroupView(new CachedView(view));
                 T result = body.apply(new Draft(writes, documents));

@@ -1,7 +1,7 @@
 package dev.ordinal.manager.history;
 
-import dev.ordinal.client.Group;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
@@ -11,6 +11,7 @@ import dev.ordinal.manager.catalog.ChangeRecord;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Documents;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,8 +52,11 @@ public final class ChangeRetention {
 
   /** Counts the new records, and deletes the old ones. */
   public void run() {
+    // The time of the last commit keeps one wrong clock from deleting the records.
+    long latest =
+        store.client().timeline().retained().latest().time().map(Instant::toEpochMilli).orElse(0L);
     run(
-        store.host().clock().millis(),
+        Math.min(store.host().clock().millis(), latest + SETTLED.toMillis()),
         ArchiveLimit.of(store.latest()).effectiveBytes(store.client()));
   }
 
@@ -101,12 +105,15 @@ public final class ChangeRetention {
 
   /** A full store takes only deletions. The count goes too then, and the next step counts anew. */
   private boolean commit(Transaction.Builder deletions, ChangeRecord.Kind kind, Size size) {
-    List<Group> plain = deletions.build().groups();
+    List<Operation> plain =
+        deletions.build().groups().getFirst().alternatives().getFirst().operations();
     Outcome outcome =
         store.client().commit(deletions.put(kind.sizeKey(), Documents.write(size)).build());
-    if (outcome instanceof Outcome.NotAccepted refusal && refusal.isStoreFull()) {
+    if (outcome instanceof Outcome.NotAccepted refusal
+        && refusal.isStoreFull()
+        && !plain.isEmpty()) {
       Transaction.Builder only = Transaction.blind().delete(kind.sizeKey());
-      plain.getFirst().alternatives().getFirst().operations().forEach(only::operation);
+      plain.forEach(only::operation);
       outcome = store.client().commit(only.build());
     }
     return outcome instanceof Outcome.Committed;

@@ -96,7 +96,18 @@ public final class ExecService implements CallerService {
 
   private Runnable rightTo(Caller caller, Task task) {
     List<Tag> tags = store.latest().tags(ResourceName.of(task));
-    return () -> caller.in(task.clusterName()).requireShell(task, tags);
+    return () ->
+        caller
+            .in(task.clusterName())
+            .requireShell(
+                task,
+                tags,
+                () ->
+                    store
+                        .latest()
+                        .definition(task.taskDefinitionArn())
+                        .orElseThrow(() ->
+                            EcsException.client("Task %s has no definition any more.", task.id())));
   }
 
   /** The command may hold a secret, so it stays out. A full store must not keep an operator out. */

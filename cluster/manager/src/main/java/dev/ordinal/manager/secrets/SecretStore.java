@@ -93,7 +93,6 @@ public record SecretStore(OrdinalClient client) {
   public boolean delete(String name) {
     return Attribution.transact(
             client,
-            
             view -> {
               boolean exists = view.get(key(name)).isPresent();
               if (exists) {

@@ -52,6 +52,7 @@ public final class SecretVerbs {
                 rights.ownsSecret(each.name())
                     || rights.hasKeys(SecretStore.key(each.name()).text(), false));
   }
+
   /** A secret as {@code --json} prints it. A damaged one has no key. */
   private record Line(String name, @Nullable String key, long order) {}
 
@@ -64,7 +65,7 @@ public final class SecretVerbs {
 
     @Override
     protected int run(VerbContext context) {
-      
+
       cluster.check(context);
       Stream<SecretStore.Stored> secrets = listed(context);
       if (json.isOn()) {

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.access;
 
 import com.google.common.base.Strings;
+import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.LinuxParameters;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -41,7 +42,7 @@ final class Baseline {
   private static final Pattern NAMESPACES = Pattern.compile("|task|none|bridge|awsvpc");
 
   /** A task that stops more slowly keeps its room from a guarantee. */
-  private static final int STOP_SECONDS_MAX = 120;
+  private static final int STOP_SECONDS_MAX = 300;
 
   private final SortedSet<String> fields = new TreeSet<>();
 
@@ -59,6 +60,9 @@ final class Baseline {
     }
     found.allow("pidMode", Stream.ofNullable(definition.pidMode()), NAMESPACES);
     found.allow("ipcMode", Stream.ofNullable(definition.ipcMode()), NAMESPACES);
+    found.addIf(
+        "stopTimeout above " + STOP_SECONDS_MAX + " in all",
+        Overruns.stopMillis(definition.containerDefinitions()) > STOP_SECONDS_MAX * 1_000L);
     definition.volumes().forEach(found::check);
     definition.containerDefinitions().forEach(container -> found.check(container, isOnHost));
     return List.copyOf(found.fields);
@@ -80,9 +84,6 @@ final class Baseline {
     addIf(
         "hostPort",
         container.portMappings().stream().anyMatch(port -> isOnHost || port.hostPort() != 0));
-    addIf(
-        "stopTimeout above " + STOP_SECONDS_MAX,
-        container.stopTimeout() != null && container.stopTimeout() > STOP_SECONDS_MAX);
     allow("dockerSecurityOptions", each(container.dockerSecurityOptions()), SECURITY_OPTIONS);
     allow(
         "systemControls",

@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.network.Provided;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,7 +28,12 @@ public record Ownership(Rights rights, String cluster) {
 
   /** Whether the caller works here only as a member of teams. */
   public boolean isOfTeam() {
-    return !shares().isEmpty() && !rights.has(ClusterRight.WRITE_CLUSTER, cluster);
+    return isMember() && !rights.has(ClusterRight.WRITE_CLUSTER, cluster);
+  }
+
+  /** Whether the caller is in a team here, whatever else it may do. */
+  public boolean isMember() {
+    return !shares().isEmpty();
   }
 
   private List<String> shares() {
@@ -208,7 +214,7 @@ public record Ownership(Rights rights, String cluster) {
   }
 
   /** Requires the right to run commands in a task that has these tags. */
-  public void requireShell(Task task, List<Tag> tags) {
+  public void requireShell(Task task, List<Tag> tags, Supplier<TaskDefinition> definition) {
     requireSomeShell();
     if (rights.has(ClusterRight.EXEC, cluster)) {
       return;
@@ -217,6 +223,8 @@ public record Ownership(Rights rights, String cluster) {
     } else if (Confinement.in(tags).map(Confinement::usesHost).orElse(true)) {
       requireHost("enter task %s, which may reach its host".formatted(task.id()));
     }
+    // The tags are those of the service, also for a revision that somebody else has deployed.
+    requireMachine(definition.get(), task.group().startsWith("job:"));
   }
 
   /**

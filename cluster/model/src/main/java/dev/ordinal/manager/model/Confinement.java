@@ -66,9 +66,11 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
     long memory = containers.stream().mapToLong(this::limit).sum();
     if (definition.cpu() != null) {
       cpu = Math.max(cpu, Long.parseLong(definition.cpu()));
+    } else if (containers.stream().anyMatch(each -> each.cpu() == 0)) {
+      cpu += defaults.cpu();
     }
     return definition.limitedTo(
-        Math.max(cpu == 0 ? defaults.cpu() : cpu, DefaultSize.LEAST.cpu()),
+        Math.max(cpu, DefaultSize.LEAST.cpu()),
         definition.memory() == null ? memory : Long.parseLong(definition.memory()),
         capabilities(containers.size()));
   }

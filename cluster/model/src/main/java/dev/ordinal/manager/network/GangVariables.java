@@ -3,16 +3,14 @@ package dev.ordinal.manager.network;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The variables by which the tasks of a gang meet. A manager adds the address and the port.
- */
+/** The variables by which the tasks of a gang meet. A manager adds the address and the port. */
 public final class GangVariables {
   /** The number of a task, from 0. */
-public static final String RANK = "ORDINAL_TASK";
+  public static final String RANK = "ORDINAL_TASK";
 
-public static final String COUNT = "ORDINAL_TASKS";
+  public static final String COUNT = "ORDINAL_TASKS";
 
-/** The ID of the task with rank 0. */
+  /** The ID of the task with rank 0. */
   public static final String MAIN_TASK = "ORDINAL_MAIN_TASK";
 
   /** {@code awsvpc} if the tasks get addresses of their own in place of the mode {@code host}. */

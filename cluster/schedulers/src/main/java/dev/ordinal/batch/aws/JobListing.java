@@ -1,6 +1,5 @@
 package dev.ordinal.batch.aws;
 
-import io.grpc.Status;
 import com.google.common.primitives.Longs;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.Job;

@@ -158,12 +158,15 @@ public record Job(
   /** Returns the priority that orders it only among the jobs of its share, as in AWS Batch. */
   public int priorityInShare() {
     BatchDetails batch = request.optionsOrNone().batch();
-    return batch == null ? 0 : batch.priorityInShare();
+    if (batch != null) {
+      return batch.priorityInShare();
+    }
+    return request.confinement().isPresent() ? request.priority() : 0;
   }
 
   /** Returns the priority that its author gave it. A job has only one of the two kinds. */
   public int shownPriority() {
-    return request.priority() + priorityInShare();
+    return request.entitlement().priority() + priorityInShare();
   }
 
   public Job withoutDetails() {

@@ -1,6 +1,5 @@
 package dev.ordinal.batch.model;
 
-import dev.ordinal.batch.model.JobOptionsBuilder;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Confinement;

@@ -1,6 +1,5 @@
 package dev.ordinal.batch.model;
 
-import dev.ordinal.batch.model.JobRequestBuilder;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.manager.model.Confinement;
@@ -182,11 +181,14 @@ public record JobRequest(
     return Objects.requireNonNullElse(options, JobOptions.NONE);
   }
 
-  /** The terms on which its tasks compete. */
+  /** The terms on which its tasks compete. A team's priority counts only within its share. */
   @Internal
   public Entitlement entitlement() {
     return new Entitlement(
-        Objects.requireNonNullElse(precedence, Precedence.JOB), priority, share, Job.SCHEDULER);
+        Objects.requireNonNullElse(precedence, Precedence.JOB),
+        confinement().isPresent() ? 0 : priority,
+        share,
+        Job.SCHEDULER);
   }
 
   public TaskSettings settingsOrNone() {

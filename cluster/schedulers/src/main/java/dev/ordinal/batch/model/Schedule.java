@@ -141,7 +141,11 @@ public record Schedule(
     boolean isLast =
         run.name().equals(log.lastJob)
             && (log.lastSubmittedAt == null || log.lastSubmittedAt.equals(run.submittedAt()));
-    return run.request().cluster().equals(job.cluster()) && (isLast || name.equals(run.schedule()));
+    // Another team may have had a schedule of this name.
+    boolean isForeign = job.confinement().isPresent() && !run.request().share().equals(job.share());
+    return !isForeign
+        && run.request().cluster().equals(job.cluster())
+        && (isLast || name.equals(run.schedule()));
   }
 
   /** Returns the name of the job for the next time. */

@@ -1,12 +1,11 @@
 package dev.ordinal.batch.model;
 
-import dev.ordinal.manager.network.GangVariables;
-import dev.ordinal.batch.model.TaskSettingsBuilder;
 import com.google.common.primitives.Ints;
 import dev.ordinal.manager.model.ContainerDefinition.KeyValuePair;
 import dev.ordinal.manager.model.PlacementStrategy;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.manager.placement.MainContainer;
 import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.placement.TaskSize;
@@ -47,7 +46,6 @@ public record TaskSettings(
   public static final String STRATEGY_USUAL = "binpack:memory";
 
   private static final String JOB_VARIABLE = "ORDINAL_JOB";
-  
 
   public TaskSettings {
     topology = Topology.ANY.equals(topology) ? null : topology;

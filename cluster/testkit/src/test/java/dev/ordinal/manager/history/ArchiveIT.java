@@ -306,7 +306,8 @@ class ArchiveIT {
         .client()
         .snapshot()
         .scan(KeyRange.prefix(ArchiveKeys.ROOT))
-        .map(row -> row.key().text());
+        .map(row -> row.key().text())
+        .filter(key -> !key.contains("/changes/"));
   }
 
   @ParameterizedTest

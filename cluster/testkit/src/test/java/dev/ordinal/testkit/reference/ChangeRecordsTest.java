@@ -1,6 +1,5 @@
 package dev.ordinal.testkit.reference;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.access.Rights;
@@ -10,6 +9,7 @@ import dev.ordinal.manager.history.ChangeSearch;
 import dev.ordinal.testkit.Fault;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class ChangeRecordsTest {
   private static final Rights RED = Product.member("red");
 
-  private final SimulatedCluster cluster = SimulatedCluster.builder().managers(2).startAt(Instant.parse("2020-01-01T00:00:00Z")).start();
+  private final SimulatedCluster cluster =
+      SimulatedCluster.builder().managers(2).startAt(Instant.parse("2020-01-01T00:00:00Z")).start();
   private final Product product = new Product(cluster);
 
   @AfterEach

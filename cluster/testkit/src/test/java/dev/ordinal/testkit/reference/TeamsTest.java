@@ -1,9 +1,13 @@
 package dev.ordinal.testkit.reference;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.testkit.Amounts;
@@ -169,7 +173,8 @@ class TeamsTest {
 
     String service =
         "'serviceName':'%s','taskDefinition':'red','desiredCount':0,"
-            + "'loadBalancers':[{'loadBalancerName':'shop'," + "'containerName':'c','containerPort':80}]";
+            + "'loadBalancers':[{'loadBalancerName':'shop',"
+            + "'containerName':'c','containerPort':80}]";
     product.as(RED).ecs("CreateService", service.formatted("a")).accepted();
     product.as(RED).verb("batch submit train red").accepted();
     assertThat(
@@ -186,6 +191,90 @@ class TeamsTest {
                     .as(blue)
                     .verb("batch submit next red --env " + GangVariables.NETWORK_MODE + "=host")))
         .allMatch(answer -> answer.text().contains("blue-member may not"));
+  }
+
+  @Test
+  void aScheduleDoesNotReplaceTheRunOfAnotherTeamsNamesake() {
+    String schedule = "batch schedule nightly --image i --cron *~*~*~*~* --overlap replace";
+    product.as(RED).verb(schedule).accepted();
+    cluster.advanceUntil(() -> !started.isEmpty());
+    product.as(RED).verb("batch unschedule nightly").accepted();
+    product.as(BLUE).verb(schedule).accepted();
+    cluster.advance(Duration.ofSeconds(70));
+    assertThat(cluster.running())
+        .map(task -> task.entitlement().share())
+        .containsExactlyInAnyOrder("red", "blue");
+  }
+
+  @Test
+  void aPriorityOrdersOnlyTheTeamsOwnJobs() {
+    product.verb("cluster preemption on").accepted();
+    product.as(BLUE).verb("batch submit other --image i --cpu 2048").accepted();
+    cluster.advance(A_WHILE);
+    product.as(RED).verb("batch submit early --image i --cpu 2048").accepted();
+    product.as(RED).verb("batch submit urgent --image i --cpu 2048 --priority 9").accepted();
+    cluster.advance(A_WHILE);
+    assertThat(cluster.shares().preempted()).isEmpty();
+
+    product.as(BLUE).verb("batch cancel-all").accepted();
+    cluster.advance(A_WHILE);
+    assertThat(cluster.running()).map(Task::group).containsExactly("job:urgent");
+  }
+
+  @Test
+  void workFromBeforeTheTeamGrowsOnlyWithinItsLimitsAndKeepsItsData() {
+    define("red-web", "'memory':16},{'name':'side','image':'i','cpu':10,'memory':16", "");
+    define(
+        "red-db",
+        "'memory':16",
+        ",'volumes':[{'name':'data','dockerVolumeConfiguration':{'scope':'shared'}}]");
+    for (String name : List.of("red-web", "red-db")) {
+      product
+          .ecs(
+              "CreateService",
+              "'serviceName':'%s','taskDefinition':'%1$s','desiredCount':0,".formatted(name)
+                  + "'tags':[{'key':'ordinal:share','value':'red'}]")
+          .accepted();
+    }
+    product.as(RED).ecs("UpdateService", "'service':'red-web','desiredCount':1").accepted();
+    cluster.advance(A_WHILE);
+    assertThat(cluster.shares().usage("red").cpu()).isEqualTo(256 + 10);
+    assertThat(product.as(RED).ecs("UpdateService", "'service':'red-db','desiredCount':1").text())
+        .contains("team.red.data");
+
+    product.verb("batch submit old red-web --share red --cpu 8192").accepted();
+    product.as(RED).verb("batch cancel old").accepted();
+    assertThat(product.as(RED).verb("batch retry old").text()).contains("--use-host");
+  }
+
+  @Test
+  void aFileCanBeSubmittedAgainAfterTheDefaultsHaveChanged() {
+    String file = Product.json("'name':'one','image':'i'");
+    product.as(RED).verb("batch submit-file -", file).accepted();
+    product.verb("cluster quota red --default-size cpu=4cores").accepted();
+    assertThat(product.as(RED).verb("batch submit-file -", file).text())
+        .contains("submitted before");
+
+    define("red-soft", "'memory':16", "");
+    assertThat(product.as(RED).verb("cluster explain red-soft").text()).contains("CPU");
+  }
+
+  @Test
+  void aMemberCannotEnterAPrivilegedRevisionOfItsService() {
+    define("red-web", "'memory':16", "");
+    start(RED, "service", "red-web", 0).accepted();
+    define("red-web", "'memory':16,'privileged':true", "");
+    product
+        .ecs("UpdateService", "'service':'red-web','taskDefinition':'red-web','desiredCount':1")
+        .accepted();
+    cluster.advance(A_WHILE);
+    Task task = cluster.running().getFirst();
+    Catalog seen = cluster.catalog();
+    assertThatThrownBy(() ->
+            RED.in("default")
+                .requireShell(
+                    task, seen.tags(ResourceName.of(task)), () -> seen.usableDefinition("red-web")))
+        .hasMessageContaining("privileged");
   }
 
   @Test

@@ -1,25 +1,26 @@
 package dev.ordinal.manager.api;
 
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.HashMap;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.base.Splitter;
+import dev.ordinal.manager.model.Task;
 import java.io.IOException;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
 import java.util.regex.Pattern;
-import com.google.common.base.Splitter;
 import java.util.stream.Stream;
-import dev.ordinal.manager.model.Task;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The team vision tries every operation on the work of the team speech. */
 class TeamOperationsIT {
@@ -36,14 +37,25 @@ class TeamOperationsIT {
   private final SoftAssertions softly = new SoftAssertions();
 
   /** The file of rules explains them. */
-  private enum Rule { SETUP, OWNER, OPERATOR, HIDDEN, OPEN, LOCAL }
+  private enum Rule {
+    SETUP,
+    OWNER,
+    OPERATOR,
+    HIDDEN,
+    OPEN,
+    LOCAL
+  }
 
   private record Line(Rule rule, String operation, String input) {}
 
   private static List<Line> lines() throws IOException {
-    return Files.readAllLines(RULES).stream().filter(line -> !line.isBlank() && !line.startsWith("#"))
+    return Files.readAllLines(RULES).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> Splitter.on('|').trimResults().splitToList(line + "|"))
-        .flatMap(cells -> Splitter.on(", ").splitToStream(cells.get(1)).map(name -> new Line(Rule.valueOf(cells.getFirst()), name, cells.get(2))))
+        .flatMap(cells ->
+            Splitter.on(", ")
+                .splitToStream(cells.get(1))
+                .map(name -> new Line(Rule.valueOf(cells.getFirst()), name, cells.get(2))))
         .toList();
   }
 
@@ -51,20 +63,32 @@ class TeamOperationsIT {
   void everyOperationHasARuleAndKeepsIt() throws Exception {
     try (TwoTeams cluster = new TwoTeams(folder)) {
       assertThat(lines().stream().filter(line -> line.rule != Rule.SETUP).map(Line::operation))
-          .as("state the rule of each operation in " + RULES).hasSameElementsAs(cluster.operations());
+          .as("state the rule of each operation in " + RULES)
+          .hasSameElementsAs(cluster.operations());
       fill(cluster);
       for (Line line : lines()) {
         check(cluster, line);
       }
       checkEvents(cluster);
-      softly.assertThat(cluster.call("admin", "cluster changes", "--caller vision --kind change,shell")).contains("no record");
-      softly.assertThat(cluster.call("admin", "cluster changes", "--caller vision --resource web")).contains("DeleteService");
+      softly
+          .assertThat(
+              cluster.call("admin", "cluster changes", "--caller vision --kind change,shell"))
+          .contains("no record");
+      softly
+          .assertThat(cluster.call("admin", "cluster changes", "--caller vision --resource web"))
+          .contains("DeleteService");
       for (Line line : lines()) {
         if (line.rule == Rule.OWNER) {
-          softly.assertThat(call(cluster, "speech", line)).as("speech: %s", line).doesNotContainPattern(DENIED);
+          softly
+              .assertThat(call(cluster, "speech", line))
+              .as("speech: %s", line)
+              .doesNotContainPattern(DENIED);
         }
       }
-      softly.assertThat(cluster.call("admin", "cluster changes", "--limit 1000 --json")).contains("SHELL", "cluster secret put").doesNotContainPattern(PRIVATE);
+      softly
+          .assertThat(cluster.call("admin", "cluster changes", "--limit 1000 --json"))
+          .contains("SHELL", "cluster secret put")
+          .doesNotContainPattern(PRIVATE);
       softly.assertAll();
     }
   }
@@ -77,10 +101,16 @@ class TeamOperationsIT {
     if (line.rule == Rule.OWNER || line.rule == Rule.OPERATOR) {
       answer.containsPattern(DENIED);
     } else if (line.rule == Rule.OPEN) {
-      answer.doesNotContainPattern(PRIVATE).doesNotContainPattern(DENIED).doesNotContain("exit code 2");
+      answer
+          .doesNotContainPattern(PRIVATE)
+          .doesNotContainPattern(DENIED)
+          .doesNotContain("exit code 2");
     } else {
       answer.doesNotContainPattern(PRIVATE);
-      softly.assertThat(call(cluster, "speech", line)).as("speech: %s", line).containsPattern(PRIVATE);
+      softly
+          .assertThat(call(cluster, "speech", line))
+          .as("speech: %s", line)
+          .containsPattern(PRIVATE);
     }
   }
 
@@ -90,20 +120,33 @@ class TeamOperationsIT {
         String event = events.filter(line -> line.contains("job:train")).findFirst().orElseThrow();
         softly.assertThat(PRIVATE.matcher(event).find()).as(event).isEqualTo(team.equals("speech"));
       }
-      String queued = await().atMost(Duration.ofMinutes(3)).until(
-          () -> cluster.call(team, "sqs:ReceiveMessage", "'QueueUrl':'all','MaxNumberOfMessages':10"), text -> text.contains("job:train"));
+      String queued =
+          await()
+              .atMost(Duration.ofMinutes(3))
+              .until(
+                  () ->
+                      cluster.call(
+                          team, "sqs:ReceiveMessage", "'QueueUrl':'all','MaxNumberOfMessages':10"),
+                  text -> text.contains("job:train"));
       softly.assertThat(PRIVATE.matcher(queued).find()).as(queued).isEqualTo(team.equals("speech"));
     }
     softly.assertThat(cluster.send("vision", "GET /webhooks", "", "")).containsPattern(DENIED);
   }
 
   private String call(TwoTeams cluster, String key, Line line) throws Exception {
-    String input = Pattern.compile("\\$[A-Z]+").matcher(line.input).replaceAll(name -> Objects.requireNonNull(names.get(name.group()), name.group()));
+    String input =
+        Pattern.compile("\\$[A-Z]+")
+            .matcher(line.input)
+            .replaceAll(name -> Objects.requireNonNull(names.get(name.group()), name.group()));
     return cluster.call(key, line.operation, input);
   }
 
   private void fill(TwoTeams cluster) throws Exception {
-    names.put("$FILE", Files.writeString(folder.resolve("jobs"), "{\"name\": \"ended\", \"definition\": \"common\"}").toString());
+    names.put(
+        "$FILE",
+        Files.writeString(
+                folder.resolve("jobs"), "{\"name\": \"ended\", \"definition\": \"common\"}")
+            .toString());
     cluster.call("vision", "sqs:GetQueueUrl", "'QueueName':'all'");
     for (Line line : lines()) {
       if (line.rule == Rule.SETUP) {
@@ -119,14 +162,24 @@ class TeamOperationsIT {
     Task served = running(cluster, "service:web");
     names.put("$SERVED", served.id());
     names.put("$INSTANCE", served.containerInstanceArn());
-    JsonNode deployment = JsonMapper.shared().readTree(cluster.call("speech", "ListServiceDeployments", "'service':'web'")).requiredAt("/serviceDeployments/0");
+    JsonNode deployment =
+        JsonMapper.shared()
+            .readTree(cluster.call("speech", "ListServiceDeployments", "'service':'web'"))
+            .requiredAt("/serviceDeployments/0");
     names.put("$SERVICE", deployment.required("serviceArn").asString());
     names.put("$DEPLOYMENT", deployment.required("serviceDeploymentArn").asString());
     names.put("$REVISION", deployment.required("targetServiceRevisionArn").asString());
   }
 
   private static Task running(TwoTeams cluster, String group) {
-    return await().atMost(Duration.ofMinutes(3))
-        .until(() -> cluster.store().latest().liveTasks("default", group).stream().filter(Task::isRunning).findAny(), Optional::isPresent).orElseThrow();
+    return await()
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () ->
+                cluster.store().latest().liveTasks("default", group).stream()
+                    .filter(Task::isRunning)
+                    .findAny(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 }

@@ -1,88 +1,58 @@
 package dev.ordinal.manager.api;
 
-import java.net.URLEncoder;
-import java.util.ArrayList;
-import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
-import dev.ordinal.manager.access.ClusterRight;
-import dev.ordinal.manager.catalog.ClusterStore;
-import picocli.CommandLine;
-import dev.ordinal.manager.secrets.Keyring;
-import java.io.PrintWriter;
-import dev.ordinal.batch.protocol.SchedulerApi;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
-import java.io.StringWriter;
-import static dev.ordinal.manager.access.ClusterRight.AGENT;
-import static dev.ordinal.manager.access.ClusterRight.EXEC;
-import static dev.ordinal.manager.access.ClusterRight.READ_CLUSTER;
-import static dev.ordinal.manager.access.ClusterRight.USE_SECRET;
-import static dev.ordinal.manager.access.ClusterRight.WRITE_CLUSTER;
-import static dev.ordinal.manager.access.ClusterRight.WRITE_FAMILY;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.agent.runtime.SimulatedRuntime;
+import dev.ordinal.batch.BatchMain;
+import dev.ordinal.batch.BatchScheduler;
+import dev.ordinal.batch.protocol.SchedulerApi;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.http.HttpListener;
+import dev.ordinal.manager.ClusterMain;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.ManagerCore;
+import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.aws.AwsServices;
 import dev.ordinal.manager.callers.RequestLog;
-import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.client.ManagerClient;
-import dev.ordinal.manager.exec.ExecSession;
+import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
 import dev.ordinal.manager.fields.FieldTable;
-import dev.ordinal.manager.logs.LogQuery;
-import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.program.Signer;
-import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.testing.AwsClient;
-import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
+import dev.ordinal.services.ServiceScheduler;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
-import java.net.http.WebSocketHandshakeException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-import dev.ordinal.batch.BatchMain;
-import dev.ordinal.batch.BatchScheduler;
-import dev.ordinal.manager.ClusterMain;
-import dev.ordinal.manager.callers.RequestLog;
-import dev.ordinal.services.ServiceScheduler;
-import java.net.InetAddress;
+import picocli.CommandLine;
 
 /** A cluster whose store enforces access rules. It has the keys admin, vision and speech. */
 final class TwoTeams implements AutoCloseable {
@@ -103,29 +73,51 @@ final class TwoTeams implements AutoCloseable {
     TokenMint mint = new TokenMint("key");
     AccessChanges.add(replicas.channel(1), List.of(mint.rule()));
     AccessChanges.add(replicas.channel(1), AccessChanges.administeredBy("admin"));
-    Path token = Files.writeString(folder.resolve("jwt"), mint.token(TokenMint.claims("admin", Duration.ofHours(1))));
+    Path token =
+        Files.writeString(
+            folder.resolve("jwt"), mint.token(TokenMint.claims("admin", Duration.ofHours(1))));
     client = OrdinalClient.builder(replicas.addresses()).token(token).build();
     List.of("vision", "speech").forEach(this::addTeam);
     Path key = folder.resolve("key");
     var _ = Keyring.create(key);
     InetSocketAddress any = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     Map<String, String> secrets = Map.of("admin", "secret", "vision", "secret", "speech", "secret");
-    core = new ManagerCore(client, new Manager.Settings(replicas.addresses(), any, REALM, secrets, 100, Duration.ofDays(1), Optional.of(key)), new SecureRandom());
+    core =
+        new ManagerCore(
+            client,
+            new Manager.Settings(
+                replicas.addresses(),
+                any,
+                REALM,
+                secrets,
+                100,
+                Duration.ofDays(1),
+                Optional.of(key)),
+            new SecureRandom());
     server = core.handlers().listen(any);
     url = URI.create("http://127.0.0.1:" + server.port());
     core.start(url);
     call("admin", "CreateCluster", "");
     jobs = BatchScheduler.on(core.store(), REALM);
     services = ServiceScheduler.on(core.store(), REALM, ServiceScheduler.Pace.USUAL);
-    agent = new Agent(as("admin"), new Agent.Machine("default", 16_384, 16_384, List.of()), new SimulatedRuntime(ContainerLifetime.ENDLESS), Optional.empty());
+    agent =
+        new Agent(
+            as("admin"),
+            new Agent.Machine("default", 16_384, 16_384, List.of()),
+            new SimulatedRuntime(ContainerLifetime.ENDLESS),
+            Optional.empty());
     agent.start();
     assertThat(agent.awaitReady(Duration.ofMinutes(3))).isTrue();
   }
 
   private void addTeam(String name) {
     List<AccessRule> rules = new ArrayList<>(List.of(new AccessRule.Member(name, name)));
-    Stream.of(ClusterRight.TEAM.prefix("default/" + name), ClusterRight.SCHEDULE.prefix("default/" + name), ClusterRight.READ_FAMILY.prefix("common"))
-        .forEach(prefix -> rules.add(new AccessRule.Grant(name, AccessRule.Right.WRITE, Key.of(prefix))));
+    Stream.of(
+            ClusterRight.TEAM.prefix("default/" + name),
+            ClusterRight.SCHEDULE.prefix("default/" + name),
+            ClusterRight.READ_FAMILY.prefix("common"))
+        .forEach(prefix ->
+            rules.add(new AccessRule.Grant(name, AccessRule.Right.WRITE, Key.of(prefix))));
     var _ = client.access().change(rules, List.of());
   }
 
@@ -137,41 +129,53 @@ final class TwoTeams implements AutoCloseable {
   List<String> operations() {
     ApiContext site = new ApiContext(core.store(), REALM, InstantSource.system(), 1);
     return Streams.concat(
-        new EcsApi(site).names().stream(),
-        SchedulerApi.OPERATIONS.stream(),
-        new AwsServices(site, new RequestLog(core.store())).names().stream(),
-        Stream.of(CloudWatchLogs.Operation.values()).map(each -> "logs:" + each.wireName()),
-        FieldTable.BATCH.owners().values().stream().filter(each -> each.kind() == FieldTable.Kind.OPERATION).map(each -> "batch:" + each.name()),
-        Stream.of(ClusterMain.line(), BatchMain.commandLine()).flatMap(TwoTeams::verbs)).toList();
+            new EcsApi(site).names().stream(),
+            SchedulerApi.OPERATIONS.stream(),
+            new AwsServices(site, new RequestLog(core.store())).names().stream(),
+            Stream.of(CloudWatchLogs.Operation.values()).map(each -> "logs:" + each.wireName()),
+            FieldTable.BATCH.owners().values().stream()
+                .filter(each -> each.kind() == FieldTable.Kind.OPERATION)
+                .map(each -> "batch:" + each.name()),
+            Stream.of(ClusterMain.line(), BatchMain.commandLine()).flatMap(TwoTeams::verbs))
+        .toList();
   }
 
   private static Stream<String> verbs(CommandLine line) {
-    return line.getSubcommands().isEmpty() ? Stream.of(line.getCommandSpec().qualifiedName().substring("ordinal ".length()))
+    return line.getSubcommands().isEmpty()
+        ? Stream.of(line.getCommandSpec().qualifiedName().substring("ordinal ".length()))
         : line.getSubcommands().values().stream().distinct().flatMap(TwoTeams::verbs);
   }
 
-  /** Calls one of them with its arguments, or with its JSON fields. Returns what the caller sees. */
+  /**
+   * Calls one of them with its arguments, or with its JSON fields. Returns what the caller sees.
+   */
   String call(String key, String operation, String input) throws Exception {
     String json = "{" + input.replace('\'', '"') + "}";
     if (operation.contains(" ")) {
       return verb(key, operation, input);
     } else if (operation.startsWith("batch:")) {
       String arn = URLEncoder.encode(input, StandardCharsets.UTF_8);
-return switch (operation.substring("batch:".length())) {
+      return switch (operation.substring("batch:".length())) {
         case "TagResource" -> send(key, "POST /v1/tags/" + arn, "", "{\"tags\": {\"a\": \"b\"}}");
         case "UntagResource" -> send(key, "DELETE /v1/tags/" + arn + "?tagKeys=a", "", "");
         case "ListTagsForResource" -> send(key, "GET /v1/tags/" + arn, "", "");
         case String name -> send(key, "POST /v1/" + name, "", json);
       };
     } else if (operation.contains(":")) {
-      return new AwsClient(http, url.getPort(), key, "secret").call(operation, operation.matches("(ec2|sts):.*") ? input : json);
+      return new AwsClient(http, url.getPort(), key, "secret")
+          .call(operation, operation.matches("(ec2|sts):.*") ? input : json);
     }
     return send(key, "POST /", operation, json);
   }
 
   private String verb(String key, String name, String arguments) {
-    List<String> words = Splitter.on(' ').omitEmptyStrings()
-        .splitToStream("%s --manager %s --access-key %s=secret %s".formatted(name, url, key, arguments)).map(word -> word.replace('~', ' ')).toList();
+    List<String> words =
+        Splitter.on(' ')
+            .omitEmptyStrings()
+            .splitToStream(
+                "%s --manager %s --access-key %s=secret %s".formatted(name, url, key, arguments))
+            .map(word -> word.replace('~', ' '))
+            .toList();
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
     CommandLine line = name.startsWith("batch") ? BatchMain.commandLine() : ClusterMain.line();
@@ -181,17 +185,21 @@ return switch (operation.substring("batch:".length())) {
 
   /** Sends a request, whose {@code line} has the method and the path. */
   String send(String key, String line, String operation, String body) throws Exception {
-    return http.send(request(key, line, operation, body), HttpResponse.BodyHandlers.ofString()).body();
+    return http.send(request(key, line, operation, body), HttpResponse.BodyHandlers.ofString())
+        .body();
   }
 
   Stream<String> events(String key) throws Exception {
-    return http.send(request(key, "GET /events?after=0", "", ""), HttpResponse.BodyHandlers.ofLines()).body();
+    return http.send(
+            request(key, "GET /events?after=0", "", ""), HttpResponse.BodyHandlers.ofLines())
+        .body();
   }
 
   private HttpRequest request(String key, String line, String operation, String body) {
     String[] parts = line.split(" ", 2);
     URI uri = url.resolve(parts[1]);
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri).method(parts[0], HttpRequest.BodyPublishers.ofString(body));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(uri).method(parts[0], HttpRequest.BodyPublishers.ofString(body));
     if (!operation.isEmpty()) {
       request.header("X-Amz-Target", "AmazonEC2ContainerServiceV20141113." + operation);
     }
@@ -200,7 +208,8 @@ return switch (operation.substring("batch:".length())) {
   }
 
   private ManagerClient as(String key) {
-    return new ManagerClient(http, List.of(url), Optional.of(new Signer(key, "secret", REALM.region())));
+    return new ManagerClient(
+        http, List.of(url), Optional.of(new Signer(key, "secret", REALM.region())));
   }
 
   @Override

@@ -34,17 +34,21 @@ public record AwsClient(HttpClient http, int port, String key, String secret) {
       request.header("Content-Type", "application/x-www-form-urlencoded");
     }
     sign(request, parts[0], body);
-return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
-}
+    return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+  }
 
-/** Adds the headers of a signature for this service. */
-public void sign(HttpRequest.Builder request, String service, String body) {
-HttpRequest plain = request.build();
-AwsV4HttpSigner.create()
+  /** Adds the headers of a signature for this service. */
+  public void sign(HttpRequest.Builder request, String service, String body) {
+    HttpRequest plain = request.build();
+    AwsV4HttpSigner.create()
         .sign(signing ->
             signing
                 .identity(AwsCredentialsIdentity.create(key, secret))
-                .request(SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(plain.method())).uri(plain.uri()).build())
+                .request(
+                    SdkHttpRequest.builder()
+                        .method(SdkHttpMethod.fromValue(plain.method()))
+                        .uri(plain.uri())
+                        .build())
                 .payload(ContentStreamProvider.fromUtf8String(body))
                 .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                 .putProperty(AwsV4HttpSigner.REGION_NAME, "us-east-1"))

@@ -51,10 +51,7 @@ public record Viewer(String identity, List<Grant> grants) {
     return may(right, Optional.of(prefix));
   }
 
-  /**
-   * Returns its rights on clusters. The console takes no name of a family, so other teams do not
-   * matter.
-   */
+  /** Returns its rights on clusters, from its own grants alone. */
   public Rights rights() {
     return GrantedRights.of(identity, grants, grants);
   }

@@ -10,6 +10,9 @@ import dev.ordinal.console.view.InstanceViews;
 import dev.ordinal.console.view.SearchText;
 import dev.ordinal.console.view.ShortIds;
 import dev.ordinal.console.view.Tile;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceState;
 import java.util.List;
@@ -34,10 +37,14 @@ record FleetPages(Sources sources) {
             request.text("text"));
     String cluster = request.readableCluster();
     Scene scene = sources.clusters().at(request.at());
-    Optional<DefinitionFit> fit = DefinitionFit.of(scene.catalog(), cluster, request.text("fit"));
+    Optional<DefinitionFit> fit =
+        DefinitionFit.of(scene.catalog(), cluster, definitionToFit(request));
+    Rights rights = request.viewer().rights();
     return new Fleet(
         FleetMap.of(scene.tiles(cluster), choice, fit.orElse(null)),
-        InstanceViews.families(scene.catalog()),
+        InstanceViews.families(scene.catalog()).stream()
+            .filter(family -> rights.has(ClusterRight.READ_FAMILY, family))
+            .toList(),
         fit.map(DefinitionFit::summary).orElse(null));
   }
 
@@ -60,12 +67,20 @@ record FleetPages(Sources sources) {
             .instanceState(cluster, ShortIds.expand(scene.tiles(cluster), id).orElse(id))
             .filter(found -> found.instance().isRegistered())
             .orElseThrow(() -> Denied.missing("instance", id));
-    DefinitionFit fit = DefinitionFit.of(catalog, cluster, request.text("fit")).orElse(null);
+    DefinitionFit fit = DefinitionFit.of(catalog, cluster, definitionToFit(request)).orElse(null);
     return InstanceViews.detail(catalog, state, request.offset(), fit);
   }
 
   private List<Tile> tiles(PageRequest request, OptionalLong order) {
     String cluster = request.readableCluster();
     return sources.clusters().at(order).tiles(cluster);
+  }
+
+  private static String definitionToFit(PageRequest request) {
+    String name = request.text("fit");
+    if (!name.isEmpty()) {
+      request.viewer().rights().require(ClusterRight.READ_FAMILY, DefinitionRights.family(name));
+    }
+    return name;
   }
 }

@@ -90,7 +90,7 @@ public record PageRequest(Viewer viewer, Map<String, String> parameters) {
 
   /** The same for another right. A team needs none on the keys, because its ownership limits it. */
   String cluster(AccessRule.Right right) {
-    if (!viewer.rights().in(text("cluster")).isOfTeam()) {
+    if (!viewer.rights().in(text("cluster")).isMember()) {
       viewer.require(right, StoreContents.CLUSTERS);
     }
     return required("cluster");

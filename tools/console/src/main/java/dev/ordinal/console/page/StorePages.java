@@ -92,7 +92,7 @@ record StorePages(Sources sources) {
     Rights rights = viewer.rights();
     return sources.contents().clusters().stream()
         .filter(
-            name -> viewer.may(Right.READ, StoreContents.CLUSTERS) || rights.in(name).isOfTeam())
+            name -> viewer.may(Right.READ, StoreContents.CLUSTERS) || rights.in(name).isMember())
         .toList();
   }
 
