@@ -58,6 +58,7 @@ public final class Agent implements AutoCloseable {
   private final TaskRun.Site site;
   private final Fencing fencing;
   private final ReportSender reports;
+  private final UsageReports usage;
   private final EndedTasks ended;
   private final Readiness readiness = new Readiness();
 
@@ -100,18 +101,19 @@ public final class Agent implements AutoCloseable {
     this.identity = identity;
     this.registration = new InstanceRegistration(manager, machine, runtime, identity);
     this.ended = new EndedTasks(host);
-    this.reports = new ReportSender(host, machine.cluster(), this::insist, this::spawn);
+    this.usage = new UsageReports(host, tasks);
+this.reports = new ReportSender(host, machine.cluster(), this::insist, this::spawn, usage::totals);
     this.leftovers = new Leftovers(runtime, this::knows);
     this.status = new StatusReports(host, runtime, tasks, leftovers);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
-    services.put(TaskUsage.KIND, new UsageReports(tasks));
+    services.put(TaskUsage.KIND, usage);
     this.metadata =
         new MetadataEndpoint(
             identity.sibling("metadata"), new ResourceTags(manager, identity::read));
     this.fencing = new Fencing(host, identity, this::spawn, this::fence);
     this.site =
-        new TaskRun.Site(host, metadata, new StartTrials(host, runtime, threads), fencing::verdict);
+        new TaskRun.Site(host, metadata, new StartTrials(host, runtime, threads), fencing::verdict, new GpuLoad());
   }
 
   /**
@@ -140,6 +142,9 @@ public final class Agent implements AutoCloseable {
     fencing.resume();
     runtime.directory().ifPresent(directory -> directory.start(identity::read));
     spawn(reports::run);
+if (runtime.hasGpus()) {
+spawn(() -> site.gpus().run(host));
+}
     spawn(() -> ended.expire(arn -> spawn(() -> clean(() -> runtime.forget(arn)))));
     spawn(this::live);
   }
@@ -228,7 +233,7 @@ public final class Agent implements AutoCloseable {
     String instance =
         registration.known(manager.call(InstanceRegistration.OPERATION, registration.request()));
     status.check();
-    spawn(status::run);
+    spawn(() -> status.run(() -> usage.push(connection)));
     spawn(this::tidy);
     String incarnation = host.randomUuid().toString();
     // Jitter spreads the agents of a lost manager.

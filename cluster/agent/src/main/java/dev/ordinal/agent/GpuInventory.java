@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
  */
 record GpuInventory(List<Device> devices) {
   private static final long PATIENCE_SECONDS = 30;
-  private static final List<String> QUERY =
-      List.of("nvidia-smi", "--query-gpu=index,uuid,name", "--format=csv,noheader");
+  
   private static final Pattern LINE = Pattern.compile("\\s*(\\d+),\\s*(\\S+),(.*)");
 
   /**
@@ -27,19 +26,23 @@ record GpuInventory(List<Device> devices) {
   record Device(String index, String uuid, String model) {}
 
   static GpuInventory detect() throws InterruptedException {
+    return parse(query("index,uuid,name"));
+  }
+
+  /** Returns one line with these fields for each GPU; none if the driver does not answer. */
+  static String query(String fields) throws InterruptedException {
     try {
-      Process query = new ProcessBuilder(QUERY).redirectErrorStream(true).start();
+      Process query = new ProcessBuilder("nvidia-smi", "--query-gpu=" + fields, "--format=csv,noheader").redirectErrorStream(true).start();
       try {
         // It fails if one GPU is broken, and still lists the others.
-        return parse(
-            query.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        return query.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 ? new String(query.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                : "");
+                : "";
       } finally {
         query.destroyForcibly();
       }
     } catch (IOException notInstalled) {
-      return parse("");
+      return "";
     }
   }
 

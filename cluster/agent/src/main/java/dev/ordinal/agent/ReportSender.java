@@ -1,5 +1,9 @@
 package dev.ordinal.agent;
 
+import java.util.function.Function;
+import java.util.Optional;
+import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.usage.TaskTotals;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
@@ -44,6 +48,7 @@ final class ReportSender {
   private final String cluster;
   private final Manager manager;
   private final Consumer<Workers.Job> threads;
+  private final Function<String, Optional<TaskTotals>> totals;
   private final Mailbox<Sender> waiting;
   private volatile long singlyUntilNanos;
 
@@ -64,9 +69,11 @@ final class ReportSender {
 
   private record Taken(Sender sender, List<TaskReport> reports) {}
 
-  private record Single(String cluster, String task, @JsonUnwrapped TaskReport report) {}
+  private record Single(String cluster, @JsonUnwrapped ReportBatch.Entry report) {}
 
-  ReportSender(Host host, String cluster, Manager manager, Consumer<Workers.Job> threads) {
+  /** {@code totals} finds what the ended task with an ARN has used. */
+  ReportSender(Host host, String cluster, Manager manager, Consumer<Workers.Job> threads, Function<String, Optional<TaskTotals>> totals) {
+this.totals = totals;
     this.host = host;
     this.cluster = cluster;
     this.manager = manager;
@@ -86,11 +93,15 @@ final class ReportSender {
     host.await(unsent);
     for (TaskReport report : unsent.join()) {
       try {
-        JsonNode _ = manager.call("SubmitTaskStateChange", new Single(cluster, task, report));
+        JsonNode _ = manager.call("SubmitTaskStateChange", new Single(cluster, entry(task, report)));
       } catch (EcsException refused) {
         LOG.atWarn().addKeyValue("task", task).setCause(refused).log("a report was refused");
       }
     }
+  }
+
+  private ReportBatch.Entry entry(String task, TaskReport report) {
+    return new ReportBatch.Entry(task, report, report.status() == TaskStatus.STOPPED ? totals.apply(task).orElse(null) : null);
   }
 
   /** Forms batches until it is interrupted. */
@@ -133,7 +144,7 @@ final class ReportSender {
     List<ReportBatch.Entry> entries = new ArrayList<>();
     for (Taken each : batch) {
       each.reports()
-          .forEach(report -> entries.add(new ReportBatch.Entry(each.sender().task(), report)));
+          .forEach(report -> entries.add(entry(each.sender().task(), report)));
     }
     Predicate<String> hasFailed = submit(entries);
     for (Taken each : batch) {

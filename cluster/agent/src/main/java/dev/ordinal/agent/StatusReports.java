@@ -42,10 +42,11 @@ final class StatusReports {
     this.leftovers = leftovers;
   }
 
-  /** Checks until it is interrupted. */
-  void run() throws InterruptedException {
+  /** Checks until it is interrupted, and runs {@code chore} before each check. */
+void run(Runnable chore) throws InterruptedException {
     while (true) {
       host.sleep(PAUSE);
+chore.run();
       check();
     }
   }

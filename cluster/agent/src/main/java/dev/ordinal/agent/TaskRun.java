@@ -77,7 +77,7 @@ final class TaskRun {
       Host host,
       MetadataEndpoint metadata,
       StartTrials trials,
-      Function<String, Optional<LifeEvent.CutOff>> fence) {}
+      Function<String, Optional<LifeEvent.CutOff>> fence, GpuLoad gpus) {}
 
   TaskRun(Site site, PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
     this.host = site.host();
@@ -87,7 +87,7 @@ final class TaskRun {
     this.threads = new Workers(host, "task");
     this.task = task;
     this.sandbox = sandbox;
-    this.meter = new UsageMeter(host, task, sandbox);
+    this.meter = new UsageMeter(host, task, sandbox, site.gpus());
     this.outbox = outbox;
     this.metadata = site.metadata().of(task, sandbox);
     this.life = new TaskLife(TaskPlans.of(task));
@@ -169,7 +169,8 @@ final class TaskRun {
         observeFence();
         List<LifeAction> actions = life.decide(host.clock().millis());
         if (life.isOver()) {
-          sandbox.release(); // Before the last report, which frees the task's ports for others.
+          meter.finish();
+sandbox.release(); // Before the last report, which frees the task's ports for others.
           ended.complete(true);
           actions.forEach(this::perform);
           outbox.awaitLast();
@@ -207,7 +208,7 @@ final class TaskRun {
         continue;
       }
       metadata.resume(container);
-      begin(container.name(), found.get(), life::observe);
+      begin(container.name(), found.get(), true, life::observe);
       if (found.get().hasExited()) {
         follow(container.name(), found.get(), life::observe);
       } else {
@@ -287,7 +288,7 @@ final class TaskRun {
     } finally {
       answered.complete(true);
     }
-    begin(name, running, events::offer);
+    begin(name, running, false, events::offer);
     follow(name, running, events::offer);
   }
 
@@ -301,9 +302,10 @@ final class TaskRun {
     return new LifeEvent.Failed(name, String.valueOf(failure.getMessage()), fault);
   }
 
-  private void begin(String name, RunningContainer running, Consumer<LifeEvent> observer) {
-    if (started.put(name, running) != null) {
-      meter.countRestart();
+  private void begin(String name, RunningContainer running, boolean isAdopted, Consumer<LifeEvent> observer) throws InterruptedException {
+started.put(name, running);
+if (meter.watch(name, running, isAdopted)) {
+spawn(meter::run);
     }
     observer.accept(new LifeEvent.Started(name, running.start()));
   }

@@ -1,108 +1,152 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.agent.runtime.TaskSandbox;
-import dev.ordinal.common.Host;
-import dev.ordinal.manager.channel.TaskUsage;
-import dev.ordinal.manager.model.Realm;
-import dev.ordinal.manager.protocol.PayloadMessage;
+import java.util.ArrayList;
 import java.time.Duration;
-import java.util.HashMap;
+import dev.ordinal.common.Host;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
-
-/** Measures one task, only when somebody asks. Thread-safe. */
+import java.util.Objects;
+import java.util.Optional;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.agent.runtime.RunningContainer;
+import dev.ordinal.agent.runtime.TaskSandbox;
+import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.agent.runtime.UseCounters;
+import java.util.concurrent.ConcurrentSkipListMap;
+/** Samples one task from the start of its first container to the end of its last. Thread-safe. */
 final class UsageMeter {
-  private static final long UNITS_A_CORE = 1_024;
-
-  /** The bounds of the time over which the use of CPU is averaged. */
-  private static final Duration WINDOW_MIN = Duration.ofMillis(250);
-
-  private static final Duration WINDOW_MAX = Duration.ofMinutes(2);
-
   private final Host host;
   private final PayloadMessage.OfTask task;
   private final TaskSandbox sandbox;
-  private final AtomicInteger restarts = new AtomicInteger();
-  private volatile @Nullable Sample last;
+  private final GpuLoad gpus;
+  private final List<String> gpuIds;
 
-  UsageMeter(Host host, PayloadMessage.OfTask task, TaskSandbox sandbox) {
+  /** The latest run of each container that can be measured, by name. */
+  private final Map<String, Run> runs = new ConcurrentSkipListMap<>();
+
+  private int restarts;
+
+  /** Null until a container can be measured. */
+  private @Nullable UseTally tally;
+
+  private Optional<TaskUsage> latest = Optional.empty();
+  private long latestNanos;
+  private @Nullable TaskTotals totals;
+
+  /** One run of a container. It keeps its counters, which may vanish when it ends. */
+  private static final class Run {
+    final RunningContainer.Gauge gauge;
+    final boolean isAdopted;
+
+    /** What the earlier runs of the container have used. */
+    final UseCounters before;
+
+    volatile Optional<UseCounters> known;
+
+    Run(RunningContainer.Gauge gauge, boolean isAdopted, Optional<UseCounters> before) {
+      this.gauge = gauge;
+      this.isAdopted = isAdopted;
+      this.known = before.map(UseCounters::ended);
+      this.before = known.orElse(new UseCounters(0, 0, 0));
+    }
+
+    Optional<UseCounters> read() throws InterruptedException {
+      Optional<UseCounters> now = gauge.read().map(before::plus).or(() -> known.map(UseCounters::ended));
+known = now;
+return now;
+    }
+  }
+
+  UsageMeter(Host host, PayloadMessage.OfTask task, TaskSandbox sandbox, GpuLoad gpus) {
     this.host = host;
     this.task = task;
     this.sandbox = sandbox;
+    this.gpus = gpus;
+    this.gpuIds = task.containers().stream().flatMap(each -> task.gpuIds(each.name()).stream()).distinct().toList();
   }
 
-  /** The counters of the running containers, by name, and their memory together. */
-  record Sample(long nanoTime, Map<String, Long> cpuNanos, long memoryBytes) {
-    /** Reads statistics in Docker's form. */
-    static Sample of(long nanoTime, Map<String, JsonNode> stats) {
-      Map<String, Long> cpu = new HashMap<>();
-      stats.forEach(
-          (name, each) -> cpu.put(name, each.at("/cpu_stats/cpu_usage/total_usage").asLong(0)));
-      return new Sample(nanoTime, cpu, stats.values().stream().mapToLong(Sample::workingSet).sum());
+  /**
+   * Measures a container from now on.
+   *
+   * @param isAdopted whether an earlier agent has started it
+   * @return whether it is the first, so that the caller must call {@link #run}
+   */
+  boolean watch(String name, RunningContainer container, boolean isAdopted) throws InterruptedException {
+    Optional<RunningContainer.Gauge> gauge = container.gauge();
+    if (gauge.isEmpty()) {
+      return false;
     }
-
-    /** Leaves out the inactive page cache, which cgroups v1 and v2 name differently. */
-    private static long workingSet(JsonNode stats) {
-      JsonNode memory = stats.path("memory_stats");
-      long cache =
-          memory
-              .at("/stats/total_inactive_file")
-              .asLong(memory.at("/stats/inactive_file").asLong(0));
-      return Math.max(0, memory.path("usage").asLong(0) - cache);
-    }
-
-    /** In units. A counter falls when its container restarts, and then counts as idle. */
-    long cpuSince(Sample before) {
-      long used =
-          cpuNanos.entrySet().stream()
-              .mapToLong(each ->
-                  Math.max(
-                      0,
-                      each.getValue()
-                          - before.cpuNanos.getOrDefault(each.getKey(), each.getValue())))
-              .sum();
-      return Math.round((double) used * UNITS_A_CORE / (nanoTime - before.nanoTime));
+    Run earlier = runs.get(name);
+    runs.put(name, new Run(gauge.get(), isAdopted, earlier == null ? Optional.empty() : earlier.read()));
+    synchronized (this) {
+      restarts += earlier == null ? 0 : 1;
+      if (tally != null) {
+        return false;
+      }
+      tally = new UseTally(host.nanoTime(), isAdopted);
+      gpus.take(gpuIds);
+      return true;
     }
   }
 
-  void countRestart() {
-    restarts.incrementAndGet();
+  /** Samples until it is interrupted. */
+  void run() throws InterruptedException {
+    Duration pause = UseTally.PAUSE_MIN;
+    while (true) {
+      host.sleep(pause);
+      pause = note(read(), pause);
+    }
   }
 
-  /** Empty if no container runs. */
-  Optional<TaskUsage> measure() throws InterruptedException {
-    Sample before = last;
-    if (before == null || host.nanoTime() - before.nanoTime() > WINDOW_MAX.toNanos()) {
-      before = sample();
+  private Optional<UseCounters> read() throws InterruptedException {
+    Optional<UseCounters> whole = sandbox.counters();
+    if (whole.isPresent()) {
+      return whole;
     }
-    if (before.cpuNanos().isEmpty()) {
-      return Optional.empty();
+    List<UseCounters> parts = new ArrayList<>();
+    for (Run each : runs.values()) {
+      each.read().ifPresent(parts::add);
     }
-    Duration rest = WINDOW_MIN.minusNanos(host.nanoTime() - before.nanoTime());
-    if (rest.isPositive()) {
-      host.sleep(rest);
-    }
-    Sample now = sample();
-    if (now.cpuNanos().isEmpty()) {
-      return Optional.empty();
-    }
-    last = now;
-    return Optional.of(
-        new TaskUsage(
-            Realm.name(Realm.Kind.TASK, task.arn()),
-            now.cpuSince(before),
-            now.memoryBytes(),
-            restarts.get()));
+    return parts.stream().reduce(UseCounters::plus);
   }
 
-  private Sample sample() throws InterruptedException {
-    Map<String, JsonNode> stats = new HashMap<>();
-    for (PayloadMessage.OfContainer container : task.containers()) {
-      sandbox.instantStats(container).ifPresent(found -> stats.put(container.name(), found));
+  private synchronized Duration note(Optional<UseCounters> counters, Duration pause) {
+    UseTally sums = Objects.requireNonNull(tally);
+    latestNanos = host.nanoTime();
+    latest = Optional.empty();
+    if (totals == null && counters.isPresent() && counters.get().memoryBytes() > 0) {
+      Optional<TaskUsage.OfGpus> ofGpus = gpus.of(gpuIds);
+      sums.add(latestNanos, counters.get(), ofGpus);
+      latest = sums.cpu().map(cpu -> new TaskUsage(Realm.name(Realm.Kind.TASK, task.arn()), cpu, counters.get().memoryBytes(), restarts, ofGpus.orElse(null)));
     }
-    return Sample.of(host.nanoTime(), stats);
+    return sums.pause(latestNanos, pause);
+  }
+
+  /** Empty if the task has no recent sample. */
+  synchronized Optional<TaskUsage> latest() {
+    return latest.filter(_ -> totals == null && host.nanoTime() - latestNanos < TaskUsage.Samples.AGE_MAX.toNanos());
+  }
+
+  /** Takes the totals. All containers must have ended, and the sandbox must still exist. */
+  void finish() throws InterruptedException {
+    Optional<UseCounters> last = read();
+    // A container that has ended without an agent has left its counters only in the task's cgroup.
+    boolean hasGap = runs.values().stream().anyMatch(each -> each.isAdopted && each.known.isEmpty()) && sandbox.counters().isEmpty();
+    synchronized (this) {
+      UseTally sums = tally;
+      if (sums != null) {
+        last.ifPresent(counters -> sums.addTotals(host.nanoTime(), counters));
+        totals = hasGap ? TaskTotals.UNKNOWN : sums.totals();
+        gpus.release(gpuIds);
+      }
+    }
+  }
+
+  /** Empty unless a measured task has ended. */
+  synchronized Optional<TaskTotals> totals() {
+    return Optional.ofNullable(totals);
   }
 }

@@ -2,38 +2,52 @@ package dev.ordinal.agent;
 
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelService;
-import dev.ordinal.manager.channel.MessageChannel;
-import dev.ordinal.manager.channel.TaskUsage;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import dev.ordinal.common.Host;
 import tools.jackson.databind.JsonNode;
+import java.util.List;
+import dev.ordinal.agent.link.ManagerSocket;
+import java.util.Map;
+import dev.ordinal.manager.channel.MessageChannel;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.manager.channel.TaskUsage;
+/** Tells a manager what the tasks of this agent use: regularly, and when it asks. */
+final class UsageReports implements ChannelService {
+  private final Host host;
+  private final Map<String, TaskRun> tasks;
+  private long sentNanos;
 
-/** Tells a manager what the tasks of this agent use. */
-record UsageReports(Map<String, TaskRun> tasks) implements ChannelService {
-  private static final int AT_ONCE_MAX = 64;
+  UsageReports(Host host, Map<String, TaskRun> tasks) {
+    this.host = host;
+    this.tasks = tasks;
+    this.sentNanos = host.nanoTime();
+  }
 
-  /** Shorter than the manager's, so that one slow task does not cost the answers for the others. */
-  private static final long PATIENCE_MILLIS = TaskUsage.PATIENCE.toMillis() * 2 / 3;
+  private List<TaskUsage> latest() {
+    return tasks.values().stream().flatMap(task -> task.meter().latest().stream()).toList();
+  }
+
+  /** Sends the latest samples, if that is due and there are any. For one thread. */
+  void push(@Nullable ManagerSocket manager) {
+    if (manager != null && host.nanoTime() - sentNanos >= TaskUsage.Samples.PAUSE.toNanos()) {
+      sentNanos = host.nanoTime();
+      List<TaskUsage> samples = latest();
+      if (!samples.isEmpty()) {
+        manager.send(new TaskUsage.Samples(samples));
+      }
+    }
+  }
+
+  /** Returns what the ended task with this ARN has used. */
+  Optional<TaskTotals> totals(String task) {
+    return Optional.ofNullable(tasks.get(task)).flatMap(run -> run.meter().totals());
+  }
 
   @Override
-  public void serve(JsonNode request, MessageChannel channel)
-      throws ChannelException, InterruptedException {
-    List<Callable<Optional<TaskUsage>>> measurements = new ArrayList<>();
-    tasks.values().forEach(task -> measurements.add(task.meter()::measure));
-    try (ExecutorService threads =
-        Executors.newFixedThreadPool(AT_ONCE_MAX, Thread.ofVirtual().factory())) {
-      for (var answer : threads.invokeAll(measurements, PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
-        if (answer.state() == Future.State.SUCCESS && answer.resultNow().isPresent()) {
-          answer.resultNow().get().sendTo(channel);
-        }
-      }
+  public void serve(JsonNode request, MessageChannel channel) throws ChannelException, InterruptedException {
+    for (TaskUsage each : latest()) {
+      each.sendTo(channel);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -46,7 +47,7 @@ class ReportSenderTest {
   /** Sends the reports of tasks that all wait before the first call. */
   private ReportSender send(int tasks, Supplier<List<String>> failed) throws InterruptedException {
     ReportSender sender =
-        new ReportSender(Host.system(), "default", (_, body) -> answer(body, failed), this::spawn);
+        new ReportSender(Host.system(), "default", (_, body) -> answer(body, failed), this::spawn, _ -> Optional.empty());
     IntStream.range(0, tasks).forEach(id -> spawn(() -> sender.send("t" + id, () -> LIFE)));
     List<Thread> callers = List.copyOf(threads);
     await().until(() -> callers.stream().allMatch(each -> each.getState() == Thread.State.WAITING));

@@ -1,5 +1,8 @@
 package dev.ordinal.manager;
 
+import java.util.Optional;
+import dev.ordinal.manager.usage.UsageReport.Measured;
+import tools.jackson.databind.node.NullNode;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.ordinal.manager.json.Times;
@@ -29,13 +32,24 @@ record UsageText(UsageReport report, boolean isByDay) {
           new Column("max wait s", "maxWaitSeconds", UsageReport.Line::waitSecondsMax),
           new Column("lost CPU h", "lostCpuHours", line -> line.lostHours().cpu()),
           new Column("lost GiB h", "lostMemoryGibHours", line -> line.lostHours().memory()),
-          new Column("lost GPU h", "lostGpuHours", line -> line.lostHours().gpu()));
+          new Column("lost GPU h", "lostGpuHours", line -> line.lostHours().gpu()),
+ new Column("used CPU h", "usedCpuHours", measured("cpu", Measured::used)),
+ new Column("of", "measuredCpuHours", measured("cpu", Measured::asked)),
+ new Column("used GiB h", "usedMemoryGibHours", measured("memory", Measured::used)),
+ new Column("of", "measuredMemoryGibHours", measured("memory", Measured::asked)),
+ new Column("used GPU h", "usedGpuHours", measured("gpu", Measured::used)),
+ new Column("of", "measuredGpuHours", measured("gpu", Measured::asked)));
 
+  /** A value that is no number is unknown. */
   private record Column(String heading, String field, ToDoubleFunction<UsageReport.Line> value) {}
+
+  private static ToDoubleFunction<UsageReport.Line> measured(String resource, ToDoubleFunction<Measured> hours) {
+    return line -> Optional.ofNullable(line.measured().get(resource)).map(hours::applyAsDouble).orElse(Double.NaN);
+  }
 
   String table() {
     Table table = new Table(header(Column::heading).toArray(String[]::new));
-    rows(2).forEach(row -> table.row(row.toArray()));
+    rows(2, "-").forEach(row -> table.row(row.toArray()));
     return "%s%nsince %s 00:00 UTC".formatted(table.text(), report.since());
   }
 
@@ -45,13 +59,12 @@ record UsageText(UsageReport report, boolean isByDay) {
         .mapper()
         .writerWithDefaultPrettyPrinter()
         .writeValueAsString(
-            rows(DECIMALS)
-                .map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field))))
+            rows(DECIMALS, NullNode.getInstance()).map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field))))
                 .toList());
   }
 
   String csv() {
-    return Stream.<List<?>>concat(Stream.of(header(Column::field)), rows(DECIMALS))
+    return Stream.<List<?>>concat(Stream.of(header(Column::field)), rows(DECIMALS, ""))
         .map(row -> row.stream().map(UsageText::cell).collect(Collectors.joining(",")))
         .collect(Collectors.joining(System.lineSeparator()));
   }
@@ -59,7 +72,7 @@ record UsageText(UsageReport report, boolean isByDay) {
   /** A spreadsheet would take a share such as {@code -A1} for a formula. */
   private static String cell(Object value) {
     String text = value.toString();
-    return text.matches("\\w[\\w.-]*") ? text : "\"'" + text.replace("\"", "\"\"") + "\"";
+    return text.matches("(\\w[\\w.-]*)?") ? text : "\"'" + text.replace("\"", "\"\"") + "\"";
   }
 
   private List<String> header(Function<Column, String> name) {
@@ -68,17 +81,16 @@ record UsageText(UsageReport report, boolean isByDay) {
         .toList();
   }
 
-  private Stream<List<Object>> rows(int decimals) {
-    return (isByDay ? report.days() : report.shares()).stream().map(line -> row(line, decimals));
+  private Stream<List<Object>> rows(int decimals, Object unknown) {
+    return (isByDay ? report.days() : report.shares()).stream().map(line -> row(line, decimals, unknown));
   }
 
-  private static List<Object> row(UsageReport.Line line, int decimals) {
+  private static List<Object> row(UsageReport.Line line, int decimals, Object unknown) {
     return Streams.<Object>concat(
             Stream.ofNullable(line.day()),
             Stream.of(line.share(), line.attempts()),
             COLUMNS.stream()
-                .map(column ->
-                    BigDecimal.valueOf(column.value.applyAsDouble(line))
+                .map(column -> column.value.applyAsDouble(line)).map(value -> value.isNaN() ? unknown : BigDecimal.valueOf(value)
                         .setScale(decimals, RoundingMode.HALF_UP)))
         .toList();
   }

@@ -94,7 +94,7 @@ class DockerRunIT {
                   Host.system(),
                   metadata,
                   new StartTrials(Host.system(), where, threads),
-                  _ -> Optional.empty()),
+                  _ -> Optional.empty(), new GpuLoad()),
               task,
               where.sandbox(task),
               new Outbox(Host.system(), some -> reports.addAll(some.get())));

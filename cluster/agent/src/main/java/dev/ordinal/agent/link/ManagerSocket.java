@@ -1,5 +1,6 @@
 package dev.ordinal.agent.link;
 
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.agent.life.ConfirmationClock;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
@@ -106,6 +107,10 @@ public final class ManagerSocket implements AutoCloseable {
   public void send(AgentStatus status) {
     receiver.sender.text(
         JsonMapper.shared().writeValueAsString(new Frame<>(AgentStatus.TYPE, status)));
+  }
+
+  public void send(TaskUsage.Samples samples) {
+    receiver.sender.text(MAPPER.writeValueAsString(new Frame<>(TaskUsage.Samples.TYPE, samples)));
   }
 
   public void send(MachineReport report) {

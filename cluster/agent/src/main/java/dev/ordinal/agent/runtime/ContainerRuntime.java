@@ -33,6 +33,11 @@ public interface ContainerRuntime extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Whether its tasks may get real GPUs. */
+  default boolean hasGpus() {
+    return false;
+  }
+
   /** The version of the engine; empty: there is none. */
   default Optional<String> engineVersion() throws InterruptedException {
     return Optional.empty();

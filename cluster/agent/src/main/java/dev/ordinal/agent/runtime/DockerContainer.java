@@ -1,5 +1,7 @@
 package dev.ordinal.agent.runtime;
 
+import io.micrometer.core.instrument.Gauge;
+import com.google.common.base.Suppliers;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
@@ -40,6 +42,7 @@ final class DockerContainer implements RunningContainer {
   private final Supplier<Thread> copier;
   private final DockerEnding ending;
   private volatile boolean isStopped;
+  private volatile boolean hasEnded;
   private boolean hasLostNamespaces;
 
   /**
@@ -99,12 +102,26 @@ final class DockerContainer implements RunningContainer {
       try {
         ContainerExit exit =
             engine.send(events(), response -> follow(Engine.lines(response), health));
-        DockerOutput.awaitEnd(copying);
+        hasEnded = true;
+DockerOutput.awaitEnd(copying);
         return exit;
       } catch (Engine.Refused refused) {
         Engine.pause(refused);
       }
     }
+  }
+
+  /** The statistics of the engine cost far more than the files of a cgroup. */
+  @Override
+  public Optional<Gauge> gauge() {
+    Supplier<Optional<CgroupCounters>> cgroup = Suppliers.memoize(() -> CgroupCounters.ofContainer(id, first.path("Pid").asLong(0)));
+    return Optional.of(() -> {
+      if (hasEnded || hasExited()) {
+        return Optional.empty();
+      }
+      return cgroup.get().isPresent() ? cgroup.get().flatMap(CgroupCounters::tryRead)
+          : engine.inspect("/containers/" + id + "/stats?stream=false&one-shot=true").flatMap(UseCounters::ofDocker);
+    });
   }
 
   /** Asks for past events too, as the engine answers before it subscribes. */

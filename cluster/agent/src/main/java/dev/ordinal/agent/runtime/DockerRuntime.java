@@ -141,7 +141,8 @@ public final class DockerRuntime implements ContainerRuntime {
     return known;
   }
 
-  boolean hasGpus() {
+  @Override
+  public boolean hasGpus() {
     return hasGpus;
   }
 
@@ -173,12 +174,12 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public void evict(String task) throws InterruptedException {
     forget(task);
-    removeCgroup(task);
+removeCgroup(task, cgroups());
+removeCgroup(task, cgroups().map(TaskCgroups::nested));
   }
 
   /** Removes the task's cgroup, if it has one. Its containers must have ended. */
-  void removeCgroup(String task) throws InterruptedException {
-    Optional<TaskCgroups> cgroups = cgroups();
+  static void removeCgroup(String task, Optional<TaskCgroups> cgroups) throws InterruptedException {
     try {
       if (cgroups.isPresent()) {
         cgroups.get().remove(ContainerSettings.id(task));
@@ -249,7 +250,7 @@ public final class DockerRuntime implements ContainerRuntime {
   /** Empty: the agent cannot limit a task as a whole. */
   Optional<TaskCgroups> cgroups() throws InterruptedException {
     boolean isHere = isHere();
-    return TaskCgroups.of(info().path("CgroupDriver").asString(""), Path.of("/sys/fs/cgroup"))
+    return TaskCgroups.of(info().path("CgroupDriver").asString(""), CgroupCounters.ROOT)
         .filter(_ -> isHere);
   }
 

@@ -21,6 +21,10 @@ final class DockerSandbox implements TaskSandbox {
   private final DockerVolumes volumes;
   private volatile boolean hasNetwork;
   private boolean hasPort;
+  private volatile Optional<CgroupCounters> cgroup = Optional.empty();
+
+  /** Whether a container is outside the task's cgroup, as older agents have left some. */
+  private volatile boolean hasStrayContainer;
 
   DockerSandbox(PayloadMessage.OfTask task, DockerRuntime runtime) {
     this.task = task;
@@ -57,10 +61,17 @@ final class DockerSandbox implements TaskSandbox {
         engine
             .inspect(path(task, container.name()) + "/json")
             .filter(each -> !each.path("State").path("Status").asString("").equals("created"));
-    return found.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    String id = ContainerSettings.id(task.arn());
+    String parent = found.get().at("/HostConfig/CgroupParent").asString("");
+    cgroups().filter(each -> each.parent(id).equals(parent)).ifPresentOrElse(each -> cgroup = Optional.of(each.counters(id)), () -> hasStrayContainer = true);
+    return Optional.of(new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
+  }
+
+  private Optional<TaskCgroups> cgroups() throws InterruptedException {
+    return runtime.cgroups().map(each -> ContainerShape.size(task).isLimited() ? each : each.nested());
   }
 
   @Override
@@ -99,13 +110,16 @@ final class DockerSandbox implements TaskSandbox {
   private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
     String id = ContainerSettings.id(task.arn());
     Optional<TaskCgroups> cgroups =
-        runtime.cgroups().filter(_ -> ContainerShape.size(task).isLimited());
+        cgroups();
     try {
       if (cgroups.isPresent()) {
         cgroups.get().limit(id, ContainerShape.size(task));
       }
     } catch (IOException e) {
-      throw StartFailed.here("the cpu and memory of the task cannot be limited: " + e);
+      if (ContainerShape.size(task).isLimited()) {
+throw StartFailed.here("the cpu and memory of the task cannot be limited: " + e);
+}
+cgroups = Optional.empty(); // Its containers are measured one by one.
     }
     awaitNetwork();
     volumes.provideFileSystems(runtime);
@@ -202,20 +216,14 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public Optional<JsonNode> stats(PayloadMessage.OfContainer container)
       throws InterruptedException {
-    return readStats(container, "");
+    return engine
+        .inspect(path(task, container.name()) + "/stats?stream=false")
+        .filter(stats -> !stats.path("memory_stats").isEmpty());
   }
 
   @Override
-  public Optional<JsonNode> instantStats(PayloadMessage.OfContainer container)
-      throws InterruptedException {
-    return readStats(container, "&one-shot=true");
-  }
-
-  private Optional<JsonNode> readStats(PayloadMessage.OfContainer container, String options)
-      throws InterruptedException {
-    return engine
-        .inspect(path(task, container.name()) + "/stats?stream=false" + options)
-        .filter(stats -> !stats.path("memory_stats").isEmpty());
+  public Optional<UseCounters> counters() {
+    return hasStrayContainer ? Optional.empty() : cgroup.flatMap(CgroupCounters::tryRead);
   }
 
   @Override
@@ -223,9 +231,7 @@ final class DockerSandbox implements TaskSandbox {
     if (ContainerShape.needsPause(task)) {
       engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
     }
-    if (ContainerShape.size(task).isLimited()) {
-      runtime.removeCgroup(task.arn());
-    }
+    DockerRuntime.removeCgroup(task.arn(), cgroups());
     runtime.images().release(task.arn());
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import java.util.concurrent.TimeUnit;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
@@ -114,17 +115,24 @@ final class PosixSpawn {
     }
   }
 
-  /** Waits for the end of a child, and returns its exit code as a shell would. */
-  int reap(int id) {
+  /** The exit code of a process as a shell has it, and its use with that of its reaped children. */
+  record End(int code, long cpuNanos, long peakKibibytes) {}
+
+  /** Waits for the end of a child. */
+  End reap(int id) {
+    MemorySegment usage = structure();
     MemorySegment result = arena.allocate(JAVA_INT);
-    while (call("waitpid", id, result, 0) < 0) {
+    while (call("wait4", id, result, 0, usage) < 0) {
       if (errno.get(JAVA_INT, 0) != EINTR) {
-        return CODE_MAX;
+        return new End(CODE_MAX, 0, 0);
       }
     }
     int status = result.get(JAVA_INT, 0);
     int signal = status & SIGNAL_BITS;
-    return signal == 0 ? (status >> Byte.SIZE) & CODE_MAX : SIGNALED + signal;
+    // It begins with the seconds and microseconds of the user and the system, and then the peak.
+    long[] fields = usage.toArray(ValueLayout.JAVA_LONG);
+    return new End(signal == 0 ? (status >> Byte.SIZE) & CODE_MAX : SIGNALED + signal,
+      TimeUnit.SECONDS.toNanos(fields[0] + fields[2]) + TimeUnit.MICROSECONDS.toNanos(fields[1] + fields[3]), fields[4]);
   }
 
   private MemorySegment structure() {

@@ -140,10 +140,22 @@ final class ProcessCgroups implements ProcessTag.Source {
 
     @Override
     public List<ProcessHandle> processes() {
+      return ids().stream().flatMap(id -> ProcessHandle.of(id).stream()).toList();
+    }
+
+    @Override
+    public Optional<Long> cpuNanos() {
       try {
-        return Files.readAllLines(folder.resolve(MEMBERS)).stream()
-            .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
-            .toList();
+        return Optional.of(new CgroupCounters.V2(folder).cpuNanos());
+      } catch (IOException removed) {
+        return Optional.empty();
+      }
+    }
+
+    @Override
+    public List<Long> ids() {
+      try {
+        return KernelFile.read(folder.resolve(MEMBERS)).text().lines().map(Long::valueOf).toList();
       } catch (IOException removed) {
         return List.of();
       }

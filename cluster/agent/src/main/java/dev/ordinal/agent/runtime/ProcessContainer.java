@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import io.micrometer.core.instrument.Gauge;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.life.HealthTally;
@@ -40,6 +41,7 @@ final class ProcessContainer implements RunningContainer {
 
   private volatile HealthStatus checked = HealthStatus.UNKNOWN;
   private volatile boolean isStopped;
+  private volatile Optional<UseCounters> atExit = Optional.empty();
 
   ProcessContainer(
       ProcessLauncher launcher,
@@ -102,7 +104,12 @@ final class ProcessContainer implements RunningContainer {
   }
 
   Optional<JsonNode> stats() {
-    return hasExited() ? Optional.empty() : Optional.of(ProcessStats.of(main.family()));
+    return hasExited() ? Optional.empty() : ProcessStats.of(main.family());
+  }
+
+  @Override
+  public Optional<Gauge> gauge() {
+    return Optional.of(() -> hasExited() ? atExit : ProcessStats.counters(main.family()));
   }
 
   /** Kills whatever the process leaves behind, as the end of a container does. */
@@ -113,6 +120,7 @@ final class ProcessContainer implements RunningContainer {
     }
     int code = main.process().waitFor();
     long ranMillis = ranMillis();
+atExit = ProcessStats.atExit(main);
     main.family().kill();
     commands.forEach(ProcessFamily::kill);
     output.awaitEnd();

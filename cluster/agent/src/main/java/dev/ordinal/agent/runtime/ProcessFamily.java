@@ -1,5 +1,7 @@
 package dev.ordinal.agent.runtime;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,13 @@ record ProcessFamily(ProcessHandle parent, Optional<ProcessTag> tag) {
     Stream<ProcessHandle> others =
         tag.map(it -> it.processes().stream()).orElseGet(parent::descendants);
     return Stream.concat(Stream.of(parent), others).distinct().toList();
+  }
+
+  /** Their IDs, for a sample. The parent comes first, so a child that it reaps counts once. */
+  Set<Long> ids() {
+    Set<Long> ids = new LinkedHashSet<>(List.of(parent.pid()));
+    ids.addAll(tag.map(ProcessTag::ids).orElseGet(() -> parent.descendants().map(ProcessHandle::pid).toList()));
+    return ids;
   }
 
   /** A descendant may have dropped its tag, and the parent may not have taken it yet. */

@@ -40,12 +40,16 @@ record ProcessIds(long forks, long last) {
 
   /** The IDs of the processes that may have started after {@code earlier}. */
   static LongStream since(ProcessIds earlier) {
-    String[] names = Objects.requireNonNullElse(Path.of("/proc").toFile().list(), new String[0]);
+    LongStream all = all();
     ProcessIds now = now();
+    return all.filter(id -> now.mayHaveGiven(id, earlier));
+  }
+
+  static LongStream all() {
+    String[] names = Objects.requireNonNullElse(Path.of("/proc").toFile().list(), new String[0]);
     return Stream.of(names)
         .filter(name -> Character.isDigit(name.charAt(0)))
-        .mapToLong(Long::parseLong)
-        .filter(id -> now.mayHaveGiven(id, earlier));
+        .mapToLong(Long::parseLong);
   }
 
   boolean mayHaveGiven(long id, ProcessIds since) {

@@ -26,6 +26,7 @@ final class ProcessMarks implements ProcessTag.Source {
   private static final String LINE = "Max file locks";
   private static final int NINE_DIGITS_MIN = 100_000_000;
   private static final int NINE_DIGITS_UNTIL = 1_000_000_000;
+  private static final MarkIndex INDEX = new MarkIndex();
   private static final int ROUNDS_MAX = 100;
   private static final String PRLIMIT = HostPrograms.find("prlimit").orElse("prlimit");
 
@@ -103,10 +104,15 @@ final class ProcessMarks implements ProcessTag.Source {
     @Override
     public List<ProcessHandle> processes() {
       return ProcessIds.since(made)
-          .filter(id -> has(Path.of("/proc/" + id), text))
+          .filter(id -> markOf(id).equals(text))
           .mapToObj(ProcessHandle::of)
           .flatMap(Optional::stream)
           .toList();
+    }
+
+    @Override
+    public List<Long> ids() {
+      return INDEX.processes(text);
     }
 
     @Override
@@ -122,13 +128,14 @@ final class ProcessMarks implements ProcessTag.Source {
     }
   }
 
-  private static boolean has(Path process, String mark) {
+  /** Returns the soft limit of a process; empty if it has ended. */
+  static String markOf(long process) {
     try {
-      return Files.readAllLines(process.resolve("limits")).stream()
+      return Files.readAllLines(Path.of("/proc/" + process, "limits")).stream()
           .filter(line -> line.startsWith(LINE))
-          .anyMatch(line -> line.substring(LINE.length()).strip().startsWith(mark + " "));
+          .map(line -> line.substring(LINE.length()).strip().split(" ", 2)[0]).findFirst().orElse("");
     } catch (IOException ended) {
-      return false;
+      return "";
     }
   }
 }

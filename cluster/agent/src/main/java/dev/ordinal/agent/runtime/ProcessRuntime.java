@@ -77,7 +77,8 @@ public final class ProcessRuntime implements ContainerRuntime {
     }
   }
 
-  boolean hasGpus() {
+  @Override
+  public boolean hasGpus() {
     return hasGpus;
   }
 

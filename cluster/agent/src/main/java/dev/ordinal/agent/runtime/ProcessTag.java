@@ -16,6 +16,14 @@ sealed interface ProcessTag permits ProcessCgroups.Group, ProcessMarks.Mark {
   /** The running processes with this tag. */
   List<ProcessHandle> processes();
 
+  /** Their IDs, for a sample. This is cheap, and may be a moment behind. */
+  List<Long> ids();
+
+  /** Their processor time, with that of the ended ones; empty: the kernel does not add it up. */
+  default Optional<Long> cpuNanos() {
+    return Optional.empty();
+  }
+
   /** Kills them, and those that they start meanwhile. */
   void kill();
 

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import java.util.Optional;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.HealthStatus;
@@ -31,6 +32,17 @@ public interface RunningContainer {
     throw new IOException(
         "This instance only simulates containers, so it cannot run a command. Use an instance"
             + " that runs processes or Docker.");
+  }
+
+  /** Reads the counters of one run. After {@link #awaitExit} it does not wait. */
+  interface Gauge {
+    /** Empty if they cannot be read now. */
+    Optional<UseCounters> read() throws InterruptedException;
+  }
+
+  /** Empty if its use cannot be measured. */
+  default Optional<Gauge> gauge() {
+    return Optional.empty();
   }
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */

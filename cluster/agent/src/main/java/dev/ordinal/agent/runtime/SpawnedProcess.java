@@ -27,12 +27,12 @@ final class SpawnedProcess extends Process {
 
   private final ProcessHandle handle;
   private final List<PosixSpawn.Pipe> pipes;
-  private final CompletableFuture<Integer> code;
+  private final CompletableFuture<PosixSpawn.End> end;
 
   private SpawnedProcess(int id, List<PosixSpawn.Pipe> pipes) {
     this.handle = ProcessHandle.of(id).orElseThrow(); // A process exists until it is reaped.
     this.pipes = pipes;
-    this.code = CompletableFuture.supplyAsync(() -> reap(id), REAPERS);
+    this.end = CompletableFuture.supplyAsync(() -> reap(id), REAPERS);
   }
 
   /**
@@ -61,7 +61,7 @@ final class SpawnedProcess extends Process {
     }
   }
 
-  private static int reap(int id) {
+  private static PosixSpawn.End reap(int id) {
     try (Arena arena = Arena.ofConfined()) {
       return new PosixSpawn(arena).reap(id);
     }
@@ -84,13 +84,13 @@ final class SpawnedProcess extends Process {
 
   @Override
   public int waitFor() throws InterruptedException {
-    Host.system().await(code);
+    Host.system().await(end);
     return exitValue();
   }
 
   @Override
   public boolean waitFor(long timeout, TimeUnit unit) throws InterruptedException {
-    return Host.system().await(code, Duration.ofNanos(unit.toNanos(timeout)));
+    return Host.system().await(end, Duration.ofNanos(unit.toNanos(timeout)));
   }
 
   @Override
@@ -98,17 +98,22 @@ final class SpawnedProcess extends Process {
     if (isAlive()) {
       throw new IllegalThreadStateException("the process still runs");
     }
-    return code.join();
+    return end().code();
+}
+
+/** Waits for its end. */
+PosixSpawn.End end() {
+return end.join();
   }
 
   @Override
   public boolean isAlive() {
-    return !code.isDone();
+    return !end.isDone();
   }
 
   @Override
   public CompletableFuture<Process> onExit() {
-    return code.thenApply(_ -> this);
+    return end.thenApply(_ -> this);
   }
 
   @Override

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes one cgroup for each task that has a size. Docker puts the task's containers below it, so
- * the kernel limits their sum.
+ * Makes one cgroup for each task. Docker puts the task's containers below it, so
+ * the kernel limits their sum, and keeps their counters after they have ended.
  *
  * @param root where the cgroup file systems are mounted
+ * @param isNested whether they lie where Docker puts containers, and not at the root
  */
-record TaskCgroups(Kind kind, Path root) {
+record TaskCgroups(Kind kind, Path root, boolean isNested) {
   static final long PERIOD_MICROS = 100_000;
   static final long UNITS_A_CORE = 1_024;
 
@@ -69,7 +70,17 @@ record TaskCgroups(Kind kind, Path root) {
           case "systemd" -> HostPrograms.find("systemctl").map(_ -> Kind.SYSTEMD);
           default -> Optional.empty();
         };
-    return kind.filter(_ -> isWritable).map(known -> new TaskCgroups(known, root));
+    return kind.filter(_ -> isWritable).map(known -> new TaskCgroups(known, root, false));
+  }
+
+  /** Returns those for tasks without a size. At the root, their small weights would starve them. */
+  TaskCgroups nested() {
+    return new TaskCgroups(kind, root, true);
+  }
+
+  CgroupCounters counters(String taskId) {
+    String name = name(taskId);
+    return CgroupCounters.at(root, kind == Kind.SYSTEMD ? name.substring(0, name.indexOf('-')) + ".slice/" + parent(taskId) : name);
   }
 
   /** The task's cgroup, as Docker's {@code CgroupParent}. */
@@ -78,8 +89,9 @@ record TaskCgroups(Kind kind, Path root) {
   }
 
   /** In the name of a slice, a dash would open another level. */
-  private static String name(String taskId) {
-    return "ordinal-" + taskId.replace("-", "");
+  private String name(String taskId) {
+String nested = kind == Kind.SYSTEMD ? "system-ordinal_" : "docker/ordinal-";
+return (isNested ? nested : "ordinal-") + taskId.replace("-", "");
   }
 
   /** Makes the cgroup if it is missing, and sets its limits. */
@@ -94,7 +106,11 @@ record TaskCgroups(Kind kind, Path root) {
         set(root.resolve("cpu").resolve(name), "cpu.shares", size.shares());
       }
       case V2 -> {
-        Files.writeString(root.resolve("cgroup.subtree_control"), "+cpu +memory");
+        Path above = root;
+for (Path level : Path.of(name)) {
+Files.writeString(above.resolve("cgroup.subtree_control"), "+cpu +memory");
+above = Files.createDirectories(above.resolve(level));
+}
         set(root.resolve(name), "memory.max", size.memoryBytes());
         set(root.resolve(name), "cpu.weight", size.weight());
         set(root.resolve(name), "cpu.max", size.quotaMicros()); // The period is the default.

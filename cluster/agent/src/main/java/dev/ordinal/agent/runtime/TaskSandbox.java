@@ -44,10 +44,9 @@ public interface TaskSandbox {
     return Optional.empty();
   }
 
-  /** The same without waiting, so it may lack the sample before. */
-  default Optional<JsonNode> instantStats(PayloadMessage.OfContainer container)
-      throws InterruptedException {
-    return stats(container);
+  /** The counters of all containers together, with the ended ones; empty: the kernel has none. */
+  default Optional<UseCounters> counters() {
+    return Optional.empty();
   }
 
   /** Frees the task's ports, namespaces and limits, once all containers have ended. */

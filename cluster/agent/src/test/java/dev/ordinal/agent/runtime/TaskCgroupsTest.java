@@ -36,13 +36,13 @@ class TaskCgroupsTest {
 
   @Test
   void systemdGetsOneSliceForATask() {
-    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root).setProperties("a-b", SIZE))
+    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root, false).setProperties("a-b", SIZE))
         .endsWith("ordinal-ab.slice", "MemoryMax=1048576", "CPUQuota=25%", "CPUWeight=25");
   }
 
   @Test
   void theEndOfATaskDoesNotReloadSystemd() {
-    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root).removal("a-b"))
+    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root, false).removal("a-b"))
         .filteredOn(command -> !command.contains("stop"))
         .isNotEmpty()
         .allMatch(command -> command.contains("--no-reload"));

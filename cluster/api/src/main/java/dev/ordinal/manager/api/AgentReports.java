@@ -1,5 +1,8 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.protocol.ReportBatch;
+import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.manager.catalog.TaskUpdates;
 import com.google.common.collect.Maps;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.access.Rights;
@@ -52,21 +55,22 @@ public record AgentReports(ApiContext site) {
   }
 
   /** Applies a report. One about an unknown task, or a task of another agent, changes nothing. */
-  void submit(Rights rights, @Nullable String cluster, String task, TaskReport report) {
+  void submit(Rights rights, @Nullable String cluster, ReportBatch.Entry report) {
+String task = report.task();
     String name = Cluster.nameIn(cluster);
     requireInstance(rights, name);
     if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
-      site.store().taskUpdates().apply(name, id(task), change(rights, name, List.of(report)));
+      site.store().taskUpdates().applyChange(name, id(task), change(rights, name, List.of(report)));
     }
   }
 
   /** Applies the reports of many tasks, which share commits. Returns the tasks that have failed. */
   List<String> submitAll(
-      Rights rights, @Nullable String cluster, Map<String, List<TaskReport>> byTask) {
+      Rights rights, @Nullable String cluster, Map<String, List<ReportBatch.Entry>> byTask) {
     String name = Cluster.nameIn(cluster);
     requireInstance(rights, name);
     Host host = site.store().host();
-    Map<String, List<TaskReport>> byId = new LinkedHashMap<>();
+    Map<String, List<ReportBatch.Entry>> byId = new LinkedHashMap<>();
     Maps.filterKeys(byTask, task -> Realm.mayBeIn(name, Realm.Kind.TASK, task))
         .forEach((task, reports) ->
             byId.computeIfAbsent(id(task), _ -> new ArrayList<>()).addAll(reports));
@@ -90,12 +94,12 @@ public record AgentReports(ApiContext site) {
     }
   }
 
-  private BiFunction<Task, Catalog, Task.Progress> change(
-      Rights rights, String cluster, List<TaskReport> reports) {
-    return (known, seen) ->
+  private TaskUpdates.Change change(Rights rights, String cluster, List<ReportBatch.Entry> entries) {
+List<TaskReport> reports = entries.stream().map(ReportBatch.Entry::report).toList();
+return new TaskUpdates.Change((known, seen) ->
         AgentKeys.serves(rights, seen, cluster, known.instanceId())
             ? afterAll(known, reports, seen)
-            : known.progress();
+            : known.progress(), Objects.requireNonNullElse(entries.getLast().ordinalUsed(), TaskTotals.UNKNOWN));
   }
 
   private Task.Progress afterAll(Task before, List<TaskReport> reports, Catalog catalog) {
@@ -134,7 +138,7 @@ public record AgentReports(ApiContext site) {
       seen.task(cluster, Realm.name(Realm.Kind.TASK, arn))
           .map(Versioned::value)
           .filter(task -> !after(task, report, seen).equals(task.progress()))
-          .ifPresent(_ -> submit(rights, cluster, arn, report));
+          .ifPresent(_ -> submit(rights, cluster, new ReportBatch.Entry(arn, report, null)));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.api;
 
+import dev.ordinal.manager.usage.TaskTotals;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
@@ -45,7 +46,11 @@ record ReportCalls(ApiContext site) {
       @Nullable String status,
       @Nullable String reason,
       @Nullable List<OfContainer> containers,
-      @JsonUnwrapped TaskTimes times) {
+      @JsonUnwrapped TaskTimes times, @Nullable TaskTotals ordinalUsed) {
+    private ReportBatch.Entry entry() {
+      return new ReportBatch.Entry(ApiRequest.given(task, "task"), report(), ordinalUsed);
+    }
+
     private TaskReport report() {
       return new TaskReport(
           known(status),
@@ -59,7 +64,7 @@ record ReportCalls(ApiContext site) {
 
   Acknowledgment submitTask(OfTask asked, ApiRequest request) {
     return submit(
-        request.rights(), asked.cluster(), ApiRequest.given(asked.task(), "task"), asked.report());
+        request.rights(), asked.cluster(), asked.entry());
   }
 
   /** A {@link ReportBatch}. */
@@ -71,11 +76,11 @@ record ReportCalls(ApiContext site) {
       throw EcsException.invalid(
           "A call has at most %d reports, not %d.", ReportBatch.REPORTS_MAX, reports.size());
     }
-    Map<String, List<TaskReport>> byTask = new LinkedHashMap<>();
+    Map<String, List<ReportBatch.Entry>> byTask = new LinkedHashMap<>();
     for (OfTask each : reports) {
       byTask
           .computeIfAbsent(ApiRequest.given(each.task(), "task"), _ -> new ArrayList<>())
-          .add(each.report());
+          .add(each.entry());
     }
     return new ReportBatch.Answer(
         new AgentReports(site).submitAll(request.rights(), asked.cluster(), byTask));
@@ -88,8 +93,7 @@ record ReportCalls(ApiContext site) {
     return submit(
         request.rights(),
         asked.cluster(),
-        ApiRequest.given(asked.task(), "task"),
-        new TaskReport(null, null, List.of(asked.container().report())));
+        new ReportBatch.Entry(ApiRequest.given(asked.task(), "task"), new TaskReport(null, null, List.of(asked.container().report())), null));
   }
 
   record Discover(@Nullable String cluster, @Nullable String containerInstance) {}
@@ -104,8 +108,8 @@ record ReportCalls(ApiContext site) {
   }
 
   private Acknowledgment submit(
-      Rights rights, @Nullable String cluster, String task, TaskReport report) {
-    new AgentReports(site).submit(rights, cluster, task, report);
+      Rights rights, @Nullable String cluster, ReportBatch.Entry report) {
+    new AgentReports(site).submit(rights, cluster, report);
     return new Acknowledgment("ACCEPT");
   }
 

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.channel;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -14,10 +16,11 @@ import tools.jackson.databind.json.JsonMapper;
  * never stored.
  *
  * @param task its ID
- * @param cpu units, 1,024 a core; the mean since the measurement before
+ * @param cpu units, 1,024 a core; the mean of about ten seconds
  * @param restarts how often its present agent has restarted its containers
+ * @param gpu null: it has no GPU, or their use is unknown
  */
-public record TaskUsage(String task, long cpu, long memoryBytes, int restarts) {
+public record TaskUsage(String task, long cpu, long memoryBytes, int restarts, @Nullable OfGpus gpu) {
   /** The kind of channel, at managers and agents. An agent answers for all its tasks. */
   public static final String KIND = "usage";
 
@@ -26,6 +29,28 @@ public record TaskUsage(String task, long cpu, long memoryBytes, int restarts) {
 
   /** How long a manager waits for its agents. */
   public static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  /** The busy thousandths of a task's GPUs, and their memory in MiB. */
+  public record OfGpus(long milli, long memory) {
+public OfGpus plus(OfGpus other) {
+return new OfGpus(milli + other.milli, memory + other.memory);
+}
+}
+
+  /** The message in which an agent tells its manager about all tasks, unasked. */
+  public record Samples(List<TaskUsage> tasks) {
+    public static final String TYPE = "OrdinalUsage";
+
+    /** The time between two messages. An agent without measured tasks sends none. */
+    public static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /** Whoever has held a sample for longer treats it as missing. */
+    public static final Duration AGE_MAX = PAUSE.multipliedBy(3);
+
+    public Samples {
+      tasks = List.copyOf(tasks);
+    }
+  }
 
   /** Asks a manager about the tasks with these IDs. */
   public record Query(String cluster, List<String> tasks) {
@@ -39,12 +64,12 @@ public record TaskUsage(String task, long cpu, long memoryBytes, int restarts) {
   public static Map<String, TaskUsage> ask(ManagerChannels managers, Query query)
       throws ChannelException, InterruptedException {
     try (MessageChannel channel = managers.open(KIND, query)) {
-      return read(channel, Set.copyOf(query.tasks()));
+      return read(channel, Set.copyOf(query.tasks())::contains);
     }
   }
 
   /** Reads until the channel ends or stays silent, and keeps only the {@code wanted} tasks. */
-  public static Map<String, TaskUsage> read(MessageChannel channel, Set<String> wanted)
+  public static Map<String, TaskUsage> read(MessageChannel channel, Predicate<String> wanted)
       throws ChannelException, InterruptedException {
     Map<String, TaskUsage> found = new HashMap<>();
     while (channel.await(PATIENCE.multipliedBy(2))) {
@@ -56,7 +81,7 @@ public record TaskUsage(String task, long cpu, long memoryBytes, int restarts) {
         break;
       }
       TaskUsage usage = JsonMapper.shared().readValue(message.get(), TaskUsage.class);
-      if (wanted.contains(usage.task)) {
+      if (wanted.test(usage.task)) {
         found.put(usage.task, usage);
       }
     }

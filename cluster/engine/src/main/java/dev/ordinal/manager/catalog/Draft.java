@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lock;
@@ -290,6 +291,11 @@ public final class Draft extends Catalog {
    * @param before as it was read
    */
   public void update(Task before, Task.Progress after) {
+    update(before, after, TaskTotals.UNKNOWN);
+  }
+
+  /** The same with what the task has used, which is stored with its end. */
+  void update(Task before, Task.Progress after, TaskTotals used) {
     if (after.equals(before.progress())) {
       return;
     }
@@ -297,7 +303,7 @@ public final class Draft extends Catalog {
     if (scheduler != null) {
       Sharing.requireNotPaused(this, cluster, scheduler);
     }
-    Task task = before.with(after);
+    Task task = after.isStopped() ? used.addTo(before.with(after)) : before.with(after);
     Key key = Keys.TASKS.key(cluster, task.id());
     view.put(key, documents().write(key, task));
     if (before.progress().lastStatus() != after.lastStatus()) {

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.catalog;
 
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
@@ -57,9 +58,13 @@ public final class TaskUpdates {
     this.client = client;
   }
 
+  /** A change computes the progress of a task. If that ends it, {@code used} is stored too. */
+  @Internal
+  public record Change(BiFunction<Task, Catalog, Task.Progress> next, TaskTotals used) {}
+
   private static final class Update {
     final Name task;
-    final BiFunction<Task, Catalog, Task.Progress> next;
+    final Change change;
     final CompletableFuture<Void> done = new CompletableFuture<>();
     int attempts;
 
@@ -74,9 +79,9 @@ public final class TaskUpdates {
     /** The ARN of the instance whose quarantines its last attempt has judged, if any. */
     @Nullable String judged;
 
-    Update(Name task, BiFunction<Task, Catalog, Task.Progress> next) {
+    Update(Name task, Change change) {
       this.task = task;
-      this.next = next;
+      this.change = change;
     }
   }
 
@@ -88,8 +93,13 @@ public final class TaskUpdates {
    * @throws EcsException if the store does not accept the change
    */
   public void apply(String cluster, String task, BiFunction<Task, Catalog, Task.Progress> next) {
+    applyChange(cluster, task, new Change(next, TaskTotals.UNKNOWN));
+  }
+
+  @Internal
+  public void applyChange(String cluster, String task, Change change) {
     try {
-      client.host().join(Objects.requireNonNull(applyAll(cluster, Map.of(task, next)).get(task)));
+      client.host().join(Objects.requireNonNull(applyAll(cluster, Map.of(task, change)).get(task)));
     } catch (CompletionException failure) {
       throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
     }
@@ -98,11 +108,11 @@ public final class TaskUpdates {
   /** The same for many tasks, by ID, which share commits. The caller must wait for all futures. */
   @Internal
   public Map<String, CompletableFuture<Void>> applyAll(
-      String cluster, Map<String, BiFunction<Task, Catalog, Task.Progress>> changes) {
+      String cluster, Map<String, Change> changes) {
     Map<String, CompletableFuture<Void>> done = new LinkedHashMap<>();
     synchronized (queues) {
-      changes.forEach((task, next) -> {
-        Update update = new Update(new Name(cluster, task), next);
+      changes.forEach((task, change) -> {
+        Update update = new Update(new Name(cluster, task), change);
         queues.computeIfAbsent(update.task, _ -> new ArrayDeque<>(1)).add(update);
         done.put(task, update.done);
       });
@@ -198,8 +208,8 @@ public final class TaskUpdates {
           .task(update.task.cluster(), update.task.name())
           .map(Versioned::value)
           .ifPresent(task -> {
-            Task.Progress next = update.next.apply(task, draft);
-            draft.update(task, next);
+            Task.Progress next = update.change.next().apply(task, draft);
+            draft.update(task, next, update.change.used());
             update.judged =
                 QuarantineWrites.afterUpdate(seen, draft, task, next)
                     ? task.containerInstanceArn()

@@ -74,7 +74,7 @@ public record UsageService(ClusterStore store, AgentChannels agents) implements 
     there.forEach(task -> arns.put(task.id(), task.taskArn()));
     try (MessageChannel channel =
         agents.open(first.clusterName(), first.instanceId(), TaskUsage.KIND, Map.of())) {
-      return TaskUsage.read(channel, arns.keySet()).values().stream()
+      return TaskUsage.read(channel, arns::containsKey).values().stream()
           .collect(Collectors.toMap(each -> arns.get(each.task()), each -> each));
     }
   }

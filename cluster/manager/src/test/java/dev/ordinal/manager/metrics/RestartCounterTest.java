@@ -11,7 +11,7 @@ class RestartCounterTest {
   private final RestartCounter counter = new RestartCounter();
 
   private long report(String task, int restarts) {
-    return counter.count(Set.of(task), List.of(new TaskUsage(task, 0, 0, restarts)));
+    return counter.count(Set.of(task), List.of(new TaskUsage(task, 0, 0, restarts, null)));
   }
 
   @Test

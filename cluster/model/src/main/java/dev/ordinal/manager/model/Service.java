@@ -44,7 +44,7 @@ public record Service(
   public static final String STARTED = "has started ";
 
   /** Twice the limit of Amazon ECS. Every pass of a scheduler looks at all of them. */
-  private static final int TASKS_MAX = 10_000;
+  @Internal public static final int TASKS_MAX = 10_000;
 
   /** The name under which service schedulers publish their figures. */
   public static final String SCHEDULER = "services";

@@ -480,7 +480,8 @@ public record Task(
     return with(createdAt, other, setup.after(other));
   }
 
-  private Task with(Moment created, Progress newProgress, TaskSetup newSetup) {
+  @Internal
+  public Task with(Moment created, Progress newProgress, TaskSetup newSetup) {
     return new Task(
         taskArn,
         clusterArn,

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.model;
 
+import dev.ordinal.common.Internal;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Objects;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param launchType as requested; every task runs on a container instance
  * @param availabilityZone that of its instance
- * @param attributes the CPU architecture of its instance, if known
+ * @param attributes the CPU architecture of its instance, if known, and what a stopped task has used
  * @param entitlement null: the default of its group; is stored, but not described
  * @param limits null: none; is stored, but not described
  */
@@ -82,6 +83,11 @@ public record TaskSetup(
         attributes,
         request,
         null);
+  }
+
+  @Internal
+  public TaskSetup withAttributes(List<Attribute> others) {
+    return new TaskSetup(launchType, platformVersion, capacityProviderName, availabilityZone, enableExecuteCommand, attachments, others, request, entitlement, limits);
   }
 
   TaskSetup after(Task.Progress progress) {

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.protocol;
 
+import org.jspecify.annotations.Nullable;
+import dev.ordinal.manager.usage.TaskTotals;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.model.TaskReport;
 import java.util.List;
@@ -17,8 +19,8 @@ public record ReportBatch(String cluster, List<Entry> reports) {
     reports = List.copyOf(reports);
   }
 
-  /** A report about the task with this ARN. */
-  public record Entry(String task, @JsonUnwrapped TaskReport report) {}
+  /** A report about the task with this ARN. That of its end has what it has used. */
+  public record Entry(String task, @JsonUnwrapped TaskReport report, @Nullable TaskTotals ordinalUsed) {}
 
   /**
    * The manager's answer.

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.usage;
 
+import java.util.Objects;
 import dev.ordinal.manager.share.Resources;
 
 /**
@@ -10,10 +11,20 @@ import dev.ordinal.manager.share.Resources;
  * @param waitMillis how long they had waited for it
  * @param allocated resources times milliseconds
  * @param lost the part of it in attempts that a preemption or a machine has ended
+ * @param measured rows of release 0.5.0 lack it
  */
 public record Usage(
-    long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost) {
+    long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost, MeasuredUse measured) {
   public static final Usage NONE = new Usage(0, 0, 0, Resources.NONE, Resources.NONE);
+
+  public Usage {
+    measured = Objects.requireNonNullElse(measured, MeasuredUse.NONE);
+  }
+
+  /** Creates sums without measurements. */
+  public Usage(long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost) {
+    this(attempts, waitMillis, waitMillisMax, allocated, lost, MeasuredUse.NONE);
+  }
 
   public Usage plus(Usage other) {
     return new Usage(
@@ -21,6 +32,6 @@ public record Usage(
         waitMillis + other.waitMillis,
         Math.max(waitMillisMax, other.waitMillisMax),
         allocated.plus(other.allocated),
-        lost.plus(other.lost));
+        lost.plus(other.lost), measured.plus(other.measured));
   }
 }

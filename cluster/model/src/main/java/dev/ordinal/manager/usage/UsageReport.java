@@ -1,5 +1,6 @@
 package dev.ordinal.manager.usage;
 
+import com.google.common.collect.ImmutableSortedMap;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
 import java.util.ArrayList;
@@ -33,8 +34,33 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
           millis.gpuMilli() / HOUR_MILLIS / Gpu.WHOLE);
     }
 
+    double get(Resources.Kind kind) {
+      return switch (kind) {
+        case CPU -> cpu;
+        case MEMORY -> memory;
+        case GPU -> gpu;
+      };
+    }
+
     Hours plus(Hours other) {
       return new Hours(cpu + other.cpu, memory + other.memory, gpu + other.gpu);
+    }
+  }
+
+  /** Holds the hours of one resource that the measured attempts have used, and had asked for. */
+  public record Measured(double used, double asked) {
+    static Map<String, Measured> of(MeasuredUse sums) {
+      Map<String, Measured> known = new TreeMap<>();
+      for (Resources.Kind kind : Resources.Kind.values()) {
+        if (sums.millis().get(kind) > 0) {
+          known.put(kind.word(), new Measured(Hours.of(sums.used()).get(kind), Hours.of(sums.allocated()).get(kind)));
+        }
+      }
+      return known;
+    }
+
+    Measured plus(Measured other) {
+      return new Measured(used + other.used, asked + other.asked);
     }
   }
 
@@ -43,6 +69,7 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
    *
    * @param day null in a total
    * @param waitSeconds the sum of all attempts
+   * @param measured by the name of the resource, where its use is known
    */
   public record Line(
       @Nullable String day,
@@ -51,8 +78,13 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
       Hours hours,
       Hours lostHours,
       double waitSeconds,
-      double waitSecondsMax) {
+      double waitSecondsMax, Map<String, Measured> measured) {
     private static final double SECOND_MILLIS = 1_000;
+
+    /** A manager of release 0.5.0 sends no measurements. */
+    public Line {
+      measured = measured == null ? ImmutableSortedMap.of() : ImmutableSortedMap.copyOf(measured);
+    }
 
     static Line of(@Nullable String day, String share, Usage usage) {
       return new Line(
@@ -62,10 +94,12 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
           Hours.of(usage.allocated()),
           Hours.of(usage.lost()),
           usage.waitMillis() / SECOND_MILLIS,
-          usage.waitMillisMax() / SECOND_MILLIS);
+          usage.waitMillisMax() / SECOND_MILLIS, Measured.of(usage.measured()));
     }
 
     Line plus(Line other) {
+Map<String, Measured> both = new TreeMap<>(measured);
+other.measured.forEach((resource, hours) -> both.merge(resource, hours, Measured::plus));
       return new Line(
           day,
           share,
@@ -73,7 +107,7 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
           hours.plus(other.hours),
           lostHours.plus(other.lostHours),
           waitSeconds + other.waitSeconds,
-          Math.max(waitSecondsMax, other.waitSecondsMax));
+          Math.max(waitSecondsMax, other.waitSecondsMax), both);
     }
   }
 

@@ -1,4 +1,4 @@
-/** PURE. Adds up what the tasks of each share have used, by day. */
+/** PURE. What tasks have used, and the sums of each share by day. */
 @Internal
 @NullMarked
 package dev.ordinal.manager.usage;

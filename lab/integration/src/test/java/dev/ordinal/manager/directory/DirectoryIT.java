@@ -183,7 +183,7 @@ class DirectoryIT {
         Times.SECONDS
             .mapper()
             .writeValueAsString(
-                new ReportBatch("default", List.of(new ReportBatch.Entry(task.arn(), report)))));
+                new ReportBatch("default", List.of(new ReportBatch.Entry(task.arn(), report, null)))));
   }
 
   @Test

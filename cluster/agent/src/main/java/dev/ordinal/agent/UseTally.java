@@ -1,0 +1,123 @@
+package dev.ordinal.agent;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.manager.channel.TaskUsage;
+import java.util.concurrent.TimeUnit;
+import dev.ordinal.agent.runtime.UseCounters;
+/** Turns the samples of one task into its present use and its totals. For one thread at a time. */
+final class UseTally {
+  static final Duration PAUSE_MIN = Duration.ofMillis(250);
+
+  /** The use of CPU is the mean over this time. */
+  private static final long WINDOW_NANOS = TaskUsage.Samples.PAUSE.toNanos();
+
+  /** A busy task is sampled whenever it is older by a tenth, so its end hides little. */
+  private static final int AGE_DIVISOR = 10;
+
+  /** A task that uses fewer CPU units than this is idle. */
+  private static final long IDLE_UNITS = 10;
+
+  private static final long MIB = 1 << 20;
+
+  private final long firstNanos;
+
+  /** Whether the task ran before under another agent, whose samples are lost. */
+  private final boolean isAdopted;
+
+  private final List<Point> window = new ArrayList<>();
+  private final Series memory = new Series();
+  private final Series gpuMilli = new Series();
+  private final Series gpuMemory = new Series();
+  private boolean hasSample;
+  private long peakCpu;
+  private long kernelPeakBytes;
+
+  private record Point(long nanos, long cpuNanos) {
+    long unitsSince(Point earlier) {
+      return Math.round((double) (cpuNanos - earlier.cpuNanos) * TaskTotals.UNITS_A_CORE / Math.max(1, nanos - earlier.nanos));
+    }
+  }
+
+  /** The mean and the highest of values, each of which has held for some time. */
+  private static final class Series {
+    double sum;
+    long nanos;
+    long peak;
+
+    void add(long value, long forNanos) {
+      sum += (double) value * forNanos;
+      nanos += forNanos;
+      peak = Math.max(peak, value);
+    }
+
+    @Nullable Long mean() {
+      return nanos == 0 ? null : Math.round(sum / nanos);
+    }
+  }
+
+  UseTally(long nanos, boolean isAdopted) {
+    this.firstNanos = nanos;
+    this.isAdopted = isAdopted;
+    if (!isAdopted) {
+      window.add(new Point(nanos, 0));
+    }
+  }
+
+  /** Adds a sample of the running task. */
+  void add(long nanos, UseCounters counters, Optional<TaskUsage.OfGpus> gpus) {
+    long held = nanos - (window.isEmpty() ? firstNanos : window.getLast().nanos);
+    memory.add(Math.ceilDiv(counters.memoryBytes(), MIB), held);
+    gpus.ifPresent(use -> {
+      gpuMilli.add(use.milli(), held);
+      gpuMemory.add(use.memory(), held);
+    });
+    addTotals(nanos, counters);
+  }
+
+  /** Adds only the counters that never fall, as after the task's end. */
+  void addTotals(long nanos, UseCounters counters) {
+    hasSample = true;
+    kernelPeakBytes = Math.max(kernelPeakBytes, counters.peakBytes());
+    window.add(new Point(nanos, Math.max(counters.cpuNanos(), window.isEmpty() ? 0 : window.getLast().cpuNanos)));
+    while (window.size() > 2 && nanos - window.get(1).nanos >= WINDOW_NANOS) {
+      window.removeFirst();
+    }
+    if (nanos - window.getFirst().nanos >= WINDOW_NANOS) {
+      peakCpu = Math.max(peakCpu, cpu().orElse(0L));
+    }
+  }
+
+  /** Returns the present CPU units; empty until two counts are known. */
+  Optional<Long> cpu() {
+    return window.size() < 2 ? Optional.empty() : Optional.of(window.getLast().unitsSince(window.getFirst()));
+  }
+
+  /** Returns the time until the next sample. It doubles while the task is idle. */
+  Duration pause(long nanos, Duration last) {
+    boolean isBusy = window.size() > 1 && window.getLast().unitsSince(window.get(window.size() - 2)) >= IDLE_UNITS;
+    return Duration.ofNanos(Math.clamp(isBusy ? (nanos - firstNanos) / AGE_DIVISOR : 2 * last.toNanos(), PAUSE_MIN.toNanos(), WINDOW_NANOS));
+  }
+
+  /** Of an adopted task, only the kernel knows a peak, and the means are those since then. */
+  TaskTotals totals() {
+    if (!hasSample) {
+      return TaskTotals.UNKNOWN;
+    }
+    Point last = window.getLast();
+    long peak = Math.max(Math.ceilDiv(kernelPeakBytes, MIB), memory.peak);
+    // The start of a container takes processor time too, which must not count as a burst.
+    Point start = new Point(Math.min(firstNanos, last.nanos - PAUSE_MIN.toNanos()), 0);
+    return new TaskTotals(
+        TimeUnit.NANOSECONDS.toMillis(last.cpuNanos),
+        isAdopted ? null : Math.max(peakCpu, last.unitsSince(start)),
+        memory.mean(),
+        peak == 0 || (isAdopted && kernelPeakBytes == 0) ? null : peak,
+        gpuMilli.mean(),
+        isAdopted || gpuMemory.nanos == 0 ? null : gpuMemory.peak);
+  }
+}
