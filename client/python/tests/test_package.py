@@ -12,7 +12,7 @@ import pytest
 from google.protobuf import descriptor_pb2, descriptor_pool
 
 from ordinal import scheduler
-from ordinal.scheduler._messages import read_instance, read_job, read_refusal
+from ordinal.scheduler._messages import read_instance, read_job, read_refusal, read_use
 
 PACKAGE = Path(__file__).parents[1]
 PROJECT = PACKAGE.parents[1]
@@ -62,13 +62,24 @@ def test_the_types_have_the_fields_of_scheduler_proto(tmp_path: Path) -> None:
     )
     [file] = descriptor_pb2.FileDescriptorSet.FromString((tmp_path / "set").read_bytes()).file
     messages = descriptor_pool.DescriptorPool().AddSerializedFile(file.SerializeToString()).message_types_by_name
-    for name, read in (("Job", read_job), ("Instance", read_instance), ("Refusal", read_refusal)):
+    for name, read in (("Job", read_job), ("Instance", read_instance), ("Refusal", read_refusal), ("Use", read_use)):
         json, expected = sample(messages[name])
         assert read(json) == expected
     assert tuple(sample(messages["Item"])[0]) == scheduler.Item._fields
     source = "".join(each.read_text() for each in (PACKAGE / "src/ordinal/scheduler").glob("*.py"))
     for name in ("StateRequest", "State", "Limits", "Ceiling", "Plan", "PlanRequest", "PlanResult"):
         assert [field.name for field in messages[name].fields if f'"{field.json_name}"' not in source] == []
+
+
+def test_use_is_known_until_it_is_withdrawn() -> None:
+    state = scheduler.State()
+    used = {"id": "a", "measured": 1, "cpu": 300, "memory": 20}
+    state.apply({"jobs": [{"id": "a", "phase": "RUNNING"}], "instances": [{"id": "a"}], "jobUse": [used]})
+    assert state.use(state.jobs[0]) == scheduler.Use("a", 1, 0, 300, 20, None, None)
+    assert state.use(state.instances[0]) is None
+    state.apply({"jobUse": [{"id": "a"}], "instanceUse": [used]})
+    assert state.use(state.jobs[0]) is None
+    assert state.use(state.instances[0]) is not None
 
 
 def test_it_has_the_version_of_the_project() -> None:

@@ -2,7 +2,7 @@
 
 from ._arrange import arrange, fill
 from ._managers import ManagerError
-from ._messages import Action, Cause, Instance, Item, Job, Need, Phase, Place, Refusal, Room
+from ._messages import Action, Cause, Instance, Item, Job, Need, Phase, Place, Refusal, Room, Use
 from ._plan import Plan
 from ._run import Policy, run
 from ._space import Space
@@ -24,6 +24,7 @@ __all__ = [
     "Room",
     "Space",
     "State",
+    "Use",
     "arrange",
     "fill",
     "run",

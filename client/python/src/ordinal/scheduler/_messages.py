@@ -145,6 +145,18 @@ class Job:
         return value if math.isfinite(value) else default
 
 
+class Use(NamedTuple):
+    """What the `measured` tasks of a job or instance really use: CPU units, MiB, and GPUs where that is known."""
+
+    id: str
+    measured: int
+    unmeasured: int
+    cpu: int
+    memory: int
+    gpu_milli: int | None
+    gpu_memory: int | None
+
+
 class Item(NamedTuple):
     """One decision of a plan."""
 
@@ -206,6 +218,18 @@ def read_job(json: Json) -> Job:
         distinct_instance=json.get("distinctInstance", False),
         same_attribute=json.get("sameAttribute", ""),
         constrained=json.get("constrained", False),
+    )
+
+
+def read_use(json: Json) -> Use:
+    return Use(
+        id=json["id"],
+        measured=json.get("measured", 0),
+        unmeasured=json.get("unmeasured", 0),
+        cpu=json.get("cpu", 0),
+        memory=json.get("memory", 0),
+        gpu_milli=json.get("gpuMilli"),
+        gpu_memory=json.get("gpuMemory"),
     )
 
 

@@ -4,7 +4,7 @@ from bisect import bisect_left, insort
 from collections.abc import Mapping
 from math import inf
 
-from ._messages import Instance, Job, Json, Refusal, read_instance, read_job
+from ._messages import Instance, Job, Json, Phase, Refusal, Use, read_instance, read_job, read_use
 
 
 def _arrival(job: Job) -> tuple[float, int, str, int]:
@@ -28,6 +28,7 @@ class State:
         self.min_run_seconds = 0.0
         self._instances: dict[str, Instance] = {}
         self._by_id: dict[str, Job] = {}
+        self._use: dict[tuple[str, str], Use] = {}
         self._all: list[Job] = []
         self._waiting: list[Job] = []
         self._running: list[Job] = []
@@ -64,10 +65,16 @@ class State:
         # The times have whole milliseconds. Without rounding, float errors would break ties.
         return round(job.attained_seconds + present, 3)
 
+    def use(self, subject: Job | Instance) -> Use | None:
+        """Returns what a running job, or all tasks of an instance, really use. None means that none is measured."""
+        if isinstance(subject, Instance):
+            return self._use.get(("instanceUse", subject.id))
+        return self._use.get(("jobUse", subject.id)) if subject.phase is Phase.RUNNING else None
+
     def apply(self, message: Json) -> None:
         """Applies a `State` message in its JSON form. Tests of a policy can build their states with it."""
         if message.get("snapshot"):
-            for each in (self._instances, self._by_id, self._all, self._waiting, self._running):
+            for each in (self._instances, self._by_id, self._use, self._all, self._waiting, self._running):
                 each.clear()
         self.order = int(message.get("order", 0))
         self.time = message.get("time", 0.0)
@@ -88,6 +95,15 @@ class State:
             self._by_id[job.id] = job
             for jobs in self._lists_of(job):
                 insort(jobs, job, key=_arrival)
+        self._apply_use(message)
+
+    def _apply_use(self, message: Json) -> None:
+        for kind in ("jobUse", "instanceUse"):
+            for use in map(read_use, message.get(kind, ())):
+                if use.measured:
+                    self._use[kind, use.id] = use
+                else:
+                    self._use.pop((kind, use.id), None)
 
     def _remove(self, id: str) -> None:
         if job := self._by_id.pop(id, None):

@@ -48,7 +48,7 @@ public final class Manager implements AutoCloseable {
     this.ownClient = shared.isEmpty() ? Optional.of(client) : Optional.empty();
     Supplier<ClusterStore> clusters =
         () -> shared.map(ClusterStore::share).orElseGet(() -> new ClusterStore(client));
-    this.core = new ManagerCore(client, clusters, settings, new SecureRandom());
+    this.core = new ManagerCore(client, clusters, settings, new SecureRandom(), null);
     this.server = core.handlers().listen(settings.address());
     core.start(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());

@@ -1,5 +1,9 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.manager.timers.Autoscaler;
+import dev.ordinal.manager.agents.ClusterUse;
+import dev.ordinal.manager.channel.LiveUse;
+import org.jspecify.annotations.Nullable;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
@@ -59,6 +63,7 @@ public final class ManagerCore implements AutoCloseable {
   private final PeerManagers peers;
   private final SessionTable schedulers;
   private final RequestHandlers handlers;
+  private final LiveUse use;
   private final Realm realm;
   private final Duration stoppedKept;
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
@@ -70,7 +75,12 @@ public final class ManagerCore implements AutoCloseable {
    * @param entropy for the key by which other managers know this one
    */
   public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
-    this(client, () -> new ClusterStore(client), settings, entropy);
+this(client, () -> new ClusterStore(client), settings, entropy, null);
+}
+
+/** The same on a simulated network, over which {@code others} reaches the other managers. */
+public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy, ClusterUse.Peers others) {
+this(client, () -> new ClusterStore(client), settings, entropy, others);
   }
 
   /** The same on the store that {@code clusters} opens, which it closes. */
@@ -78,8 +88,8 @@ public final class ManagerCore implements AutoCloseable {
       OrdinalClient client,
       Supplier<ClusterStore> clusters,
       Manager.Settings settings,
-      SecureRandom entropy) {
-    this.host = client.host();
+      SecureRandom entropy, ClusterUse.@Nullable Peers others) {
+this.host = client.host();
     AccessKeys keys = new AccessKeys(settings.secrets(), settings.accessKeys(), host::nanoTime);
     this.realm = settings.realm();
     this.stoppedKept = settings.stoppedKept();
@@ -104,7 +114,8 @@ public final class ManagerCore implements AutoCloseable {
     channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey()));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
-    this.schedulers = new SessionTable(store, realm);
+    this.use = new ClusterUse(store, agents, others == null ? agents::useAt : others);
+this.schedulers = new SessionTable(store, realm, use);
     this.handlers =
         new RequestHandlers(
             site, new AgentServices(agents, channels), schedulers, client.access(), keys);
@@ -133,6 +144,7 @@ public final class ManagerCore implements AutoCloseable {
     repeat("timers", Timers.PAUSE, new Timers(store)::tick);
     Archiver archiver = new Archiver(store);
     repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
+repeat("autoscaler", TaskUsage.Samples.PAUSE, new Autoscaler(store, use)::tick);
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {

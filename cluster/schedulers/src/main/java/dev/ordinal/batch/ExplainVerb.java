@@ -1,5 +1,6 @@
 package dev.ordinal.batch;
 
+import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
@@ -40,6 +41,7 @@ final class ExplainVerb extends JobVerb {
                   "turn %d of %d at order ID %d%n",
                   forecast.position(name), forecast.turns().size(), forecast.order());
         });
+    TaskSelection.sizeAdvice(seen, cluster, name).ifPresent(out()::println);
     return 0;
   }
 }

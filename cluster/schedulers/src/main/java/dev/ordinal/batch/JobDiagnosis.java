@@ -1,5 +1,9 @@
 package dev.ordinal.batch;
 
+import java.util.Comparator;
+import dev.ordinal.batch.plan.ResolvedJob;
+import java.util.stream.Stream;
+import dev.ordinal.engine.queue.plan.UnmetDemand;
 import com.google.common.collect.Maps;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
@@ -93,6 +97,16 @@ public final class JobDiagnosis implements JobWaits {
                     new QueueLength(
                         1, state.count(JobTask.State.WAITING), state.job().submittedAt()),
                 QueueLength::plus));
+  }
+
+  @Override
+  public Stream<UnmetDemand.Tasks> demand(Catalog catalog, String cluster) {
+    JobResolver resolver = new JobResolver();
+    return JobRows.all(catalog, "")
+        .filter(state -> state.job().isOpen() && state.job().request().cluster().equals(cluster) && unstarted(state) > 0)
+        .sorted(Comparator.comparingLong(state -> state.job().submittedAt().millis()))
+        .flatMap(state -> resolver.resolve(catalog, state).stream())
+        .flatMap(ResolvedJob::demand);
   }
 
   @Override

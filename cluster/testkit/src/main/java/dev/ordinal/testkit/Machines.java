@@ -1,5 +1,7 @@
 package dev.ordinal.testkit;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.Identity;
 import dev.ordinal.manager.model.Task;
@@ -30,12 +32,17 @@ final class Machines {
   private final Judge judge;
   private final List<SimulatedInstance> all = new ArrayList<>();
   private final List<Consumer<ContainerEvent>> listeners = new ArrayList<>();
+
+  /** The running containers that their agents sample. */
+  private final Set<SimulatedContainer> measured = new HashSet<>();
+
   private Function<Task, TaskBehavior> behavior = _ -> TaskBehavior.endless();
 
   Machines(SimulatedCluster cluster, Managers managers, Judge judge) {
     this.cluster = cluster;
     this.managers = managers;
     this.judge = judge;
+cluster.loop().stayAwakeWhile(() -> !measured.isEmpty());
   }
 
   List<SimulatedInstance> all() {
@@ -88,6 +95,11 @@ final class Machines {
 
   private void observe(ContainerEvent event) {
     judge.observe(event);
+if (event.container().hasExited()) {
+measured.remove(event.container());
+} else if (event.container().gauge().isPresent()) {
+measured.add(event.container());
+}
     listeners.forEach(each -> each.accept(event));
   }
 

@@ -1,5 +1,13 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.aws.AwsCall;
+import dev.ordinal.manager.aws.AwsProtocol;
+import dev.ordinal.manager.aws.AwsReply;
+import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.model.EcsException;
+import tools.jackson.databind.json.JsonMapper;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.testkit.loop.EventLoop;
@@ -59,6 +67,16 @@ final class Managers {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("the test was interrupted in " + operation, e);
     }
+  }
+
+  static JsonNode callScaling(SimulatedCluster cluster, String operation, String json) {
+    AwsReply reply = new AwsServices(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0))
+        .answer(new AwsCall("application-autoscaling", operation, AwsProtocol.JSON, json, ""), () -> Rights.ALL);
+    JsonNode answer = JsonMapper.shared().readTree(reply.body());
+    if (answer.has("__type")) {
+      throw EcsException.client("%s: %s", answer.path("__type").asString(), answer.path("message").asString());
+    }
+    return answer;
   }
 
   void loseNextAnswer() {

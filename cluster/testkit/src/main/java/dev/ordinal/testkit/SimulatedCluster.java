@@ -287,6 +287,11 @@ public final class SimulatedCluster implements AutoCloseable {
             .writeValueAsString(request));
   }
 
+  /** Calls Application Auto Scaling with the test's own client, such as {@code PutScalingPolicy}. */
+  public JsonNode callScaling(String operation, String json) {
+    return Managers.callScaling(this, operation, json);
+  }
+
   /** Decides what the tasks do that start from now on. By default they run until stopped. */
   public void taskBehavior(Function<Task, TaskBehavior> behavior) {
     machines.behave(behavior);

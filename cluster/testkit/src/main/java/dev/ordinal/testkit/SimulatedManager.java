@@ -1,5 +1,6 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.testkit.network.Uplink;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.Manager;
@@ -48,7 +49,7 @@ public final class SimulatedManager extends Program {
             Map.of(),
             INSTANCES_MAX,
             Manager.Settings.STOPPED_KEPT);
-    ManagerCore core = new ManagerCore(client, settings, entropy(own));
+    ManagerCore core = new ManagerCore(client, settings, entropy(own), new Uplink(network, own.random()).peers(own));
     core.start(address);
     network.listen(address, own, core.handlers());
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.testkit;
 
+import java.util.function.IntSupplier;
 import dev.ordinal.testkit.machine.Script;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class TaskBehavior {
 
   private static TaskBehavior of(Script.Fate fate) {
     return new TaskBehavior(
-        new Script(fate, Duration.ZERO, Duration.ZERO, TERMINATED, Optional.empty()));
+        new Script(fate, Duration.ZERO, Duration.ZERO, TERMINATED, Optional.empty(), Optional.empty()));
   }
 
   /** The task runs until it is stopped. This is the default. */
@@ -51,7 +52,7 @@ public final class TaskBehavior {
             checked(time),
             script.stopTime(),
             script.stopCode(),
-            script.healthyTime()));
+            script.healthyTime(), script.load()));
   }
 
   /**
@@ -65,14 +66,14 @@ public final class TaskBehavior {
             script.startTime(),
             checked(time),
             script.stopCode(),
-            script.healthyTime()));
+            script.healthyTime(), script.load()));
   }
 
   /** Returns the same for a task that answers the signal to stop with {@code code}, not 143. */
   public TaskBehavior stopsWith(int code) {
     return new TaskBehavior(
         new Script(
-            script.fate(), script.startTime(), script.stopTime(), code, script.healthyTime()));
+            script.fate(), script.startTime(), script.stopTime(), code, script.healthyTime(), script.load()));
   }
 
   /** Returns the same for a task whose health checks, if it has any, fail after {@code time}. */
@@ -83,7 +84,15 @@ public final class TaskBehavior {
             script.startTime(),
             script.stopTime(),
             script.stopCode(),
-            Optional.of(checked(time))));
+            Optional.of(checked(time)), script.load()));
+  }
+
+  /**
+   * Returns the same for a task that uses so many CPU units and MiB. Its agent asks at each sample,
+   * and the suppliers must not wait. No idle time is skipped while such a task runs. The use of other tasks is unknown.
+   */
+  public TaskBehavior uses(IntSupplier cpu, IntSupplier memory) {
+    return new TaskBehavior(new Script(script.fate(), script.startTime(), script.stopTime(), script.stopCode(), script.healthyTime(), Optional.of(new Script.Load(cpu, memory))));
   }
 
   private static Duration checked(Duration time) {

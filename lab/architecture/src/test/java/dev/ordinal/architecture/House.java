@@ -53,6 +53,7 @@ final class House {
     "dev.ordinal.manager.placement..",
     "dev.ordinal.manager.protocol..",
     "dev.ordinal.manager.reservation..",
+    "dev.ordinal.manager.scaling..",
     "dev.ordinal.manager.usage..",
     "dev.ordinal.manager.share..",
     "dev.ordinal.manager.waiting..",

@@ -1,5 +1,7 @@
 package dev.ordinal.manager.inspect;
 
+import java.util.stream.Stream;
+import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.diagnosis.Diagnosis;
@@ -35,6 +37,9 @@ public interface JobWaits {
 
   /** By cluster, for those where a job waits. It reads every job. */
   Map<String, QueueLength> queues(Catalog catalog);
+
+  /** Returns the tasks that the jobs of a cluster have left to start. It reads every job. */
+  Stream<UnmetDemand.Tasks> demand(Catalog catalog, String cluster);
 
   /** Counts the waiting jobs of each custom scheduler that does not run. It reads every job. */
   Map<Touched.Name, Long> withoutScheduler(Catalog catalog);

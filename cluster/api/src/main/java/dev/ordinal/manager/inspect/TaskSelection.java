@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.manager.usage.SizeAdvice;
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
@@ -152,6 +153,11 @@ public record TaskSelection(
         .flatMap(
             jobs -> jobs.tasksOf(catalog, cluster, group.substring(JobWorkloads.GROUP.length())))
         .orElse(_ -> true);
+  }
+
+  /** Says which size would have been enough for the tasks of a job, if that is known. */
+  public static Optional<String> sizeAdvice(Catalog catalog, String cluster, String job) {
+    return SizeAdvice.of(group(catalog, Kind.JOB, cluster, job, JobWorkloads.GROUP + job).tasks, catalog::definition);
   }
 
   /** Returns the archived tasks that {@link #tasks} lacks. */

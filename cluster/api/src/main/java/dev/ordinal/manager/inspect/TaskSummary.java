@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpu the units that it reserves; null from older versions
  * @param memory MiB, likewise
  * @param note the ports of a live task, or why a task has stopped
+ * @param used what a stopped task has used; null: unknown
  */
 public record TaskSummary(
     String id,
@@ -39,7 +41,7 @@ public record TaskSummary(
     Moment createdAt,
     @Nullable String cpu,
     @Nullable String memory,
-    String note) {
+    String note, @Nullable TaskTotals used) {
   public static final String OPERATION = "ListTaskSummaries";
 
   private static final int NOTE_LENGTH_MAX = 60;
@@ -145,7 +147,7 @@ public record TaskSummary(
         task.acceptedAt(),
         task.cpu(),
         task.memory(),
-        Phrases.cut(note(task, diagnosis), NOTE_LENGTH_MAX));
+        Phrases.cut(note(task, diagnosis), NOTE_LENGTH_MAX), TaskTotals.find(task).orElse(null));
   }
 
   private static String note(Task task, Diagnosis diagnosis) {

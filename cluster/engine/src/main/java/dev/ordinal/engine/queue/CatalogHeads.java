@@ -1,5 +1,6 @@
 package dev.ordinal.engine.queue;
 
+import java.util.stream.Stream;
 import dev.ordinal.client.Row;
 import dev.ordinal.engine.queue.plan.PublishedHeads;
 import dev.ordinal.engine.queue.plan.QueueHead;
@@ -15,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads the heads of a cluster's queues from one catalog. For one thread. */
-final class CatalogHeads implements PublishedHeads {
+public final class CatalogHeads implements PublishedHeads {
   private final Catalog seen;
   private final String cluster;
   private final QueueMemory memory;
@@ -31,6 +32,11 @@ final class CatalogHeads implements PublishedHeads {
     this.now = now;
     this.rows = QueueHeadRows.in(seen, cluster);
     this.live = memory.stalls().live(rows.keySet(), this::of, now);
+  }
+
+  /** Returns the work in all heads of a cluster. */
+  public static Stream<WaitingWork> work(Catalog seen, String cluster) {
+    return seen.documents().readable(QueueHeadRows.in(seen, cluster).values().stream(), HeadRow.Parsed.class).flatMap(row -> row.value().head().work().stream());
   }
 
   @Override

@@ -1,11 +1,13 @@
 package dev.ordinal.manager.catalog;
 
+import java.util.stream.Stream;
 import dev.ordinal.common.Internal;
 
 /**
  * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
  *
  * @param knowsPlans whether it leaves jobs to their custom schedulers; 0.5.0 does not
+ * @param sharesUse whether it tells other managers what the tasks of its agents use
  */
 @Internal
 public record ManagerRow(
@@ -14,16 +16,19 @@ public record ManagerRow(
     String publicKey,
     boolean knowsSharing,
     boolean knowsWaiting,
-    boolean knowsPlans) {
+    boolean knowsPlans, boolean sharesUse) {
   static ManagerRow of(ManagerAddress own) {
     return new ManagerRow(
-        own.id(), own.url(), own.publicKey(), own.knowsSharing(), own.knowsWaiting(), true);
+        own.id(), own.url(), own.publicKey(), own.knowsSharing(), own.knowsWaiting(), true, true);
   }
 
   public static boolean allKnowPlans(Catalog seen) {
+return all(seen).allMatch(ManagerRow::knowsPlans);
+}
+
+public static Stream<ManagerRow> all(Catalog seen) {
     return seen.view()
         .scan(Keys.MANAGERS.under())
-        .flatMap(row -> seen.documents().tryReadPart(row, ManagerRow.class).stream())
-        .allMatch(ManagerRow::knowsPlans);
+        .flatMap(row -> seen.documents().tryReadPart(row, ManagerRow.class).stream());
   }
 }

@@ -1,5 +1,8 @@
 package dev.ordinal.manager.agents;
 
+import dev.ordinal.manager.channel.LiveUse;
+import java.util.Map;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ManagerAddress;
@@ -113,10 +116,23 @@ public final class AgentChannels {
     return address;
   }
 
+  /** Asks another manager for the recent samples of its agents. */
+  public Map<String, TaskUsage> useAt(ManagerAddress peer, LiveUse.Scope scope) throws IOException, InterruptedException {
+    try (MessageChannel channel = peers.open(peer, ChannelRequest.of(TaskUsage.KIND, scope).toBytes())) {
+      return TaskUsage.read(channel, _ -> true);
+    }
+  }
+
   /** Serves a channel that another manager has opened. It is never passed to a third. */
   public void relay(ChannelRequest request, MessageChannel channel)
       throws ChannelException, InterruptedException {
-    Relay relay = ChannelRequest.read(request.body(), Relay.class);
+    if (request.kind().equals(TaskUsage.KIND)) {
+for (TaskUsage each : sessions.use(ChannelRequest.read(request.body(), LiveUse.Scope.class)).values()) {
+each.sendTo(channel);
+}
+return;
+}
+Relay relay = ChannelRequest.read(request.body(), Relay.class);
     AgentSession.Name name = new AgentSession.Name(relay.cluster(), relay.instance());
     try (MessageChannel agent = sessions.openChannel(name, relay.request())) {
       channel.relay(agent);

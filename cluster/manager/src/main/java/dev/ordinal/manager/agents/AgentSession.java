@@ -1,5 +1,7 @@
 package dev.ordinal.manager.agents;
 
+import java.util.HashMap;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
@@ -63,6 +65,7 @@ public final class AgentSession {
   /** The agent's newest status, until it is stored. */
   private final AtomicReference<@Nullable AgentStatus> status = new AtomicReference<>();
 
+  private volatile Use use = new Use(0, Map.of());
   private final long openedNanos;
   private long heartbeatNanos;
 
@@ -100,6 +103,9 @@ public final class AgentSession {
   /** The instance that the agent belongs to. */
   record Name(String cluster, String instance) {}
 
+  /** The agent's last samples, by the ID of their task. */
+  private record Use(long receivedNanos, Map<String, TaskUsage> tasks) {}
+
   private sealed interface Signal {}
 
   private record TaskChanged(String id) implements Signal {}
@@ -133,7 +139,7 @@ public final class AgentSession {
   /** Handles a message of the agent. Reports about tasks are API calls and do not come this way. */
   public void received(String text) {
     if (!text.contains(Ack.REFUSAL)
-        && !text.contains(AgentStatus.TYPE)
+        && !text.contains(AgentStatus.TYPE) && !text.contains(TaskUsage.Samples.TYPE)
         && !text.contains(MachineReport.TYPE)) {
       return; // Nearly all are acknowledgements, which are not worth parsing.
     }
@@ -142,6 +148,8 @@ public final class AgentSession {
       frame = JsonMapper.shared().readTree(text);
       if (frame.path("type").asString("").equals(AgentStatus.TYPE)) {
         take(JsonMapper.shared().treeToValue(frame.path("message"), AgentStatus.class));
+} else if (frame.path("type").asString("").equals(TaskUsage.Samples.TYPE)) {
+keep(JsonMapper.shared().treeToValue(frame.path("message"), TaskUsage.Samples.class));
       } else if (frame.path("type").asString("").equals(MachineReport.TYPE)) {
         directory.take(JsonMapper.shared().treeToValue(frame.path("message"), MachineReport.class));
         signals.offer(General.LOOK);
@@ -161,6 +169,20 @@ public final class AgentSession {
     if (newest != null && status.getAndSet(newest) == null) {
       signals.offer(General.LOOK);
     }
+  }
+
+  private void keep(TaskUsage.@Nullable Samples samples) {
+    if (samples != null) {
+      Map<String, TaskUsage> byId = new HashMap<>();
+      samples.tasks().forEach(each -> byId.put(each.task(), each));
+      use = new Use(host.nanoTime(), byId);
+    }
+  }
+
+  /** Returns what the agent has lately said about the use of tasks, by their IDs. */
+  Map<String, TaskUsage> use() {
+    Use last = use;
+    return host.nanoTime() - last.receivedNanos > TaskUsage.Samples.AGE_MAX.toNanos() ? Map.of() : last.tasks;
   }
 
   boolean isRivalOf(AgentSession other) {

@@ -1,5 +1,10 @@
 package dev.ordinal.manager.agents;
 
+import java.util.HashMap;
+import dev.ordinal.manager.channel.LiveUse;
+import java.util.Map;
+import java.util.stream.Stream;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
@@ -143,6 +148,22 @@ public final class AgentSessions {
         .flatMap(name -> seen.tasksOn(name.cluster(), name.instance()).stream())
         .map(Versioned::value)
         .toList();
+  }
+
+  /** Returns the recent samples of these agents. Each is believed only about its own tasks. */
+  public Map<String, TaskUsage> use(LiveUse.Scope scope) {
+    Catalog seen = store.latest();
+    Map<String, TaskUsage> found = new HashMap<>();
+    sessions.forEach((name, session) -> {
+      Map<String, TaskUsage> said = session.use();
+      if (name.cluster().equals(scope.cluster()) && !said.isEmpty()) {
+        seen.tasksOn(name.cluster(), name.instance()).stream().map(Versioned::value)
+            .filter(task -> task.group().startsWith(scope.groups()))
+            .flatMap(task -> Stream.ofNullable(said.get(task.id())))
+            .forEach(sample -> found.put(sample.task(), sample));
+      }
+    });
+    return found;
   }
 
   /** The number of agents. */

@@ -1,5 +1,8 @@
 package dev.ordinal.manager.http;
 
+import dev.ordinal.manager.channel.LiveUse;
+import java.util.Map;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.AccessControl;
 import dev.ordinal.http.HttpListener;
@@ -70,5 +73,10 @@ public final class RequestHandlers {
    */
   public Function<AgentLink, AgentSession> admitAgent(SignedRequest handshake) {
     return agents.admit(handshake);
+  }
+
+  /** Answers another manager that asks for the samples of this one's agents. */
+  public Map<String, TaskUsage> use(LiveUse.Scope scope) {
+    return services.agents().sessions().use(scope);
   }
 }

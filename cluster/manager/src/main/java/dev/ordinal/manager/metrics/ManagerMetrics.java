@@ -1,5 +1,10 @@
 package dev.ordinal.manager.metrics;
 
+import java.util.function.Function;
+import dev.ordinal.scheduler.chain.Gpu;
+import java.util.stream.Stream;
+import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.catalog.Archive;
@@ -23,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** Answers {@code GET /metrics}. Thread-safe. */
 public final class ManagerMetrics {
   private static final String SERVICE_GROUP = "service:";
-  private static final double UNITS_A_CORE = 1_024;
+  private static final double UNITS_A_CORE = TaskTotals.UNITS_A_CORE;
+
+  private static final List<Breakdown> BREAKDOWNS = List.of(new Breakdown("share_", "share", task -> task.entitlement().share()), new Breakdown("instance_", "container_instance", Task::instanceId));
 
   /** A costly part is reused for this many times the time that it took. */
   private static final int REST_FACTOR = 10;
@@ -140,6 +147,9 @@ public final class ManagerMetrics {
         "Rows in the queues of your own schedulers.");
   }
 
+  /** The sums of use by a further label. */
+  private record Breakdown(String prefix, String label, Function<Task, String> value) {}
+
   private record Owner(String cluster, String service) {
     static Owner of(Task task) {
       String group = task.group();
@@ -156,6 +166,11 @@ public final class ManagerMetrics {
       Map<Owner, List<Task>> byOwner = tasks.stream().collect(Collectors.groupingBy(Owner::of));
       restarts.keySet().retainAll(byOwner.keySet());
       byOwner.forEach((owner, own) -> writeUsage(owner, own, used, page));
+List<Task> measured = tasks.stream().filter(task -> used.containsKey(task.taskArn())).toList();
+for (Breakdown by : BREAKDOWNS) {
+  measured.stream().collect(Collectors.groupingBy(task -> new Touched.Name(task.clusterName(), by.value.apply(task))))
+     .forEach((name, some) -> writeSums(by.prefix, some, some.stream().map(Task::taskArn).map(used::get).toList(), page.with("cluster", name.cluster()).with(by.label, name.name())));
+}
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -169,7 +184,7 @@ public final class ManagerMetrics {
     }
     List<TaskUsage> values = measured.stream().map(Task::taskArn).map(used::get).toList();
     MetricPage own = page.with("cluster", owner.cluster()).with("service", owner.service());
-    writeSums(measured, values, own);
+    writeSums("", measured, values, own);
     own.counter(
         "tasks_container_restarts",
         restarts
@@ -178,25 +193,29 @@ public final class ManagerMetrics {
         "Restarts of containers by their restartPolicy.");
   }
 
-  private static void writeSums(List<Task> tasks, List<TaskUsage> used, MetricPage page) {
+  private static void writeSums(String prefix, List<Task> tasks, List<TaskUsage> used, MetricPage page) {
     page.gauge(
-        "tasks_measured", tasks.size(), "Tasks that the agents of this manager have measured.");
+        prefix + "tasks_measured", tasks.size(), "Tasks that the agents of this manager have measured.");
     page.gauge(
-        "tasks_cpu_used_cores",
+        prefix + "tasks_cpu_used_cores",
         used.stream().mapToLong(TaskUsage::cpu).sum() / UNITS_A_CORE,
         "The CPU that the measured tasks use.");
     page.gauge(
-        "tasks_cpu_reserved_cores",
+        prefix + "tasks_cpu_reserved_cores",
         tasks.stream().mapToLong(task -> amount(task.cpu())).sum() / UNITS_A_CORE,
         "The CPU that they reserve.");
     page.gauge(
-        "tasks_memory_used_bytes",
+        prefix + "tasks_memory_used_bytes",
         used.stream().mapToLong(TaskUsage::memoryBytes).sum(),
         "The memory that the measured tasks use.");
     page.gauge(
-        "tasks_memory_reserved_bytes",
+        prefix + "tasks_memory_reserved_bytes",
         tasks.stream().mapToLong(task -> amount(task.memory())).sum() << 20,
         "The memory that they reserve.");
+used.stream().flatMap(each -> Stream.ofNullable(each.gpu())).reduce(TaskUsage.OfGpus::plus).ifPresent(gpus -> {
+page.gauge(prefix + "tasks_gpus_used", (double) gpus.milli() / Gpu.WHOLE, "How many of their GPUs are busy.");
+page.gauge(prefix + "tasks_gpu_memory_used_bytes", gpus.memory() << 20, "The memory that they use on GPUs.");
+});
   }
 
   private static long amount(@Nullable String text) {

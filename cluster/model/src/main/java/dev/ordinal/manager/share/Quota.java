@@ -1,5 +1,6 @@
 package dev.ordinal.manager.share;
 
+import dev.ordinal.common.Internal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,6 +36,13 @@ public record Quota(Resources guarantee, Resources ceiling) {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns how many more tasks of this size the ceiling allows. */
+  @Internal
+  public long roomFor(Resources used, Resources each) {
+    return Stream.of(Resources.Kind.values()).filter(kind -> each.get(kind) > 0)
+        .mapToLong(kind -> ceiling.above(used).get(kind) / each.get(kind)).min().orElse(Resources.NO_LIMIT);
   }
 
   /** Returns whether {@code wanted} needs this resource, and stays within its guarantee. */

@@ -1,5 +1,7 @@
 package dev.ordinal.batch.plan;
 
+import java.util.stream.Stream;
+import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
@@ -49,6 +51,12 @@ public record ResolvedJob(JobState state, ResolvedTask task) {
             rules(),
             task.definition().taskDefinitionArn(),
             isGang ? state.count(JobTask.State.STOPPING) : 0));
+  }
+
+  /** Returns the tasks that it has left to start, for any scheduler. */
+  public Stream<UnmetDemand.Tasks> demand() {
+    Shape shape = shape(job().request().gang() ? Math.max(1, waiting()) : 1);
+    return Stream.of(new UnmetDemand.Tasks(shape, waiting(), false), new UnmetDemand.Tasks(shape, state.count(JobTask.State.HELD) + state.paused(), true));
   }
 
   Shape shape(int together) {

@@ -1,5 +1,6 @@
 package dev.ordinal.batch.policy;
 
+import dev.ordinal.proto.scheduler.v1.Use;
 import dev.ordinal.common.Internal;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
@@ -34,6 +35,8 @@ public final class SchedulerState {
   private final NavigableMap<String, Instance> instances = new TreeMap<>();
   private final Map<String, Job> byId = new HashMap<>();
   private final NavigableSet<Job> jobs = new TreeSet<>(BY_ARRIVAL);
+  private final Map<String, Use> jobUse = new HashMap<>();
+  private final Map<String, Use> instanceUse = new HashMap<>();
   private final List<State> changes = new ArrayList<>();
   private State last = State.getDefaultInstance();
   private Limits limits = Limits.getDefaultInstance();
@@ -69,6 +72,16 @@ public final class SchedulerState {
         + (job.hasRunningSince() ? Math.max(0, time() - job.getRunningSince()) : 0);
   }
 
+  /** Returns what a running job really uses; empty if none of its tasks is measured. */
+  public Optional<Use> use(Job job) {
+    return Optional.ofNullable(jobUse.get(job.getId())).filter(_ -> job.getPhase() == Job.Phase.RUNNING);
+  }
+
+  /** Returns what the tasks of all schedulers really use there; empty if none is measured. */
+  public Optional<Use> use(Instance instance) {
+    return Optional.ofNullable(instanceUse.get(instance.getId()));
+  }
+
   /** Returns the minimum run time, and the ceilings of the jobs' shares. */
   public Limits limits() {
     return limits;
@@ -96,6 +109,8 @@ public final class SchedulerState {
       instances.clear();
       byId.clear();
       jobs.clear();
+jobUse.clear();
+instanceUse.clear();
       changes.clear();
     }
     part.getRemovedInstancesList().forEach(instances::remove);
@@ -106,9 +121,19 @@ public final class SchedulerState {
       byId.put(job.getId(), job);
       jobs.add(job);
     }
+part.getJobUseList().forEach(each -> note(jobUse, each));
+part.getInstanceUseList().forEach(each -> note(instanceUse, each));
     limits = part.hasLimits() ? part.getLimits() : limits;
     changes.add(part);
     last = part;
+  }
+
+  private static void note(Map<String, Use> known, Use use) {
+    if (use.getMeasured() > 0) {
+      known.put(use.getId(), use);
+    } else {
+      known.remove(use.getId());
+    }
   }
 
   private void remove(String id) {

@@ -1,5 +1,7 @@
 package dev.ordinal.batch.protocol;
 
+import dev.ordinal.manager.channel.LiveUse;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.batch.model.SchedulerName;
 import dev.ordinal.common.Mutex;
 import dev.ordinal.engine.Engine;
@@ -30,6 +32,7 @@ public final class SchedulerSession implements AutoCloseable {
   private final Engine engine;
   private final Dispatcher dispatcher;
   private final PlanLimits limits;
+  private final LiveUse use;
 
   private final PendingChanges changes = new PendingChanges();
   private @Nullable SchedulerPresence presence;
@@ -38,10 +41,18 @@ public final class SchedulerSession implements AutoCloseable {
   private long plannedOrder;
 
   private @Nullable StateFeed feed;
+  private long useDueNanos;
   private volatile int hiddenJobs;
 
   /** Begins on the mirror of {@code shared}, which it leaves open. It does not wait. */
   public SchedulerSession(ClusterStore shared, Realm realm, String cluster, String scheduler) {
+this(shared, realm, cluster, scheduler, LiveUse.UNKNOWN);
+}
+
+/** The same with a source of measurements. */
+SchedulerSession(ClusterStore shared, Realm realm, String cluster, String scheduler, LiveUse use) {
+this.use = use;
+this.useDueNanos = shared.host().nanoTime();
     this.scheduler = SchedulerName.checkedCustom(scheduler);
     this.cluster = cluster;
     this.store = shared.share();
@@ -59,6 +70,10 @@ public final class SchedulerSession implements AutoCloseable {
   public State state(String cursor) {
     return lock.call(() -> {
       StateFeed current = caughtUp();
+if (store.host().nanoTime() - useDueNanos >= 0) {
+useDueNanos = store.host().nanoTime() + TaskUsage.Samples.PAUSE.toNanos();
+current.readUse(use);
+}
       return current
           .log()
           .after(cursor)

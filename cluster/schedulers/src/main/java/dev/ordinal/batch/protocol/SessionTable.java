@@ -1,5 +1,6 @@
 package dev.ordinal.batch.protocol;
 
+import dev.ordinal.manager.channel.LiveUse;
 import com.google.common.collect.Comparators;
 import dev.ordinal.common.Host;
 import dev.ordinal.kit.ReconcileLoop;
@@ -30,6 +31,7 @@ public final class SessionTable implements AutoCloseable {
   private final ClusterStore store;
   private final Host host;
   private final Realm realm;
+  private final LiveUse use;
   private final Map<Touched.Name, Entry> entries = new LinkedHashMap<>();
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
@@ -46,11 +48,12 @@ public final class SessionTable implements AutoCloseable {
     long usedNanos;
 
     Entry(Touched.Name name) {
-      this.session = new SchedulerSession(store, realm, name.cluster(), name.name());
+      this.session = new SchedulerSession(store, realm, name.cluster(), name.name(), use);
     }
   }
 
-  public SessionTable(ClusterStore store, Realm realm) {
+  public SessionTable(ClusterStore store, Realm realm, LiveUse use) {
+this.use = use;
     this.store = store;
     this.host = store.host();
     this.realm = realm;

@@ -1,5 +1,6 @@
 package dev.ordinal.batch.protocol;
 
+import dev.ordinal.manager.channel.LiveUse;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.ordinal.engine.preemption.Preemption;
@@ -27,6 +28,7 @@ final class StateFeed {
   private final String scheduler;
   private final StateLog log;
   private final UnitIndex units;
+  private final UseFeed use;
   private Catalog seen;
 
   StateFeed(Catalog first, String cluster, String scheduler, String logName) {
@@ -35,7 +37,8 @@ final class StateFeed {
     this.seen = first;
     this.log = new StateLog(logName);
     this.units = new UnitIndex(cluster, scheduler, log);
-    units.readAll(first);
+    this.use = new UseFeed(log);
+units.readAll(first);
     readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
     readLimits();
   }
@@ -59,6 +62,10 @@ final class StateFeed {
   UnitIndex units() {
     return units;
   }
+
+  void readUse(LiveUse source) {
+use.update(seen, cluster, units.all(), source.of(new LiveUse.Scope(cluster, "")));
+}
 
   /** Goes on to a later catalog of the same history. */
   void advance(PendingChanges.Batch batch) {

@@ -1,5 +1,6 @@
 package dev.ordinal.batch.protocol;
 
+import dev.ordinal.proto.scheduler.v1.Use;
 import com.google.protobuf.Message;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
@@ -35,18 +36,21 @@ final class StateLog {
   private final NavigableMap<Long, Entry> bySequence = new TreeMap<>();
   private final SequencedSet<Subject> removed = new LinkedHashSet<>();
   private long lastSequence;
+  private long version;
   private long forgottenThrough;
 
-  /** Names a job, an instance, or the limits. */
-  record Subject(boolean isJob, String id) {
-    static final Subject LIMITS = new Subject(false, "");
+  enum Kind { JOB, INSTANCE, LIMITS, JOB_USE, INSTANCE_USE }
+
+/** Names what an entry is about. */
+record Subject(Kind kind, String id) {
+    static final Subject LIMITS = new Subject(Kind.LIMITS, "");
 
     static Subject job(String id) {
-      return new Subject(true, id);
+      return new Subject(Kind.JOB, id);
     }
 
     static Subject instance(String id) {
-      return new Subject(false, id);
+      return new Subject(Kind.INSTANCE, id);
     }
   }
 
@@ -73,7 +77,8 @@ final class StateLog {
       forget(before);
     }
     Entry entry = new Entry(subject, value, ++lastSequence, order);
-    entries.put(subject, entry);
+    version += subject.kind == Kind.JOB_USE || subject.kind == Kind.INSTANCE_USE ? 0 : 1;
+entries.put(subject, entry);
     bySequence.put(entry.sequence, entry);
     if (value == null && removed.add(subject) && removed.size() > REMOVALS_MAX) {
       Entry oldest = Objects.requireNonNull(entries.get(removed.getFirst()));
@@ -82,9 +87,9 @@ final class StateLog {
     }
   }
 
-  /** Returns a number that grows with each change. */
+  /** Returns a number that grows with each change, except those of use. */
   long version() {
-    return lastSequence;
+    return version;
   }
 
   private void forget(Entry entry) {
@@ -135,10 +140,18 @@ final class StateLog {
       state.addInstances(instance);
     } else if (entry.value instanceof Limits limits) {
       state.setLimits(limits);
-    } else if (entry.subject.isJob) {
+    } else if (entry.subject.kind == Kind.JOB_USE) {
+state.addJobUse(use(entry));
+} else if (entry.subject.kind == Kind.INSTANCE_USE) {
+state.addInstanceUse(use(entry));
+} else if (entry.subject.kind == Kind.JOB) {
       state.addRemovedJobs(entry.subject.id);
     } else {
       state.addRemovedInstances(entry.subject.id);
     }
   }
+
+private static Use use(Entry entry) {
+return entry.value instanceof Use known ? known : Use.newBuilder().setId(entry.subject.id).build();
+}
 }

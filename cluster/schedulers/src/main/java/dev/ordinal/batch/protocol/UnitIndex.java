@@ -1,5 +1,6 @@
 package dev.ordinal.batch.protocol;
 
+import java.util.Collection;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
@@ -76,6 +77,10 @@ final class UnitIndex {
   Optional<UnitStatus> unit(String id) {
     return Optional.ofNullable(byId.get(id));
   }
+
+  Collection<UnitStatus> all() {
+return Collections.unmodifiableCollection(byId.values());
+}
 
   Backlog backlog() {
     return backlog;

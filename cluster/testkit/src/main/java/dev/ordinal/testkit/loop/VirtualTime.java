@@ -56,7 +56,8 @@ final class VirtualTime {
   }
 
   void skipOnlyUnless(BooleanSupplier condition) {
-    needsTimers = condition;
+    BooleanSupplier earlier = needsTimers;
+needsTimers = () -> condition.getAsBoolean() || earlier.getAsBoolean();
   }
 
   boolean isSkipping() {

@@ -1,5 +1,6 @@
 package dev.ordinal.testkit.machine;
 
+import java.util.function.IntSupplier;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -10,13 +11,17 @@ import java.util.Optional;
  * @param stopTime how long they take to end after a signal
  * @param stopCode with which they exit after a signal
  * @param healthyTime how long their health checks pass; empty: for ever
+ * @param load what their task uses; empty: it is not measured
  */
 public record Script(
     Fate fate,
     Duration startTime,
     Duration stopTime,
     int stopCode,
-    Optional<Duration> healthyTime) {
+    Optional<Duration> healthyTime, Optional<Load> load) {
+/** The present CPU units and MiB. */
+public record Load(IntSupplier cpu, IntSupplier memory) {}
+
 
   /** What becomes of a container that nobody stops. */
   public sealed interface Fate {}
@@ -28,6 +33,6 @@ public record Script(
   public record FailsToStart(String reason) implements Fate {}
 
   public Script with(Fate other) {
-    return new Script(other, startTime, stopTime, stopCode, healthyTime);
+    return new Script(other, startTime, stopTime, stopCode, healthyTime, load);
   }
 }

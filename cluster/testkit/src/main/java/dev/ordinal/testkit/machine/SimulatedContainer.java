@@ -1,5 +1,9 @@
 package dev.ordinal.testkit.machine;
 
+import io.micrometer.core.instrument.Gauge;
+import dev.ordinal.manager.usage.TaskTotals;
+import java.util.concurrent.TimeUnit;
+import dev.ordinal.agent.runtime.UseCounters;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.runtime.RunningContainer;
@@ -32,6 +36,8 @@ public final class SimulatedContainer implements RunningContainer {
   private final List<Timer> timers = new ArrayList<>();
   private Optional<HealthStatus> health;
   private @Nullable ContainerExit exit;
+  private UseCounters counted = new UseCounters(0, 0, 0);
+  private long countedMillis;
 
   /** Completes when it exits or its health changes. */
   private CompletableFuture<Boolean> changed = new CompletableFuture<>();
@@ -87,6 +93,7 @@ public final class SimulatedContainer implements RunningContainer {
 
   private void end(ContainerExit how) {
     if (exit == null) {
+load().ifPresent(this::count);
       exit = how;
       timers.forEach(Timer::cancel);
       engine.tell(ContainerEvent.Kind.EXITED, this);
@@ -137,6 +144,24 @@ public final class SimulatedContainer implements RunningContainer {
   @Override
   public boolean hasExited() {
     return exit != null;
+  }
+
+  /** The first essential container has the load of its task. */
+  private Optional<Script.Load> load() {
+    return script.load().filter(_ -> task.containers().stream().filter(PayloadMessage.OfContainer::essential).limit(1).anyMatch(first -> first.name().equals(definition.name())));
+  }
+
+  @Override
+  public Optional<Gauge> gauge() {
+    return load().map(load -> () -> Optional.of(exit == null ? count(load) : counted.ended()));
+  }
+
+  private UseCounters count(Script.Load load) {
+    long nanos = TimeUnit.MILLISECONDS.toNanos(ranMillis() - countedMillis);
+    long bytes = Math.max(1, (long) load.memory().getAsInt() << 20);
+    countedMillis = ranMillis();
+    counted = counted.ended().plus(new UseCounters(nanos * load.cpu().getAsInt() / TaskTotals.UNITS_A_CORE, bytes, bytes));
+    return counted;
   }
 
   /** Empty while it runs. */

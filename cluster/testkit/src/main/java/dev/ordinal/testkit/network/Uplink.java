@@ -1,5 +1,8 @@
 package dev.ordinal.testkit.network;
 
+import dev.ordinal.manager.agents.ClusterUse;
+import java.util.Map;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.testkit.loop.SimulatedProcess;
 import java.io.IOException;
@@ -36,6 +39,18 @@ public final class Uplink {
   /** A client of the API for a process of this machine. */
   public ManagerClient client(SimulatedProcess process, List<URI> managers) {
     return new ManagerClient(new SimulatedHttpClient(this, process), managers).on(process);
+  }
+
+  /** The way on which a manager on this machine asks the others for samples. */
+  public ClusterUse.Peers peers(SimulatedProcess process) {
+    return (peer, scope) -> {
+      CompletableFuture<Map<String, TaskUsage>> answer = new CompletableFuture<>();
+      open(process, URI.create(peer.url()), TaskUsage.PATIENCE, answer, server -> {
+        Map<String, TaskUsage> samples = server.handlers().use(scope);
+        send(process, () -> answer.complete(samples));
+      });
+      return process.join(answer);
+    };
   }
 
   /** Lets nothing pass until {@link #restore} has been called as often. */

@@ -1,5 +1,6 @@
 package dev.ordinal.batch.protocol;
 
+import dev.ordinal.manager.channel.LiveUse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -355,7 +356,7 @@ class PlanTest {
         List.of(
             ClusterRight.SCHEDULE.prefix("default/mine"), ClusterRight.WRITE_CLUSTER.prefix("*"));
     Rights rights = new Rights("key", granted, granted);
-    try (SessionTable sessions = new SessionTable(cluster.store(), cluster.realm())) {
+    try (SessionTable sessions = new SessionTable(cluster.store(), cluster.realm(), LiveUse.UNKNOWN)) {
       SchedulerApi api = new SchedulerApi(cluster.store(), sessions);
 
       assertThat(api.answer(ProtocolJson.GET_STATE, "{\"scheduler\":\"mine\"}", rights))

@@ -1,5 +1,6 @@
 package dev.ordinal.console.page;
 
+import java.util.stream.Stream;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.channel.TaskUsage;
@@ -8,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asks what a task uses now.
+ * Asks what tasks use now.
  *
  * @param managers empty if the console knows no cluster manager
  */
 public record LiveUsage(Optional<ManagerChannels> managers) {
-  /** Throws unless the viewer may read the task. */
+  /** Throws unless the viewer may read the tasks, whose IDs have commas between them. */
   public TaskUsage.Query query(PageRequest request) {
-    return new TaskUsage.Query(request.readableCluster(), List.of(request.required("id")));
+    return new TaskUsage.Query(request.readableCluster(), Stream.of(request.required("id").split(",", -1)).limit(TaskUsage.TASKS_MAX).toList());
   }
 
   /** Empty if it cannot be measured. */

@@ -1,5 +1,6 @@
 package dev.ordinal.console.view;
 
+import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
@@ -35,15 +36,16 @@ public record JobLine(
    * A job, and whether it has not ended while no job scheduler runs.
    *
    * @param size what each task gets, as far as the job names it
+   * @param advice which size would have been enough, once it has ended
    */
-  public record Detail(JobLine job, boolean lacksScheduler, TaskSize size) {
+  public record Detail(JobLine job, boolean lacksScheduler, TaskSize size, @Nullable String advice) {
     public static Detail of(Catalog catalog, JobState job) {
       boolean hasScheduler =
           catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Job.SCHEDULER));
       return new Detail(
           JobLine.of(job),
           !job.job().isOver() && !hasScheduler,
-          job.job().request().settingsOrNone().size());
+          job.job().request().settingsOrNone().size(), job.job().isOver() ? TaskSelection.sizeAdvice(catalog, job.job().request().cluster(), job.job().name()).orElse(null) : null);
     }
   }
 

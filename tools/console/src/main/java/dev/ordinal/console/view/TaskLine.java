@@ -1,5 +1,6 @@
 package dev.ordinal.console.view;
 
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.HealthStatus;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param definition family and revision
  * @param exitCode the first one that is not 0, or else 0; null while no container has exited
+ * @param cpu the units that it reserves
+ * @param memory MiB, likewise
+ * @param used by a stopped task; null: unknown
  */
 public record TaskLine(
     String id,
@@ -27,7 +31,7 @@ public record TaskLine(
     @Nullable Moment startedAt,
     @Nullable Moment stoppedAt,
     @Nullable String reason,
-    @Nullable Integer exitCode) {
+    @Nullable Integer exitCode, @Nullable String cpu, @Nullable String memory, @Nullable TaskTotals used) {
   /** The status of a task, with its desired status and the way it ended. */
   public enum State {
     RUNNING,
@@ -51,7 +55,7 @@ public record TaskLine(
         progress.startedAt(),
         progress.stoppedAt(),
         progress.stoppedReason(),
-        exitCode(task));
+        exitCode(task), task.cpu(), task.memory(), TaskTotals.find(task).orElse(null));
   }
 
   static String definition(String arn) {

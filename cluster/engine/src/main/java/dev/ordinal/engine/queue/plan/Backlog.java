@@ -68,6 +68,11 @@ public final class Backlog {
     return entries.containsKey(owner);
   }
 
+  /** Returns the work of an owner, if it waits. */
+  public Optional<WaitingWork> work(String owner) {
+    return Optional.ofNullable(entries.get(owner)).map(Entry::work);
+  }
+
   Entry entry(WaitingWork work) {
     return Objects.requireNonNull(entries.get(work.owner()));
   }
