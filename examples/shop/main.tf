@@ -21,6 +21,7 @@ resource "aws_ecs_task_definition" "app" {
   container_definitions = jsonencode([{
     name    = each.key
     image   = "busybox"
+    cpu     = 128
     memory  = 32
     command = ["sh", "-c", file("${path.module}/serve.sh")]
     environment = [
@@ -41,6 +42,11 @@ resource "aws_ecs_service" "app" {
   task_definition               = each.value.arn
   desired_count                 = 2
   availability_zone_rebalancing = "ENABLED"
+
+  # scaling.tf owns the count from here on.
+  lifecycle {
+    ignore_changes = [desired_count]
+  }
 
   network_configuration {
     subnets = ["subnet-1"]

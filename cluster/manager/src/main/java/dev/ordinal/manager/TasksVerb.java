@@ -1,5 +1,6 @@
 package dev.ordinal.manager;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.common.Printable;
@@ -72,6 +73,15 @@ final class TasksVerb extends TableVerb<TaskSummary> {
       throw usage("give --all or --status, not both");
     }
     return EnumSet.copyOf(statuses);
+  }
+
+  /** A row with its present use, if that is known. */
+  private record Line(@JsonUnwrapped TaskSummary task, @Nullable TaskUsage uses) {}
+
+  @Override
+  List<?> objects(Summaries<TaskSummary> found, RemoteCluster cluster) throws InterruptedException {
+    Map<String, TaskUsage> usage = measure(found.rows(), cluster);
+    return found.rows().stream().map(row -> new Line(row, usage.get(row.id()))).toList();
   }
 
   @Override

@@ -54,13 +54,12 @@ record UsageText(UsageReport report, boolean isByDay) {
   }
 
   String json() {
+    return Times.SECONDS.mapper().writerWithDefaultPrettyPrinter().writeValueAsString(objects());
+  }
+
+  List<?> objects() {
     List<String> fields = header(Column::field);
-    return Times.SECONDS
-        .mapper()
-        .writerWithDefaultPrettyPrinter()
-        .writeValueAsString(
-            rows(DECIMALS, NullNode.getInstance()).map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field))))
-                .toList());
+    return rows(DECIMALS, NullNode.getInstance()).map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field)))).toList();
   }
 
   String csv() {

@@ -1,5 +1,8 @@
 package dev.ordinal.manager;
 
+import dev.ordinal.terminal.Grammar;
+import dev.ordinal.manager.program.JsonOption;
+import dev.ordinal.terminal.Within;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.manager.usage.UsageLedger;
@@ -17,8 +20,6 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = "Shows the CPU, memory and GPU hours, the waits and the lost work of each share.")
 final class UsageVerb extends Verb {
-  private static final Pattern DAYS = Pattern.compile("(\\d{1,9})[dD]?");
-
   enum Grouping {
     SHARE,
     DAY
@@ -30,12 +31,12 @@ final class UsageVerb extends Verb {
     CSV
   }
 
-  @Option(
-      names = "--since",
+  @Within(min = 1, max = UsageLedger.DAYS_MAX)
+@Option(names = "--since", converter = Grammar.Days.class,
       paramLabel = "DAYS",
       defaultValue = "7d",
       description = "Whole days in UTC, today included (default: ${DEFAULT-VALUE}).")
-  private String since = "";
+  private int days;
 
   @Option(
       names = "--by",
@@ -49,17 +50,14 @@ final class UsageVerb extends Verb {
       description = "The form of the output. Default: table.")
   private Format format = Format.TABLE;
 
+  @Mixin private JsonOption json = new JsonOption();
   @Mixin private ManagerOptions manager = new ManagerOptions();
 
   @Override
   public Integer call() throws InterruptedException {
-    Matcher number = DAYS.matcher(since);
-    int days = number.matches() ? Integer.parseInt(number.group(1)) : 0;
-    if (days < 1 || days > UsageLedger.DAYS_MAX) {
-      throw usage(
-          "--since takes whole days from 1d to %dd, not '%s'"
-              .formatted(UsageLedger.DAYS_MAX, since));
-    }
+if (json.isOn() && format == Format.CSV) {
+throw usage("give --json or --format csv, not both");
+}
     try (RemoteCluster cluster = manager.connect()) {
       UsageReport report =
           cluster.call(
@@ -67,6 +65,10 @@ final class UsageVerb extends Verb {
               new UsageReport.Query(cluster.name(), days),
               UsageReport.class);
       UsageText text = new UsageText(report, by == Grouping.DAY);
+if (json.isOn()) {
+text.objects().forEach(json::print);
+return 0;
+}
       out()
           .println(
               switch (format) {

@@ -35,4 +35,13 @@ class UsageTextTest {
     assertThat(Times.SECONDS.mapper().readTree(text.json()).at("/0/gpuHours").asDouble())
         .isEqualTo(0.5);
   }
+
+  @Test
+  void useThatWasNotMeasuredIsNoZero() {
+    UsageText text = new UsageText(report(), false);
+
+    assertThat(text.table()).containsPattern("0.00( +-){6}");
+    assertThat(text.csv()).endsWith("0.000000,,,,,,");
+    assertThat(text.json()).contains("\"usedCpuHours\" : null");
+  }
 }

@@ -1,5 +1,8 @@
 package dev.ordinal.compatibility;
 
+import java.time.Duration;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -113,6 +116,44 @@ class ApplicationIT {
       assertThat(first.run("ip link; ip route show table all; nft list ruleset"))
           .doesNotContain("ordinal", "10.200.");
     }
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("alone") // Its tasks must get the processor time that the load asks for.
+  void itGrowsUnderLoadAndShrinksAfterwards() throws Exception {
+    try (Lan lan = new Lan(folder)) {
+      Shop shop = new Shop(lan, folder);
+      shop.askAt(shop.workers);
+
+      shop.client.run(
+          """
+          touch loading refused
+          for at in $(cat fronts fronts fronts); do
+            for i in $(seq 1000); do
+              [ -e loading ] || break
+              curl -s -m 120 -w '%{http_code}\\n' -o /dev/null "$at/?[1-100]" | grep -v 200 || true
+            done >>refused 2>&1 &
+          done
+          """);
+      awaitApiTasks(shop, count -> count > 2);
+      shop.assertNoneFailed("the growth");
+      shop.type("tofu plan -detailed-exitcode");
+      shop.client.run("rm loading");
+      awaitApiTasks(shop, count -> count == 2);
+
+      shop.assertNoneFailed("the shrinking");
+      assertThat(shop.client.run("cat refused")).isEmpty();
+      String events = shop.type("aws ecs describe-services --services web api | grep 'has scaled'");
+      System.out.println(events);
+      assertThat(events).contains("from 2 to", "to 2 tasks", "policy cpu aims at 60 %");
+      shop.type("tofu plan -detailed-exitcode && tofu destroy -auto-approve");
+    }
+  }
+
+  private static void awaitApiTasks(Shop shop, Predicate<Integer> count) {
+    Awaitility.await().atMost(Duration.ofMinutes(15)).pollInterval(Duration.ofSeconds(5))
+        .until(() -> Shop.containers(shop.workers.getFirst(), "api-1-api").size() + Shop.containers(shop.workers.getLast(), "api-1-api").size(), count);
   }
 
   private static void breakPaths(Shop shop, Computer to, Computer from) throws Exception {

@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.manager.testing.EcsClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -82,8 +83,8 @@ class LogsIT {
   }
 
   @Test
-  void theUseOfATaskReachesCallersAndMetrics() throws Exception {
-    String task = run("busy", "while :; do :; done");
+  void theUseOfATaskReachesCallersMetricsAndTheSchedulersOfAnotherManager() throws Exception {
+    String task = run("busy", "while sleep 0.02; do :; done");
     ManagerChannels managers =
         new ManagerChannels(cluster.http(), List.of(cluster.endpoint()), Optional.empty());
     TaskUsage.Query query = new TaskUsage.Query("default", List.of(task, "unknown"));
@@ -96,7 +97,9 @@ class LogsIT {
       await()
           .untilAsserted(() ->
               assertThat(metrics(LoggingCluster.uri(cluster.manager().port())))
-                  .contains("ordinal_tasks_memory_used_bytes{cluster=\"default\""));
+                  .contains("ordinal_tasks_memory_used_bytes{cluster=\"default\"", "ordinal_share_tasks_cpu_used_cores{", "ordinal_instance_tasks_measured{"));
+EcsClient other = new EcsClient(cluster.endpoint().getPort());
+await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(1)).until(() -> other.call("GetSchedulerState", "{'scheduler': 'mine'}").at("/instanceUse/0/memory").asInt(0) > 0);
     } finally {
       cluster.ecs().call("StopTask", "{'task': '%s'}".formatted(task));
     }

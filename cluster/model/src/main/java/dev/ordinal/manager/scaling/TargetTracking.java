@@ -10,8 +10,7 @@ import java.util.Optional;
 import dev.ordinal.manager.scaling.ScalingPolicy.Goal;
 
 /**
- * Decides the count of a service. It grows by the lowest use of a minute, and shrinks by the highest
- * of five. It also shrinks less than it could, so that the next step is no growth.
+ * Decides the count of a service. It grows after a minute above its target, and shrinks by the highest use of five minutes. It also shrinks less than it could, so that the next step is no growth.
  *
  * @param history has at least one observation
  * @param ceiling the most tasks that the ceiling of its share allows
@@ -49,7 +48,7 @@ public record TargetTracking(ScalableTarget target, UseHistory history, boolean 
     }
     return target.policies().stream()
         .filter(policy -> policy.goal().mayGrow(target.last(), now))
-        .flatMap(policy -> lowestNeed(policy).stream())
+        .flatMap(policy -> lastingNeed(policy).stream())
         .max(Comparator.comparingInt(Decision::count))
         .map(wanted -> atMost(wanted, target.bounds().max(), "its maximum"))
         .filter(wanted -> wanted.count > desired())
@@ -60,12 +59,12 @@ public record TargetTracking(ScalableTarget target, UseHistory history, boolean 
     return wanted.count <= most ? wanted : new Decision((int) most, "%s; %s allows no more".formatted(wanted.reason, limit));
   }
 
-  private Optional<Decision> lowestNeed(ScalingPolicy policy) {
-    return history.last(GROW_AFTER).map(window -> {
-      Goal goal = policy.goal();
-      Observation lowest = Collections.min(window, Comparator.comparingInt(each -> each.needed(goal.metric(), goal.percent())));
-      return need(policy, lowest, goal.percent());
-    });
+  /** The median sizes the step, because the first observation may show only a part of a rise. */
+  private Optional<Decision> lastingNeed(ScalingPolicy policy) {
+    return history.last(GROW_AFTER)
+        .map(window -> window.stream().map(each -> need(policy, each, policy.goal().percent())).sorted(Comparator.comparingInt(Decision::count)).toList())
+        .filter(needs -> needs.getFirst().count > desired())
+        .map(needs -> needs.get(needs.size() / 2));
   }
 
   private Optional<Decision> shrinking() {
@@ -81,14 +80,17 @@ public record TargetTracking(ScalableTarget target, UseHistory history, boolean 
         || !goals.stream().allMatch(goal -> window.stream().allMatch(each -> each.isComplete(goal.metric())))) {
       return Optional.empty();
     }
+    Decision wanted = highestNeed(window);
+    // While the end of a fall is leaving the window, a moment's wait saves a second step.
+    boolean isFalling = highestNeed(window.subList(2, window.size())).count < HEADROOM * wanted.count;
+    return Optional.of(wanted).filter(_ -> !isFalling && wanted.count < desired());
+  }
+
+  /** A policy that only grows counts too, or it would undo the step. */
+  private Decision highestNeed(List<Observation> window) {
+    Decision most = target.policies().stream().map(policy -> highestNeed(policy, window)).max(Comparator.comparingInt(Decision::count)).orElseThrow();
     // Without a task nothing is measured, so the service would never grow again.
-    int least = Math.max(1, target.bounds().min());
-    // A policy that only grows counts too, or it would undo this step.
-    return target.policies().stream()
-        .map(policy -> highestNeed(policy, window))
-        .max(Comparator.comparingInt(Decision::count))
-        .map(wanted -> new Decision(Math.max(least, wanted.count), wanted.reason))
-        .filter(wanted -> wanted.count < desired());
+    return new Decision(Math.max(most.count, Math.max(1, target.bounds().min())), most.reason);
   }
 
   private static Decision highestNeed(ScalingPolicy policy, List<Observation> window) {

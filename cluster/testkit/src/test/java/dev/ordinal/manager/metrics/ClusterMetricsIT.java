@@ -1,5 +1,8 @@
 package dev.ordinal.manager.metrics;
 
+import dev.ordinal.testkit.Amounts;
+import dev.ordinal.testkit.JobSpec;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.inspect.Inspector;
@@ -75,5 +78,37 @@ class ClusterMetricsIT {
     instance.crashAgent();
     cluster.advance(Duration.ofSeconds(30));
     assertThat(scrapeLater(cluster)).contains(none);
+  }
+
+  @Test
+  void demandTellsWhatAnotherInstanceWouldStart(SimulatedCluster cluster) {
+    cluster.addInstance(InstanceSpec.of(1_024, 100));
+    SimulatedInstance tiny = cluster.addInstance(InstanceSpec.of(1, 1));
+    cluster.define("core", 1_024, 10);
+    cluster.define("huge", 4_096, 10);
+    cluster.define("small", 0, 10);
+    cluster.shares().setQuota("team", Amounts.NONE, Amounts.UNLIMITED.withCpu(3_072));
+    cluster.shares().pause("halted");
+    cluster.jobs().submit("many", JobSpec.of("core", 7).withShare("team"));
+    cluster.settle();
+    cluster.jobs().submit("gang", JobSpec.gang("core", 2));
+    cluster.jobs().submit("huge", JobSpec.of("huge", 1));
+    cluster.jobs().submit("later", JobSpec.of("core", 5).after("many"));
+    cluster.jobs().submit("orphan", JobSpec.of("small", 2).withScheduler("absent"));
+    cluster.jobs().submit("halted", JobSpec.of("small", 3).withScheduler("halted"));
+    cluster.call("RunTask", Map.of("taskDefinition", "core", "launchType", "FARGATE"));
+    cluster.call("CreateService", Map.of("serviceName", "web", "taskDefinition", "core", "desiredCount", 3));
+
+    assertThat(scrapeLater(cluster).replace("\"", "").replace(",cluster=default", "").lines())
+        .contains(
+            "ordinal_demand_cpu_cores{cause=room} 8",
+            "ordinal_demand_memory_bytes{cause=room} " + (80 << 20),
+            "ordinal_demand_tasks{cause=ceiling} 4",
+            "ordinal_demand_cpu_cores{cause=never_fits} 4",
+            "ordinal_demand_tasks{cause=held} 5",
+            "ordinal_demand_tasks{cause=scheduler} 2",
+            "ordinal_demand_tasks{cause=paused} 3",
+            "ordinal_cluster_idle_instances{cluster=default} 1",
+            "ordinal_instance_idle{cluster=default,container_instance=%s} 1".formatted(tiny.id()));
   }
 }

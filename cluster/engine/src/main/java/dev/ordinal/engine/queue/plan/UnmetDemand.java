@@ -30,7 +30,7 @@ public final class UnmetDemand {
   public enum Cause {
     /** More instances like the present ones would start them. */
     ROOM,
-    /** They would not fit the present instances even if those were empty. */
+    /** One of them would fit no present instance, even an empty one. */
     NEVER_FITS,
     CEILING,
     PAUSED,

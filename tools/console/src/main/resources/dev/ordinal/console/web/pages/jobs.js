@@ -56,7 +56,7 @@ export function JobPage({ cluster, params, pulse }) {
   return [
     h(Heading, { title: name, parent: ['Jobs', link('/jobs')], state: view.data?.job.state }),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ job, lacksScheduler, size }) => [
+    loaded(view, ({ job, lacksScheduler, size, advice }) => [
       lacksScheduler && notice('warn', 'No job scheduler is running', prose('Start one with `./ordinal batch run`.')),
       !at && !lacksScheduler && !job.end && h(Diagnosis, { cluster, name: job.group }),
       card({}, div({ class: 'stack' }, progress(job), facts([
@@ -65,6 +65,7 @@ export function JobPage({ cluster, params, pulse }) {
         ['Memory of a task', size.memory && `${number(size.memory)} MiB`],
         ['GPUs of a task', size.gpus],
         ['GPU models', size.gpuModels?.join(', ')],
+        ['Use', advice],
         ['Tasks start', job.gang ? 'All together' : 'One by one'],
         ['Priority', String(job.priority)],
         ['Failures', number(job.failures)],

@@ -1,9 +1,6 @@
-import { useEffect, useState } from 'preact/hooks';
-import { follow } from '../core/api.js';
-import { NONE, shortId, time } from '../core/format.js';
+import { NONE, duration, number, shortId, time } from '../core/format.js';
 import { h, tags } from '../core/html.js';
 import { link } from '../core/route.js';
-import { useSession } from '../core/session.js';
 import { useView } from '../core/view.js';
 import { Action } from '../ui/action.js';
 import { Diagnosis } from '../ui/diagnosis.js';
@@ -12,6 +9,7 @@ import { Heading, badge, card, facts, keyLink } from '../ui/parts.js';
 import { loaded } from '../ui/states.js';
 import { table } from '../ui/table.js';
 import { TaskList, groupLink, health, instanceLink } from '../ui/task-list.js';
+import { useTaskUse } from '../ui/task-use.js';
 import { TimeBar } from '../ui/time-bar.js';
 
 const { span, strong } = tags;
@@ -25,34 +23,18 @@ const CONTAINERS = [
   ['Exit code', (container) => container.exitCode ?? NONE, 'number'],
 ];
 
-const USAGE_PAUSE_MILLIS = 5000;
-
-// What a task uses now; undefined while that is unknown.
-function useUsage(cluster, id, isRunning) {
-  const [usage, setUsage] = useState();
-  const { isHidden } = useSession();
-  useEffect(() => {
-    setUsage(undefined);
-    if (isHidden || !isRunning) return undefined;
-    let timer;
-    let close;
-    const ask = () => {
-      close = follow('usage', { cluster, id }, ([found]) => setUsage(found), (problem) => {
-        if (problem) setUsage(undefined);
-        timer = setTimeout(ask, USAGE_PAUSE_MILLIS);
-      });
-    };
-    ask();
-    return () => {
-      close();
-      clearTimeout(timer);
-    };
-  }, [cluster, id, isRunning, isHidden]);
-  return usage;
+function sizeFacts(task, use) {
+  const when = task.stoppedAt ? 'at its peak' : 'used';
+  const amounts = (used, reserved, unit) =>
+    [used == null ? 'Use unknown' : `${used} ${unit} ${when}`, reserved && `${reserved} ${unit} reserved`].filter(Boolean).join(', ');
+  return [
+    ['CPU', amounts(use.cpu, task.cpu, 'units')],
+    ['Memory', amounts(use.memory, task.memory, 'MiB')],
+    ['Processor time', task.used?.cpuMillis == null ? null : duration(task.used.cpuMillis)],
+    ['Busy GPUs', use.gpuMilli == null ? null : number(use.gpuMilli / 1000)],
+    ['Memory of GPUs', use.gpuMemory == null ? null : `${use.gpuMemory} MiB ${when}`],
+  ];
 }
-
-const amounts = (used, reserved, unit) =>
-  [used !== undefined && `${used} ${unit} used`, reserved && `${reserved} ${unit} reserved`].filter(Boolean).join(', ') || null;
 
 export const TasksPage = ({ cluster, params, pulse }) => [
   h(Heading, { title: 'Tasks', about: `The tasks of the cluster “${cluster}”, the newest first. Archived ones follow below.` }),
@@ -66,20 +48,19 @@ export function TaskPage(page) {
   const { at, id = '' } = params;
   const view = useView('task', { cluster, at, id });
   const state = view.data?.task.state;
-  const usage = useUsage(cluster, id, state === 'RUNNING' && !at);
+  const useOf = useTaskUse(cluster, view.data ? [view.data.task] : [], at);
   return [
     h(Heading, { title: `Task ${shortId(id)}`, parent: ['Tasks', link('/tasks')], state },
       (state === 'RUNNING' || state === 'PENDING')
         && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
     h(TimeBar, { params, pulse }),
-    loaded(view, ({ task, key, startedBy, cpu, memory, gpus, containers }) => [
+    loaded(view, ({ task, key, startedBy, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([
         ['Definition', task.definition],
         ['Group', groupLink(task.group)],
         ['Instance', instanceLink(task)],
-        ['CPU', amounts(usage?.cpu, cpu, 'units')],
-        ['Memory', amounts(usage && Math.ceil(usage.memoryBytes / 2 ** 20), memory, 'MiB')],
+        ...sizeFacts(task, useOf(task)),
         ['GPUs', gpus],
         ['Health', health(task.health)],
         ['Started by', startedBy],

@@ -7,6 +7,7 @@ import { Archived } from './archive.js';
 import { badge, card, search, segments } from './parts.js';
 import { Empty, loaded } from './states.js';
 import { pager, table } from './table.js';
+import { useTaskUse } from './task-use.js';
 
 const { a, span } = tags;
 
@@ -25,12 +26,14 @@ export function groupLink(group) {
 
 export const health = (status) => (status && status !== 'UNKNOWN' ? badge(status) : null);
 
-const columns = (group, tasks) => [
+const columns = (group, tasks, useOf) => [
   ['Task', taskLink],
   ['State', (task) => span({ class: 'badges' }, badge(task.state), task.state === 'RUNNING' && health(task.health))],
   ...(group ? [] : [['Group', (task) => groupLink(task.group), 'text']]),
   ['Definition', (task) => task.definition, group ? 'text' : 'text wide'],
   ['Instance', instanceLink, 'wide'],
+  ['CPU used / asked', (task) => `${useOf(task).cpu ?? NONE} / ${task.cpu ?? NONE}`, 'wide number'],
+  ['MiB used / asked', (task) => `${useOf(task).memory ?? NONE} / ${task.memory ?? NONE}`, 'wide number'],
   ['Created', (task) => time(task.createdAt), 'wide'],
   ...(tasks.some((task) => task.reason) ? [['Stop reason', (task) => task.reason ?? NONE, 'text wide']] : []),
   ['Exit code', (task) => task.exitCode ?? NONE, 'number'],
@@ -40,6 +43,7 @@ const columns = (group, tasks) => [
 export function TaskList({ cluster, params, group }) {
   const { at, state, text, offset } = params;
   const view = useView('tasks', { cluster, at, group, state, text, offset });
+  const useOf = useTaskUse(cluster, view.data?.tasks.items ?? [], at);
   const counts = view.data?.counts ?? {};
   const all = Object.values(counts).reduce((sum, count) => sum + count, 0);
   const counting = (name, count) => [name, span({ class: 'count' }, number(count ?? 0))];
@@ -52,12 +56,12 @@ export function TaskList({ cluster, params, group }) {
     ? h(Empty, { title: 'No recent task matches' }, 'Clear the search, or choose another state.')
     : h(Empty, { title: 'No recent tasks' }, group ? 'None has started, or all are archived or expired.' : 'Start one with `aws ecs run-task`.');
   const recent = card({ title: group && 'Tasks', tools, flush: true }, loaded(view, ({ tasks }) =>
-    (tasks.total ? [table('Tasks', columns(group, tasks.items), tasks.items, (task) => task.id), pager(tasks)] : none)));
+    (tasks.total ? [table('Tasks', columns(group, tasks.items, useOf), tasks.items, (task) => task.id), pager(tasks)] : none)));
   return [recent, h(Archived, {
     name: 'archived-tasks',
     query: { cluster, at, group },
     title: 'Archived tasks',
     about: 'The search and the counts above leave these out.',
-    list: (tasks) => table('Archived tasks', columns(group, tasks), tasks, (task) => task.id),
+    list: (tasks) => table('Archived tasks', columns(group, tasks, useOf), tasks, (task) => task.id),
   })];
 }
