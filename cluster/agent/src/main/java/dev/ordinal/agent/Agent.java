@@ -102,7 +102,8 @@ public final class Agent implements AutoCloseable {
     this.registration = new InstanceRegistration(manager, machine, runtime, identity);
     this.ended = new EndedTasks(host);
     this.usage = new UsageReports(host, tasks);
-this.reports = new ReportSender(host, machine.cluster(), this::insist, this::spawn, usage::totals);
+    this.reports =
+        new ReportSender(host, machine.cluster(), this::insist, this::spawn, usage::totals);
     this.leftovers = new Leftovers(runtime, this::knows);
     this.status = new StatusReports(host, runtime, tasks, leftovers);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
@@ -113,7 +114,12 @@ this.reports = new ReportSender(host, machine.cluster(), this::insist, this::spa
             identity.sibling("metadata"), new ResourceTags(manager, identity::read));
     this.fencing = new Fencing(host, identity, this::spawn, this::fence);
     this.site =
-        new TaskRun.Site(host, metadata, new StartTrials(host, runtime, threads), fencing::verdict, new GpuLoad());
+        new TaskRun.Site(
+            host,
+            metadata,
+            new StartTrials(host, runtime, threads),
+            fencing::verdict,
+            new GpuLoad());
   }
 
   /**
@@ -142,9 +148,9 @@ this.reports = new ReportSender(host, machine.cluster(), this::insist, this::spa
     fencing.resume();
     runtime.directory().ifPresent(directory -> directory.start(identity::read));
     spawn(reports::run);
-if (runtime.hasGpus()) {
-spawn(() -> site.gpus().run(host));
-}
+    if (runtime.hasGpus()) {
+      spawn(() -> site.gpus().run(host));
+    }
     spawn(() -> ended.expire(arn -> spawn(() -> clean(() -> runtime.forget(arn)))));
     spawn(this::live);
   }

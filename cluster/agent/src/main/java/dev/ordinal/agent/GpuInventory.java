@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record GpuInventory(List<Device> devices) {
   private static final long PATIENCE_SECONDS = 30;
-  
+
   private static final Pattern LINE = Pattern.compile("\\s*(\\d+),\\s*(\\S+),(.*)");
 
   /**
@@ -32,12 +32,15 @@ record GpuInventory(List<Device> devices) {
   /** Returns one line with these fields for each GPU; none if the driver does not answer. */
   static String query(String fields) throws InterruptedException {
     try {
-      Process query = new ProcessBuilder("nvidia-smi", "--query-gpu=" + fields, "--format=csv,noheader").redirectErrorStream(true).start();
+      Process query =
+          new ProcessBuilder("nvidia-smi", "--query-gpu=" + fields, "--format=csv,noheader")
+              .redirectErrorStream(true)
+              .start();
       try {
         // It fails if one GPU is broken, and still lists the others.
         return query.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                ? new String(query.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
-                : "";
+            ? new String(query.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+            : "";
       } finally {
         query.destroyForcibly();
       }

@@ -1,21 +1,23 @@
 package dev.ordinal.agent;
 
-import java.util.HashMap;
-import dev.ordinal.common.Host;
-import java.util.List;
-import java.util.Map;
+import com.google.common.collect.ConcurrentHashMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
+import dev.ordinal.common.Host;
+import dev.ordinal.manager.channel.TaskUsage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import dev.ordinal.manager.channel.TaskUsage;
-import com.google.common.collect.ConcurrentHashMultiset;
+
 /** Knows how busy the GPUs of this machine are. One query serves all tasks. Thread-safe. */
 final class GpuLoad {
   private static final String FIELDS = "index,uuid,utilization.gpu,memory.used";
 
   /** A GPU that does not report its use has words instead of the numbers. */
-  private static final Pattern LINE = Pattern.compile("(?m)^\\s*\\d+,\\s*(\\S+),\\s*(\\d{1,3}) %,\\s*(\\d{1,9}) MiB");
+  private static final Pattern LINE =
+      Pattern.compile("(?m)^\\s*\\d+,\\s*(\\S+),\\s*(\\d{1,3}) %,\\s*(\\d{1,9}) MiB");
 
   private static final long MILLI_A_PERCENT = 10;
 
@@ -43,11 +45,21 @@ final class GpuLoad {
 
   synchronized void note(String answer) {
     Map<String, TaskUsage.OfGpus> byUuid = new HashMap<>();
-    LINE.matcher(answer).results().forEach(line -> byUuid.put(line.group(1), new TaskUsage.OfGpus(Long.parseLong(line.group(2)) * MILLI_A_PERCENT, Long.parseLong(line.group(3)))));
+    LINE.matcher(answer)
+        .results()
+        .forEach(line ->
+            byUuid.put(
+                line.group(1),
+                new TaskUsage.OfGpus(
+                    Long.parseLong(line.group(2)) * MILLI_A_PERCENT,
+                    Long.parseLong(line.group(3)))));
     GpuInventory inventory = GpuInventory.parse(answer);
     Map<String, TaskUsage.OfGpus> found = new HashMap<>();
     for (String id : taken.elementSet()) {
-      inventory.find(id).map(device -> byUuid.get(device.uuid())).ifPresent(use -> found.put(id, use));
+      inventory
+          .find(id)
+          .map(device -> byUuid.get(device.uuid()))
+          .ifPresent(use -> found.put(id, use));
     }
     byId = found;
   }
@@ -56,6 +68,7 @@ final class GpuLoad {
   Optional<TaskUsage.OfGpus> of(List<String> ids) {
     Map<String, TaskUsage.OfGpus> known = byId;
     return ids.stream().allMatch(id -> known.containsKey(id) && taken.count(id) == 1)
-        ? ids.stream().map(known::get).reduce(TaskUsage.OfGpus::plus) : Optional.empty();
+        ? ids.stream().map(known::get).reduce(TaskUsage.OfGpus::plus)
+        : Optional.empty();
   }
 }

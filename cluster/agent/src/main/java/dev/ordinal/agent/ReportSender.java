@@ -1,22 +1,22 @@
 package dev.ordinal.agent;
 
-import java.util.function.Function;
-import java.util.Optional;
-import dev.ordinal.manager.model.TaskStatus;
-import dev.ordinal.manager.usage.TaskTotals;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ReportBatch;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -72,8 +72,13 @@ final class ReportSender {
   private record Single(String cluster, @JsonUnwrapped ReportBatch.Entry report) {}
 
   /** {@code totals} finds what the ended task with an ARN has used. */
-  ReportSender(Host host, String cluster, Manager manager, Consumer<Workers.Job> threads, Function<String, Optional<TaskTotals>> totals) {
-this.totals = totals;
+  ReportSender(
+      Host host,
+      String cluster,
+      Manager manager,
+      Consumer<Workers.Job> threads,
+      Function<String, Optional<TaskTotals>> totals) {
+    this.totals = totals;
     this.host = host;
     this.cluster = cluster;
     this.manager = manager;
@@ -93,7 +98,8 @@ this.totals = totals;
     host.await(unsent);
     for (TaskReport report : unsent.join()) {
       try {
-        JsonNode _ = manager.call("SubmitTaskStateChange", new Single(cluster, entry(task, report)));
+        JsonNode _ =
+            manager.call("SubmitTaskStateChange", new Single(cluster, entry(task, report)));
       } catch (EcsException refused) {
         LOG.atWarn().addKeyValue("task", task).setCause(refused).log("a report was refused");
       }
@@ -101,7 +107,10 @@ this.totals = totals;
   }
 
   private ReportBatch.Entry entry(String task, TaskReport report) {
-    return new ReportBatch.Entry(task, report, report.status() == TaskStatus.STOPPED ? totals.apply(task).orElse(null) : null);
+    return new ReportBatch.Entry(
+        task,
+        report,
+        report.status() == TaskStatus.STOPPED ? totals.apply(task).orElse(null) : null);
   }
 
   /** Forms batches until it is interrupted. */
@@ -143,8 +152,7 @@ this.totals = totals;
   private void deliver(List<Taken> batch) throws InterruptedException {
     List<ReportBatch.Entry> entries = new ArrayList<>();
     for (Taken each : batch) {
-      each.reports()
-          .forEach(report -> entries.add(entry(each.sender().task(), report)));
+      each.reports().forEach(report -> entries.add(entry(each.sender().task(), report)));
     }
     Predicate<String> hasFailed = submit(entries);
     for (Taken each : batch) {

@@ -43,10 +43,10 @@ final class StatusReports {
   }
 
   /** Checks until it is interrupted, and runs {@code chore} before each check. */
-void run(Runnable chore) throws InterruptedException {
+  void run(Runnable chore) throws InterruptedException {
     while (true) {
       host.sleep(PAUSE);
-chore.run();
+      chore.run();
       check();
     }
   }

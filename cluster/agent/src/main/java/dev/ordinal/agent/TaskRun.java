@@ -77,7 +77,8 @@ final class TaskRun {
       Host host,
       MetadataEndpoint metadata,
       StartTrials trials,
-      Function<String, Optional<LifeEvent.CutOff>> fence, GpuLoad gpus) {}
+      Function<String, Optional<LifeEvent.CutOff>> fence,
+      GpuLoad gpus) {}
 
   TaskRun(Site site, PayloadMessage.OfTask task, TaskSandbox sandbox, Outbox outbox) {
     this.host = site.host();
@@ -170,7 +171,7 @@ final class TaskRun {
         List<LifeAction> actions = life.decide(host.clock().millis());
         if (life.isOver()) {
           meter.finish();
-sandbox.release(); // Before the last report, which frees the task's ports for others.
+          sandbox.release(); // Before the last report, which frees the task's ports for others.
           ended.complete(true);
           actions.forEach(this::perform);
           outbox.awaitLast();
@@ -302,10 +303,12 @@ sandbox.release(); // Before the last report, which frees the task's ports for o
     return new LifeEvent.Failed(name, String.valueOf(failure.getMessage()), fault);
   }
 
-  private void begin(String name, RunningContainer running, boolean isAdopted, Consumer<LifeEvent> observer) throws InterruptedException {
-started.put(name, running);
-if (meter.watch(name, running, isAdopted)) {
-spawn(meter::run);
+  private void begin(
+      String name, RunningContainer running, boolean isAdopted, Consumer<LifeEvent> observer)
+      throws InterruptedException {
+    started.put(name, running);
+    if (meter.watch(name, running, isAdopted)) {
+      spawn(meter::run);
     }
     observer.accept(new LifeEvent.Started(name, running.start()));
   }

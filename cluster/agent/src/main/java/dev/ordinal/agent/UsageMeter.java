@@ -1,21 +1,22 @@
 package dev.ordinal.agent;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.ordinal.common.Host;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import dev.ordinal.manager.protocol.PayloadMessage;
-import dev.ordinal.manager.model.Realm;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.TaskSandbox;
-import dev.ordinal.manager.usage.TaskTotals;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.agent.runtime.UseCounters;
+import dev.ordinal.common.Host;
+import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.model.Realm;
+import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.usage.TaskTotals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
 /** Samples one task from the start of its first container to the end of its last. Thread-safe. */
 final class UsageMeter {
   private final Host host;
@@ -54,9 +55,10 @@ final class UsageMeter {
     }
 
     Optional<UseCounters> read() throws InterruptedException {
-      Optional<UseCounters> now = gauge.read().map(before::plus).or(() -> known.map(UseCounters::ended));
-known = now;
-return now;
+      Optional<UseCounters> now =
+          gauge.read().map(before::plus).or(() -> known.map(UseCounters::ended));
+      known = now;
+      return now;
     }
   }
 
@@ -65,7 +67,11 @@ return now;
     this.task = task;
     this.sandbox = sandbox;
     this.gpus = gpus;
-    this.gpuIds = task.containers().stream().flatMap(each -> task.gpuIds(each.name()).stream()).distinct().toList();
+    this.gpuIds =
+        task.containers().stream()
+            .flatMap(each -> task.gpuIds(each.name()).stream())
+            .distinct()
+            .toList();
   }
 
   /**
@@ -74,13 +80,15 @@ return now;
    * @param isAdopted whether an earlier agent has started it
    * @return whether it is the first, so that the caller must call {@link #run}
    */
-  boolean watch(String name, RunningContainer container, boolean isAdopted) throws InterruptedException {
+  boolean watch(String name, RunningContainer container, boolean isAdopted)
+      throws InterruptedException {
     Optional<RunningContainer.Gauge> gauge = container.gauge();
     if (gauge.isEmpty()) {
       return false;
     }
     Run earlier = runs.get(name);
-    runs.put(name, new Run(gauge.get(), isAdopted, earlier == null ? Optional.empty() : earlier.read()));
+    runs.put(
+        name, new Run(gauge.get(), isAdopted, earlier == null ? Optional.empty() : earlier.read()));
     synchronized (this) {
       restarts += earlier == null ? 0 : 1;
       if (tally != null) {
@@ -120,21 +128,32 @@ return now;
     if (totals == null && counters.isPresent() && counters.get().memoryBytes() > 0) {
       Optional<TaskUsage.OfGpus> ofGpus = gpus.of(gpuIds);
       sums.add(latestNanos, counters.get(), ofGpus);
-      latest = sums.cpu().map(cpu -> new TaskUsage(Realm.name(Realm.Kind.TASK, task.arn()), cpu, counters.get().memoryBytes(), restarts, ofGpus.orElse(null)));
+      latest =
+          sums.cpu()
+              .map(cpu ->
+                  new TaskUsage(
+                      Realm.name(Realm.Kind.TASK, task.arn()),
+                      cpu,
+                      counters.get().memoryBytes(),
+                      restarts,
+                      ofGpus.orElse(null)));
     }
     return sums.pause(latestNanos, pause);
   }
 
   /** Empty if the task has no recent sample. */
   synchronized Optional<TaskUsage> latest() {
-    return latest.filter(_ -> totals == null && host.nanoTime() - latestNanos < TaskUsage.Samples.AGE_MAX.toNanos());
+    return latest.filter(
+        _ -> totals == null && host.nanoTime() - latestNanos < TaskUsage.Samples.AGE_MAX.toNanos());
   }
 
   /** Takes the totals. All containers must have ended, and the sandbox must still exist. */
   void finish() throws InterruptedException {
     Optional<UseCounters> last = read();
     // A container that has ended without an agent has left its counters only in the task's cgroup.
-    boolean hasGap = runs.values().stream().anyMatch(each -> each.isAdopted && each.known.isEmpty()) && sandbox.counters().isEmpty();
+    boolean hasGap =
+        runs.values().stream().anyMatch(each -> each.isAdopted && each.known.isEmpty())
+            && sandbox.counters().isEmpty();
     synchronized (this) {
       UseTally sums = tally;
       if (sums != null) {

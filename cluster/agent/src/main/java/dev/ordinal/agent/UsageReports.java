@@ -1,17 +1,18 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.link.ManagerSocket;
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelService;
-import dev.ordinal.common.Host;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import dev.ordinal.agent.link.ManagerSocket;
-import java.util.Map;
 import dev.ordinal.manager.channel.MessageChannel;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.usage.TaskTotals;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
 /** Tells a manager what the tasks of this agent use: regularly, and when it asks. */
 final class UsageReports implements ChannelService {
   private final Host host;
@@ -45,7 +46,8 @@ final class UsageReports implements ChannelService {
   }
 
   @Override
-  public void serve(JsonNode request, MessageChannel channel) throws ChannelException, InterruptedException {
+  public void serve(JsonNode request, MessageChannel channel)
+      throws ChannelException, InterruptedException {
     for (TaskUsage each : latest()) {
       each.sendTo(channel);
     }

@@ -1,14 +1,15 @@
 package dev.ordinal.agent;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.ordinal.manager.usage.TaskTotals;
-import dev.ordinal.manager.channel.TaskUsage;
-import java.util.concurrent.TimeUnit;
 import dev.ordinal.agent.runtime.UseCounters;
+import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.usage.TaskTotals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
 /** Turns the samples of one task into its present use and its totals. For one thread at a time. */
 final class UseTally {
   static final Duration PAUSE_MIN = Duration.ofMillis(250);
@@ -39,7 +40,10 @@ final class UseTally {
 
   private record Point(long nanos, long cpuNanos) {
     long unitsSince(Point earlier) {
-      return Math.round((double) (cpuNanos - earlier.cpuNanos) * TaskTotals.UNITS_A_CORE / Math.max(1, nanos - earlier.nanos));
+      return Math.round(
+          (double) (cpuNanos - earlier.cpuNanos)
+              * TaskTotals.UNITS_A_CORE
+              / Math.max(1, nanos - earlier.nanos));
     }
   }
 
@@ -83,7 +87,10 @@ final class UseTally {
   void addTotals(long nanos, UseCounters counters) {
     hasSample = true;
     kernelPeakBytes = Math.max(kernelPeakBytes, counters.peakBytes());
-    window.add(new Point(nanos, Math.max(counters.cpuNanos(), window.isEmpty() ? 0 : window.getLast().cpuNanos)));
+    window.add(
+        new Point(
+            nanos,
+            Math.max(counters.cpuNanos(), window.isEmpty() ? 0 : window.getLast().cpuNanos)));
     while (window.size() > 2 && nanos - window.get(1).nanos >= WINDOW_NANOS) {
       window.removeFirst();
     }
@@ -94,13 +101,21 @@ final class UseTally {
 
   /** Returns the present CPU units; empty until two counts are known. */
   Optional<Long> cpu() {
-    return window.size() < 2 ? Optional.empty() : Optional.of(window.getLast().unitsSince(window.getFirst()));
+    return window.size() < 2
+        ? Optional.empty()
+        : Optional.of(window.getLast().unitsSince(window.getFirst()));
   }
 
   /** Returns the time until the next sample. It doubles while the task is idle. */
   Duration pause(long nanos, Duration last) {
-    boolean isBusy = window.size() > 1 && window.getLast().unitsSince(window.get(window.size() - 2)) >= IDLE_UNITS;
-    return Duration.ofNanos(Math.clamp(isBusy ? (nanos - firstNanos) / AGE_DIVISOR : 2 * last.toNanos(), PAUSE_MIN.toNanos(), WINDOW_NANOS));
+    boolean isBusy =
+        window.size() > 1
+            && window.getLast().unitsSince(window.get(window.size() - 2)) >= IDLE_UNITS;
+    return Duration.ofNanos(
+        Math.clamp(
+            isBusy ? (nanos - firstNanos) / AGE_DIVISOR : 2 * last.toNanos(),
+            PAUSE_MIN.toNanos(),
+            WINDOW_NANOS));
   }
 
   /** Of an adopted task, only the kernel knows a peak, and the means are those since then. */

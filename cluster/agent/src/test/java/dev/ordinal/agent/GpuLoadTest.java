@@ -1,9 +1,11 @@
 package dev.ordinal.agent;
 
-import java.util.List;
-import dev.ordinal.manager.channel.TaskUsage;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.manager.channel.TaskUsage;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class GpuLoadTest {
   @Test
   void onlyAGpuThatReportsAndHasOneTaskIsKnown() {

@@ -1,6 +1,5 @@
 package dev.ordinal.agent;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +9,7 @@ import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ReportBatch;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -47,7 +47,12 @@ class ReportSenderTest {
   /** Sends the reports of tasks that all wait before the first call. */
   private ReportSender send(int tasks, Supplier<List<String>> failed) throws InterruptedException {
     ReportSender sender =
-        new ReportSender(Host.system(), "default", (_, body) -> answer(body, failed), this::spawn, _ -> Optional.empty());
+        new ReportSender(
+            Host.system(),
+            "default",
+            (_, body) -> answer(body, failed),
+            this::spawn,
+            _ -> Optional.empty());
     IntStream.range(0, tasks).forEach(id -> spawn(() -> sender.send("t" + id, () -> LIFE)));
     List<Thread> callers = List.copyOf(threads);
     await().until(() -> callers.stream().allMatch(each -> each.getState() == Thread.State.WAITING));

@@ -1,31 +1,41 @@
 package dev.ordinal.agent;
 
-import java.util.Optional;
-import dev.ordinal.manager.usage.TaskTotals;
-import dev.ordinal.manager.channel.TaskUsage;
-import org.junit.jupiter.api.Test;
-import dev.ordinal.agent.runtime.UseCounters;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.agent.runtime.UseCounters;
+import dev.ordinal.manager.channel.TaskUsage;
+import dev.ordinal.manager.usage.TaskTotals;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
 class UseTallyTest {
   private static final long SECOND = 1_000_000_000;
 
   private static UseTally sampled(boolean isAdopted, long kernelPeak) {
     UseTally tally = new UseTally(0, isAdopted);
-    tally.add(10 * SECOND, new UseCounters(10 * SECOND, 40 << 20, kernelPeak << 20), Optional.of(new TaskUsage.OfGpus(800, 900)));
-    tally.add(40 * SECOND, new UseCounters(25 * SECOND, 20 << 20, kernelPeak << 20), Optional.of(new TaskUsage.OfGpus(400, 100)));
+    tally.add(
+        10 * SECOND,
+        new UseCounters(10 * SECOND, 40 << 20, kernelPeak << 20),
+        Optional.of(new TaskUsage.OfGpus(800, 900)));
+    tally.add(
+        40 * SECOND,
+        new UseCounters(25 * SECOND, 20 << 20, kernelPeak << 20),
+        Optional.of(new TaskUsage.OfGpus(400, 100)));
     return tally;
   }
 
   @Test
   void meansAreWeightedByTimeAndThePeakOfTheKernelCounts() {
     assertThat(sampled(false, 0).cpu()).contains(512L);
-    assertThat(sampled(false, 0).totals()).isEqualTo(new TaskTotals(25_000L, 1_024L, 25L, 40L, 500L, 900L));
+    assertThat(sampled(false, 0).totals())
+        .isEqualTo(new TaskTotals(25_000L, 1_024L, 25L, 40L, 500L, 900L));
     assertThat(sampled(false, 70).totals().peakMemory()).isEqualTo(70);
   }
 
   @Test
   void afterARestartOfTheAgentOnlyTheKernelKnowsAPeak() {
-    assertThat(sampled(true, 0).totals()).isEqualTo(new TaskTotals(25_000L, null, 25L, null, 500L, null));
+    assertThat(sampled(true, 0).totals())
+        .isEqualTo(new TaskTotals(25_000L, null, 25L, null, 500L, null));
     assertThat(sampled(true, 70).totals().peakMemory()).isEqualTo(70);
   }
 

@@ -1,9 +1,5 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.manager.timers.Autoscaler;
-import dev.ordinal.manager.agents.ClusterUse;
-import dev.ordinal.manager.channel.LiveUse;
-import org.jspecify.annotations.Nullable;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
@@ -13,12 +9,14 @@ import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.agents.ClusterUse;
 import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.exec.ExecService;
@@ -36,6 +34,7 @@ import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
+import dev.ordinal.manager.timers.Autoscaler;
 import dev.ordinal.manager.timers.Timers;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -44,6 +43,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,12 +75,16 @@ public final class ManagerCore implements AutoCloseable {
    * @param entropy for the key by which other managers know this one
    */
   public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
-this(client, () -> new ClusterStore(client), settings, entropy, null);
-}
+    this(client, () -> new ClusterStore(client), settings, entropy, null);
+  }
 
-/** The same on a simulated network, over which {@code others} reaches the other managers. */
-public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy, ClusterUse.Peers others) {
-this(client, () -> new ClusterStore(client), settings, entropy, others);
+  /** The same on a simulated network, over which {@code others} reaches the other managers. */
+  public ManagerCore(
+      OrdinalClient client,
+      Manager.Settings settings,
+      SecureRandom entropy,
+      ClusterUse.Peers others) {
+    this(client, () -> new ClusterStore(client), settings, entropy, others);
   }
 
   /** The same on the store that {@code clusters} opens, which it closes. */
@@ -88,8 +92,9 @@ this(client, () -> new ClusterStore(client), settings, entropy, others);
       OrdinalClient client,
       Supplier<ClusterStore> clusters,
       Manager.Settings settings,
-      SecureRandom entropy, ClusterUse.@Nullable Peers others) {
-this.host = client.host();
+      SecureRandom entropy,
+      ClusterUse.@Nullable Peers others) {
+    this.host = client.host();
     AccessKeys keys = new AccessKeys(settings.secrets(), settings.accessKeys(), host::nanoTime);
     this.realm = settings.realm();
     this.stoppedKept = settings.stoppedKept();
@@ -115,7 +120,7 @@ this.host = client.host();
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
     this.use = new ClusterUse(store, agents, others == null ? agents::useAt : others);
-this.schedulers = new SessionTable(store, realm, use);
+    this.schedulers = new SessionTable(store, realm, use);
     this.handlers =
         new RequestHandlers(
             site, new AgentServices(agents, channels), schedulers, client.access(), keys);
@@ -144,7 +149,7 @@ this.schedulers = new SessionTable(store, realm, use);
     repeat("timers", Timers.PAUSE, new Timers(store)::tick);
     Archiver archiver = new Archiver(store);
     repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
-repeat("autoscaler", TaskUsage.Samples.PAUSE, new Autoscaler(store, use)::tick);
+    repeat("autoscaler", TaskUsage.Samples.PAUSE, new Autoscaler(store, use)::tick);
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {

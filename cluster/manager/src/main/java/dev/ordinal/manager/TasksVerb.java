@@ -1,8 +1,6 @@
 package dev.ordinal.manager;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.ordinal.manager.share.Resources;
-import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.TaskUsage;
@@ -10,6 +8,8 @@ import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.inspect.TaskSummary;
 import dev.ordinal.manager.remote.RemoteCluster;
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.terminal.Table;
 import java.util.EnumSet;
 import java.util.List;
@@ -91,7 +91,7 @@ final class TasksVerb extends TableVerb<TaskSummary> {
         new Table("task", "group", "definition", "status", "instance", "age", "CPU", "MiB", "note");
     for (TaskSummary row : found.rows()) {
       Optional<TaskUsage> used = Optional.ofNullable(usage.get(row.id()));
-Optional<TaskTotals> ended = Optional.ofNullable(row.used());
+      Optional<TaskTotals> ended = Optional.ofNullable(row.used());
       table.row(
           fullIds ? row.id() : row.shortId(),
           row.group(),
@@ -100,14 +100,24 @@ Optional<TaskTotals> ended = Optional.ofNullable(row.used());
           instance(row),
           Phrases.between(row.createdAt(), found.now()),
           share(used.map(TaskUsage::cpu).or(() -> ended.map(TaskTotals::peakCpu)), row.cpu()),
-          share(used.map(TaskUsage::memoryMebibytes).or(() -> ended.map(TaskTotals::peakMemory)), row.memory()),
-          note(row, used.map(TaskUsage::gpu).map(TaskUsage.OfGpus::milli).or(() -> ended.map(TaskTotals::meanGpuMilli))));
+          share(
+              used.map(TaskUsage::memoryMebibytes).or(() -> ended.map(TaskTotals::peakMemory)),
+              row.memory()),
+          note(
+              row,
+              used.map(TaskUsage::gpu)
+                  .map(TaskUsage.OfGpus::milli)
+                  .or(() -> ended.map(TaskTotals::meanGpuMilli))));
     }
     return table;
   }
 
   private static String note(TaskSummary row, Optional<Long> gpuMilli) {
-    return row.note() + gpuMilli.map(busy -> (row.note().isEmpty() ? "" : ", ") + Resources.Kind.GPU.withUnit(busy) + " busy").orElse("");
+    return row.note()
+        + gpuMilli
+            .map(busy ->
+                (row.note().isEmpty() ? "" : ", ") + Resources.Kind.GPU.withUnit(busy) + " busy")
+            .orElse("");
   }
 
   private String instance(TaskSummary row) {

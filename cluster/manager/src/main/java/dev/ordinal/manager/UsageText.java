@@ -1,20 +1,20 @@
 package dev.ordinal.manager;
 
-import java.util.Optional;
-import dev.ordinal.manager.usage.UsageReport.Measured;
-import tools.jackson.databind.node.NullNode;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.usage.UsageReport;
+import dev.ordinal.manager.usage.UsageReport.Measured;
 import dev.ordinal.terminal.Table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.NullNode;
 
 /** Formats a report of usage. All forms have the same columns. */
 record UsageText(UsageReport report, boolean isByDay) {
@@ -33,18 +33,22 @@ record UsageText(UsageReport report, boolean isByDay) {
           new Column("lost CPU h", "lostCpuHours", line -> line.lostHours().cpu()),
           new Column("lost GiB h", "lostMemoryGibHours", line -> line.lostHours().memory()),
           new Column("lost GPU h", "lostGpuHours", line -> line.lostHours().gpu()),
- new Column("used CPU h", "usedCpuHours", measured("cpu", Measured::used)),
- new Column("of", "measuredCpuHours", measured("cpu", Measured::asked)),
- new Column("used GiB h", "usedMemoryGibHours", measured("memory", Measured::used)),
- new Column("of", "measuredMemoryGibHours", measured("memory", Measured::asked)),
- new Column("used GPU h", "usedGpuHours", measured("gpu", Measured::used)),
- new Column("of", "measuredGpuHours", measured("gpu", Measured::asked)));
+          new Column("used CPU h", "usedCpuHours", measured("cpu", Measured::used)),
+          new Column("of", "measuredCpuHours", measured("cpu", Measured::asked)),
+          new Column("used GiB h", "usedMemoryGibHours", measured("memory", Measured::used)),
+          new Column("of", "measuredMemoryGibHours", measured("memory", Measured::asked)),
+          new Column("used GPU h", "usedGpuHours", measured("gpu", Measured::used)),
+          new Column("of", "measuredGpuHours", measured("gpu", Measured::asked)));
 
   /** A value that is no number is unknown. */
   private record Column(String heading, String field, ToDoubleFunction<UsageReport.Line> value) {}
 
-  private static ToDoubleFunction<UsageReport.Line> measured(String resource, ToDoubleFunction<Measured> hours) {
-    return line -> Optional.ofNullable(line.measured().get(resource)).map(hours::applyAsDouble).orElse(Double.NaN);
+  private static ToDoubleFunction<UsageReport.Line> measured(
+      String resource, ToDoubleFunction<Measured> hours) {
+    return line ->
+        Optional.ofNullable(line.measured().get(resource))
+            .map(hours::applyAsDouble)
+            .orElse(Double.NaN);
   }
 
   String table() {
@@ -59,7 +63,9 @@ record UsageText(UsageReport report, boolean isByDay) {
 
   List<?> objects() {
     List<String> fields = header(Column::field);
-    return rows(DECIMALS, NullNode.getInstance()).map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field)))).toList();
+    return rows(DECIMALS, NullNode.getInstance())
+        .map(row -> Maps.toMap(fields, field -> row.get(fields.indexOf(field))))
+        .toList();
   }
 
   String csv() {
@@ -81,7 +87,8 @@ record UsageText(UsageReport report, boolean isByDay) {
   }
 
   private Stream<List<Object>> rows(int decimals, Object unknown) {
-    return (isByDay ? report.days() : report.shares()).stream().map(line -> row(line, decimals, unknown));
+    return (isByDay ? report.days() : report.shares())
+        .stream().map(line -> row(line, decimals, unknown));
   }
 
   private static List<Object> row(UsageReport.Line line, int decimals, Object unknown) {
@@ -89,8 +96,11 @@ record UsageText(UsageReport report, boolean isByDay) {
             Stream.ofNullable(line.day()),
             Stream.of(line.share(), line.attempts()),
             COLUMNS.stream()
-                .map(column -> column.value.applyAsDouble(line)).map(value -> value.isNaN() ? unknown : BigDecimal.valueOf(value)
-                        .setScale(decimals, RoundingMode.HALF_UP)))
+                .map(column -> column.value.applyAsDouble(line))
+                .map(value ->
+                    value.isNaN()
+                        ? unknown
+                        : BigDecimal.valueOf(value).setScale(decimals, RoundingMode.HALF_UP)))
         .toList();
   }
 }

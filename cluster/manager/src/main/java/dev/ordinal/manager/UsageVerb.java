@@ -1,15 +1,13 @@
 package dev.ordinal.manager;
 
-import dev.ordinal.terminal.Grammar;
 import dev.ordinal.manager.program.JsonOption;
-import dev.ordinal.terminal.Within;
 import dev.ordinal.manager.remote.ManagerOptions;
 import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.manager.usage.UsageLedger;
 import dev.ordinal.manager.usage.UsageReport;
+import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Verb;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.ordinal.terminal.Within;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +30,9 @@ final class UsageVerb extends Verb {
   }
 
   @Within(min = 1, max = UsageLedger.DAYS_MAX)
-@Option(names = "--since", converter = Grammar.Days.class,
+  @Option(
+      names = "--since",
+      converter = Grammar.Days.class,
       paramLabel = "DAYS",
       defaultValue = "7d",
       description = "Whole days in UTC, today included (default: ${DEFAULT-VALUE}).")
@@ -55,9 +55,9 @@ final class UsageVerb extends Verb {
 
   @Override
   public Integer call() throws InterruptedException {
-if (json.isOn() && format == Format.CSV) {
-throw usage("give --json or --format csv, not both");
-}
+    if (json.isOn() && format == Format.CSV) {
+      throw usage("give --json or --format csv, not both");
+    }
     try (RemoteCluster cluster = manager.connect()) {
       UsageReport report =
           cluster.call(
@@ -65,10 +65,10 @@ throw usage("give --json or --format csv, not both");
               new UsageReport.Query(cluster.name(), days),
               UsageReport.class);
       UsageText text = new UsageText(report, by == Grouping.DAY);
-if (json.isOn()) {
-text.objects().forEach(json::print);
-return 0;
-}
+      if (json.isOn()) {
+        text.objects().forEach(json::print);
+        return 0;
+      }
       out()
           .println(
               switch (format) {

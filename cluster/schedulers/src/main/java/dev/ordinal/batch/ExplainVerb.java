@@ -1,18 +1,18 @@
 package dev.ordinal.batch;
 
-import java.util.ArrayList;
-import dev.ordinal.manager.program.JsonOption;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.inspect.TaskSelection;
+import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.manager.waiting.WaitWords;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code ordinal batch explain}. */
@@ -26,7 +26,14 @@ final class ExplainVerb extends JobVerb {
   @Mixin private JsonOption json = new JsonOption();
 
   /** A job has a {@code turn} while it waits, and {@code advice} once a task was measured. */
-  private record Explanation(String name, JobState.Status state, List<String> reasons, @Nullable Integer turn, int turns, long order, @Nullable String advice) {}
+  private record Explanation(
+      String name,
+      JobState.Status state,
+      List<String> reasons,
+      @Nullable Integer turn,
+      int turns,
+      long order,
+      @Nullable String advice) {}
 
   @Override
   int run(Jobs jobs, VerbContext context) {
@@ -36,12 +43,23 @@ final class ExplainVerb extends JobVerb {
     JobDiagnosis.warnings(seen, cluster, List.of(job)).forEach(err()::println);
     Forecast forecast = Forecast.of(seen, cluster, jobs.now());
     List<String> reasons = new ArrayList<>();
-    CustomSchedulers.explain(seen, job).ifPresent(why -> {
-      reasons.add(why);
-      JobDiagnosis.whyItNeverFits(seen, job).map(Printable::line).ifPresent(reasons::add);
-    });
-    forecast.turn(name).ifPresent(turn -> Lines.of(turn, WaitWords::sentences).forEach(reasons::add));
-    Explanation found = new Explanation(name, job.status(), reasons, forecast.turn(name).map(_ -> forecast.position(name)).orElse(null), forecast.turns().size(), forecast.order(), TaskSelection.sizeAdvice(seen, cluster, name).orElse(null));
+    CustomSchedulers.explain(seen, job)
+        .ifPresent(why -> {
+          reasons.add(why);
+          JobDiagnosis.whyItNeverFits(seen, job).map(Printable::line).ifPresent(reasons::add);
+        });
+    forecast
+        .turn(name)
+        .ifPresent(turn -> Lines.of(turn, WaitWords::sentences).forEach(reasons::add));
+    Explanation found =
+        new Explanation(
+            name,
+            job.status(),
+            reasons,
+            forecast.turn(name).map(_ -> forecast.position(name)).orElse(null),
+            forecast.turns().size(),
+            forecast.order(),
+            TaskSelection.sizeAdvice(seen, cluster, name).orElse(null));
     json.printOr(found, () -> print(job, found));
     return 0;
   }

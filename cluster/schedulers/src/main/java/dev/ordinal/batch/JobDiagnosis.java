@@ -1,16 +1,14 @@
 package dev.ordinal.batch;
 
-import java.util.Comparator;
-import dev.ordinal.batch.plan.ResolvedJob;
-import java.util.stream.Stream;
-import dev.ordinal.engine.queue.plan.UnmetDemand;
 import com.google.common.collect.Maps;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
+import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.queue.EmptyCluster;
+import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceScans;
@@ -27,11 +25,13 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives {@code cluster why} the reason that {@code batch explain} prints. */
 public final class JobDiagnosis implements JobWaits {
@@ -103,7 +103,10 @@ public final class JobDiagnosis implements JobWaits {
   public Stream<UnmetDemand.Tasks> demand(Catalog catalog, String cluster) {
     JobResolver resolver = new JobResolver();
     return JobRows.all(catalog, "")
-        .filter(state -> state.job().isOpen() && state.job().request().cluster().equals(cluster) && unstarted(state) > 0)
+        .filter(state ->
+            state.job().isOpen()
+                && state.job().request().cluster().equals(cluster)
+                && unstarted(state) > 0)
         .sorted(Comparator.comparingLong(state -> state.job().submittedAt().millis()))
         .flatMap(state -> resolver.resolve(catalog, state).stream())
         .flatMap(ResolvedJob::demand);

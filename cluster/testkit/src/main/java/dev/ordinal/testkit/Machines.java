@@ -1,7 +1,5 @@
 package dev.ordinal.testkit;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.Identity;
 import dev.ordinal.manager.model.Task;
@@ -13,8 +11,10 @@ import dev.ordinal.testkit.machine.SimulatedContainer;
 import dev.ordinal.testkit.machine.SimulatedEngine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +42,7 @@ final class Machines {
     this.cluster = cluster;
     this.managers = managers;
     this.judge = judge;
-cluster.loop().stayAwakeWhile(() -> !measured.isEmpty());
+    cluster.loop().stayAwakeWhile(() -> !measured.isEmpty());
   }
 
   List<SimulatedInstance> all() {
@@ -95,11 +95,11 @@ cluster.loop().stayAwakeWhile(() -> !measured.isEmpty());
 
   private void observe(ContainerEvent event) {
     judge.observe(event);
-if (event.container().hasExited()) {
-measured.remove(event.container());
-} else if (event.container().gauge().isPresent()) {
-measured.add(event.container());
-}
+    if (event.container().hasExited()) {
+      measured.remove(event.container());
+    } else if (event.container().gauge().isPresent()) {
+      measured.add(event.container());
+    }
     listeners.forEach(each -> each.accept(event));
   }
 

@@ -1,14 +1,13 @@
 package dev.ordinal.testkit;
 
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsCall;
 import dev.ordinal.manager.aws.AwsProtocol;
 import dev.ordinal.manager.aws.AwsReply;
 import dev.ordinal.manager.aws.AwsServices;
-import dev.ordinal.manager.model.EcsException;
-import tools.jackson.databind.json.JsonMapper;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
@@ -21,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The managers of a simulated cluster, and the ways to them. */
 final class Managers {
@@ -70,11 +70,15 @@ final class Managers {
   }
 
   static JsonNode callScaling(SimulatedCluster cluster, String operation, String json) {
-    AwsReply reply = new AwsServices(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0))
-        .answer(new AwsCall("application-autoscaling", operation, AwsProtocol.JSON, json, ""), () -> Rights.ALL);
+    AwsReply reply =
+        new AwsServices(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0))
+            .answer(
+                new AwsCall("application-autoscaling", operation, AwsProtocol.JSON, json, ""),
+                () -> Rights.ALL);
     JsonNode answer = JsonMapper.shared().readTree(reply.body());
     if (answer.has("__type")) {
-      throw EcsException.client("%s: %s", answer.path("__type").asString(), answer.path("message").asString());
+      throw EcsException.client(
+          "%s: %s", answer.path("__type").asString(), answer.path("message").asString());
     }
     return answer;
   }

@@ -287,7 +287,9 @@ public final class SimulatedCluster implements AutoCloseable {
             .writeValueAsString(request));
   }
 
-  /** Calls Application Auto Scaling with the test's own client, such as {@code PutScalingPolicy}. */
+  /**
+   * Calls Application Auto Scaling with the test's own client, such as {@code PutScalingPolicy}.
+   */
   public JsonNode callScaling(String operation, String json) {
     return Managers.callScaling(this, operation, json);
   }

@@ -1,6 +1,5 @@
 package dev.ordinal.testkit;
 
-import dev.ordinal.testkit.network.Uplink;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.Manager;
@@ -9,6 +8,7 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.testkit.loop.EventLoop;
 import dev.ordinal.testkit.loop.SimulatedProcess;
 import dev.ordinal.testkit.network.SimulatedNetwork;
+import dev.ordinal.testkit.network.Uplink;
 import dev.ordinal.testkit.store.SimulatedStore;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -49,7 +49,9 @@ public final class SimulatedManager extends Program {
             Map.of(),
             INSTANCES_MAX,
             Manager.Settings.STOPPED_KEPT);
-    ManagerCore core = new ManagerCore(client, settings, entropy(own), new Uplink(network, own.random()).peers(own));
+    ManagerCore core =
+        new ManagerCore(
+            client, settings, entropy(own), new Uplink(network, own.random()).peers(own));
     core.start(address);
     network.listen(address, own, core.handlers());
   }

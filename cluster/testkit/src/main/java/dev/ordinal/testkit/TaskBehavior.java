@@ -1,9 +1,9 @@
 package dev.ordinal.testkit;
 
-import java.util.function.IntSupplier;
 import dev.ordinal.testkit.machine.Script;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * What a simulated task does. Its essential containers exit or fail as described here. The others
@@ -21,7 +21,8 @@ public final class TaskBehavior {
 
   private static TaskBehavior of(Script.Fate fate) {
     return new TaskBehavior(
-        new Script(fate, Duration.ZERO, Duration.ZERO, TERMINATED, Optional.empty(), Optional.empty()));
+        new Script(
+            fate, Duration.ZERO, Duration.ZERO, TERMINATED, Optional.empty(), Optional.empty()));
   }
 
   /** The task runs until it is stopped. This is the default. */
@@ -52,7 +53,8 @@ public final class TaskBehavior {
             checked(time),
             script.stopTime(),
             script.stopCode(),
-            script.healthyTime(), script.load()));
+            script.healthyTime(),
+            script.load()));
   }
 
   /**
@@ -66,14 +68,20 @@ public final class TaskBehavior {
             script.startTime(),
             checked(time),
             script.stopCode(),
-            script.healthyTime(), script.load()));
+            script.healthyTime(),
+            script.load()));
   }
 
   /** Returns the same for a task that answers the signal to stop with {@code code}, not 143. */
   public TaskBehavior stopsWith(int code) {
     return new TaskBehavior(
         new Script(
-            script.fate(), script.startTime(), script.stopTime(), code, script.healthyTime(), script.load()));
+            script.fate(),
+            script.startTime(),
+            script.stopTime(),
+            code,
+            script.healthyTime(),
+            script.load()));
   }
 
   /** Returns the same for a task whose health checks, if it has any, fail after {@code time}. */
@@ -84,15 +92,24 @@ public final class TaskBehavior {
             script.startTime(),
             script.stopTime(),
             script.stopCode(),
-            Optional.of(checked(time)), script.load()));
+            Optional.of(checked(time)),
+            script.load()));
   }
 
   /**
    * Returns the same for a task that uses so many CPU units and MiB. Its agent asks at each sample,
-   * and the suppliers must not wait. No idle time is skipped while such a task runs. The use of other tasks is unknown.
+   * and the suppliers must not wait. No idle time is skipped while such a task runs. The use of
+   * other tasks is unknown.
    */
   public TaskBehavior uses(IntSupplier cpu, IntSupplier memory) {
-    return new TaskBehavior(new Script(script.fate(), script.startTime(), script.stopTime(), script.stopCode(), script.healthyTime(), Optional.of(new Script.Load(cpu, memory))));
+    return new TaskBehavior(
+        new Script(
+            script.fate(),
+            script.startTime(),
+            script.stopTime(),
+            script.stopCode(),
+            script.healthyTime(),
+            Optional.of(new Script.Load(cpu, memory))));
   }
 
   private static Duration checked(Duration time) {

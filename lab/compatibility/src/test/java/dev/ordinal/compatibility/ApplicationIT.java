@@ -1,19 +1,19 @@
 package dev.ordinal.compatibility;
 
-import java.time.Duration;
-import java.util.function.Predicate;
-import org.awaitility.Awaitility;
 import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.compatibility.Lan.Computer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,8 +152,14 @@ class ApplicationIT {
   }
 
   private static void awaitApiTasks(Shop shop, Predicate<Integer> count) {
-    Awaitility.await().atMost(Duration.ofMinutes(15)).pollInterval(Duration.ofSeconds(5))
-        .until(() -> Shop.containers(shop.workers.getFirst(), "api-1-api").size() + Shop.containers(shop.workers.getLast(), "api-1-api").size(), count);
+    Awaitility.await()
+        .atMost(Duration.ofMinutes(15))
+        .pollInterval(Duration.ofSeconds(5))
+        .until(
+            () ->
+                Shop.containers(shop.workers.getFirst(), "api-1-api").size()
+                    + Shop.containers(shop.workers.getLast(), "api-1-api").size(),
+            count);
   }
 
   private static void breakPaths(Shop shop, Computer to, Computer from) throws Exception {

@@ -94,7 +94,8 @@ class DockerRunIT {
                   Host.system(),
                   metadata,
                   new StartTrials(Host.system(), where, threads),
-                  _ -> Optional.empty(), new GpuLoad()),
+                  _ -> Optional.empty(),
+                  new GpuLoad()),
               task,
               where.sandbox(task),
               new Outbox(Host.system(), some -> reports.addAll(some.get())));

@@ -1,6 +1,5 @@
 package dev.ordinal.agent;
 
-import dev.ordinal.manager.testing.EcsClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +18,7 @@ import dev.ordinal.manager.logs.LogEntry;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.program.Signer;
+import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import java.io.IOException;
 import java.net.URI;
@@ -97,9 +97,20 @@ class LogsIT {
       await()
           .untilAsserted(() ->
               assertThat(metrics(LoggingCluster.uri(cluster.manager().port())))
-                  .contains("ordinal_tasks_memory_used_bytes{cluster=\"default\"", "ordinal_share_tasks_cpu_used_cores{", "ordinal_instance_tasks_measured{"));
-EcsClient other = new EcsClient(cluster.endpoint().getPort());
-await().atMost(Duration.ofMinutes(5)).pollInterval(Duration.ofSeconds(1)).until(() -> other.call("GetSchedulerState", "{'scheduler': 'mine'}").at("/instanceUse/0/memory").asInt(0) > 0);
+                  .contains(
+                      "ordinal_tasks_memory_used_bytes{cluster=\"default\"",
+                      "ordinal_share_tasks_cpu_used_cores{",
+                      "ordinal_instance_tasks_measured{"));
+      EcsClient other = new EcsClient(cluster.endpoint().getPort());
+      await()
+          .atMost(Duration.ofMinutes(5))
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() ->
+              other
+                      .call("GetSchedulerState", "{'scheduler': 'mine'}")
+                      .at("/instanceUse/0/memory")
+                      .asInt(0)
+                  > 0);
     } finally {
       cluster.ecs().call("StopTask", "{'task': '%s'}".formatted(task));
     }

@@ -1,6 +1,5 @@
 package dev.ordinal.agent.link;
 
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.agent.life.ConfirmationClock;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
@@ -8,6 +7,7 @@ import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.channel.FrameAssembler;
 import dev.ordinal.manager.channel.SocketSender;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.network.Directory;

@@ -1,11 +1,12 @@
 package dev.ordinal.agent.runtime;
 
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.Optional;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
 /**
  * Reads what a cgroup and those below it use. The files and their units are those of the kernel's
  * admin-guide: cgroup-v2, cgroup-v1/cpuacct and cgroup-v1/memory.
@@ -36,8 +37,11 @@ sealed interface CgroupCounters {
   static Optional<CgroupCounters> ofContainer(String id, long process) {
     try {
       return Pattern.compile(":/(.*" + Pattern.quote(id) + "[^/\n]*)")
-          .matcher(KernelFile.read(Path.of("/proc/" + process, "cgroup")).text()).results()
-          .map(line -> at(ROOT, line.group(1))).filter(group -> group.tryRead().isPresent()).findFirst();
+          .matcher(KernelFile.read(Path.of("/proc/" + process, "cgroup")).text())
+          .results()
+          .map(line -> at(ROOT, line.group(1)))
+          .filter(group -> group.tryRead().isPresent())
+          .findFirst();
     } catch (IOException elsewhere) {
       return Optional.empty();
     }
@@ -49,7 +53,10 @@ sealed interface CgroupCounters {
     public UseCounters read() throws IOException {
       long all = KernelFile.read(memory.resolve("memory.usage_in_bytes")).number();
       long cache = KernelFile.read(memory.resolve("memory.stat")).number("total_inactive_file ");
-      return new UseCounters(KernelFile.read(cpu.resolve("cpuacct.usage")).number(), Math.max(0, all - cache), KernelFile.read(memory.resolve("memory.max_usage_in_bytes")).number());
+      return new UseCounters(
+          KernelFile.read(cpu.resolve("cpuacct.usage")).number(),
+          Math.max(0, all - cache),
+          KernelFile.read(memory.resolve("memory.max_usage_in_bytes")).number());
     }
   }
 
@@ -57,7 +64,8 @@ sealed interface CgroupCounters {
   record V2(Path folder) implements CgroupCounters {
     /** The kernel counts this also without a controller. */
     long cpuNanos() throws IOException {
-      return TimeUnit.MICROSECONDS.toNanos(KernelFile.read(folder.resolve("cpu.stat")).number("usage_usec "));
+      return TimeUnit.MICROSECONDS.toNanos(
+          KernelFile.read(folder.resolve("cpu.stat")).number("usage_usec "));
     }
 
     @Override
@@ -65,7 +73,10 @@ sealed interface CgroupCounters {
       long all = KernelFile.read(folder.resolve("memory.current")).number();
       long cache = KernelFile.read(folder.resolve("memory.stat")).number("inactive_file ");
       Path peak = folder.resolve("memory.peak"); // Older kernels lack it.
-      return new UseCounters(cpuNanos(), Math.max(0, all - cache), Files.exists(peak) ? KernelFile.read(peak).number() : 0);
+      return new UseCounters(
+          cpuNanos(),
+          Math.max(0, all - cache),
+          Files.exists(peak) ? KernelFile.read(peak).number() : 0);
     }
   }
 }

@@ -1,8 +1,7 @@
 package dev.ordinal.agent.runtime;
 
-import io.micrometer.core.instrument.Gauge;
-import com.google.common.base.Suppliers;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
+import com.google.common.base.Suppliers;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.manager.model.Container.NetworkInterface;
@@ -10,6 +9,7 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
+import io.micrometer.core.instrument.Gauge;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
@@ -103,7 +103,7 @@ final class DockerContainer implements RunningContainer {
         ContainerExit exit =
             engine.send(events(), response -> follow(Engine.lines(response), health));
         hasEnded = true;
-DockerOutput.awaitEnd(copying);
+        DockerOutput.awaitEnd(copying);
         return exit;
       } catch (Engine.Refused refused) {
         Engine.pause(refused);
@@ -114,13 +114,17 @@ DockerOutput.awaitEnd(copying);
   /** The statistics of the engine cost far more than the files of a cgroup. */
   @Override
   public Optional<Gauge> gauge() {
-    Supplier<Optional<CgroupCounters>> cgroup = Suppliers.memoize(() -> CgroupCounters.ofContainer(id, first.path("Pid").asLong(0)));
+    Supplier<Optional<CgroupCounters>> cgroup =
+        Suppliers.memoize(() -> CgroupCounters.ofContainer(id, first.path("Pid").asLong(0)));
     return Optional.of(() -> {
       if (hasEnded || hasExited()) {
         return Optional.empty();
       }
-      return cgroup.get().isPresent() ? cgroup.get().flatMap(CgroupCounters::tryRead)
-          : engine.inspect("/containers/" + id + "/stats?stream=false&one-shot=true").flatMap(UseCounters::ofDocker);
+      return cgroup.get().isPresent()
+          ? cgroup.get().flatMap(CgroupCounters::tryRead)
+          : engine
+              .inspect("/containers/" + id + "/stats?stream=false&one-shot=true")
+              .flatMap(UseCounters::ofDocker);
     });
   }
 

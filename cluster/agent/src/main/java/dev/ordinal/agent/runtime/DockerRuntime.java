@@ -174,8 +174,8 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public void evict(String task) throws InterruptedException {
     forget(task);
-removeCgroup(task, cgroups());
-removeCgroup(task, cgroups().map(TaskCgroups::nested));
+    removeCgroup(task, cgroups());
+    removeCgroup(task, cgroups().map(TaskCgroups::nested));
   }
 
   /** Removes the task's cgroup, if it has one. Its containers must have ended. */

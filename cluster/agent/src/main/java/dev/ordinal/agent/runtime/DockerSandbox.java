@@ -66,12 +66,18 @@ final class DockerSandbox implements TaskSandbox {
     }
     String id = ContainerSettings.id(task.arn());
     String parent = found.get().at("/HostConfig/CgroupParent").asString("");
-    cgroups().filter(each -> each.parent(id).equals(parent)).ifPresentOrElse(each -> cgroup = Optional.of(each.counters(id)), () -> hasStrayContainer = true);
-    return Optional.of(new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
+    cgroups()
+        .filter(each -> each.parent(id).equals(parent))
+        .ifPresentOrElse(
+            each -> cgroup = Optional.of(each.counters(id)), () -> hasStrayContainer = true);
+    return Optional.of(
+        new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
   }
 
   private Optional<TaskCgroups> cgroups() throws InterruptedException {
-    return runtime.cgroups().map(each -> ContainerShape.size(task).isLimited() ? each : each.nested());
+    return runtime
+        .cgroups()
+        .map(each -> ContainerShape.size(task).isLimited() ? each : each.nested());
   }
 
   @Override
@@ -109,17 +115,16 @@ final class DockerSandbox implements TaskSandbox {
   /** Makes what the containers share, unless it is there. */
   private synchronized ContainerShape prepare() throws StartFailed, InterruptedException {
     String id = ContainerSettings.id(task.arn());
-    Optional<TaskCgroups> cgroups =
-        cgroups();
+    Optional<TaskCgroups> cgroups = cgroups();
     try {
       if (cgroups.isPresent()) {
         cgroups.get().limit(id, ContainerShape.size(task));
       }
     } catch (IOException e) {
       if (ContainerShape.size(task).isLimited()) {
-throw StartFailed.here("the cpu and memory of the task cannot be limited: " + e);
-}
-cgroups = Optional.empty(); // Its containers are measured one by one.
+        throw StartFailed.here("the cpu and memory of the task cannot be limited: " + e);
+      }
+      cgroups = Optional.empty(); // Its containers are measured one by one.
     }
     awaitNetwork();
     volumes.provideFileSystems(runtime);

@@ -1,18 +1,19 @@
 package dev.ordinal.agent.runtime;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Path;
-import java.nio.charset.StandardCharsets;
 import com.google.common.base.CharMatcher;
 import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 
 /** The text of a small file of the kernel, with one number or with a name and a number a line. */
 record KernelFile(String text) {
   static KernelFile read(Path file) throws IOException {
     // A stream costs less than a channel, and an interrupt does not close it.
     try (InputStream in = new FileInputStream(file.toFile())) {
-      return new KernelFile(new String(in.readNBytes(Integer.MAX_VALUE), StandardCharsets.ISO_8859_1));
+      return new KernelFile(
+          new String(in.readNBytes(Integer.MAX_VALUE), StandardCharsets.ISO_8859_1));
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.ordinal.agent.runtime;
 
-import java.util.concurrent.TimeUnit;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The functions of glibc 2.34 that start a process and wait for it. */
@@ -131,8 +131,11 @@ final class PosixSpawn {
     int signal = status & SIGNAL_BITS;
     // It begins with the seconds and microseconds of the user and the system, and then the peak.
     long[] fields = usage.toArray(ValueLayout.JAVA_LONG);
-    return new End(signal == 0 ? (status >> Byte.SIZE) & CODE_MAX : SIGNALED + signal,
-      TimeUnit.SECONDS.toNanos(fields[0] + fields[2]) + TimeUnit.MICROSECONDS.toNanos(fields[1] + fields[3]), fields[4]);
+    return new End(
+        signal == 0 ? (status >> Byte.SIZE) & CODE_MAX : SIGNALED + signal,
+        TimeUnit.SECONDS.toNanos(fields[0] + fields[2])
+            + TimeUnit.MICROSECONDS.toNanos(fields[1] + fields[3]),
+        fields[4]);
   }
 
   private MemorySegment structure() {

@@ -1,6 +1,5 @@
 package dev.ordinal.agent.runtime;
 
-import io.micrometer.core.instrument.Gauge;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.life.HealthTally;
@@ -9,6 +8,7 @@ import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
+import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +120,7 @@ final class ProcessContainer implements RunningContainer {
     }
     int code = main.process().waitFor();
     long ranMillis = ranMillis();
-atExit = ProcessStats.atExit(main);
+    atExit = ProcessStats.atExit(main);
     main.family().kill();
     commands.forEach(ProcessFamily::kill);
     output.awaitEnd();

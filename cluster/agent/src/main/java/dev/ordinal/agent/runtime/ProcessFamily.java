@@ -1,13 +1,13 @@
 package dev.ordinal.agent.runtime;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +32,9 @@ record ProcessFamily(ProcessHandle parent, Optional<ProcessTag> tag) {
   /** Their IDs, for a sample. The parent comes first, so a child that it reaps counts once. */
   Set<Long> ids() {
     Set<Long> ids = new LinkedHashSet<>(List.of(parent.pid()));
-    ids.addAll(tag.map(ProcessTag::ids).orElseGet(() -> parent.descendants().map(ProcessHandle::pid).toList()));
+    ids.addAll(
+        tag.map(ProcessTag::ids)
+            .orElseGet(() -> parent.descendants().map(ProcessHandle::pid).toList()));
     return ids;
   }
 

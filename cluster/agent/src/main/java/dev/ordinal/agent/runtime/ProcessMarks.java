@@ -133,7 +133,9 @@ final class ProcessMarks implements ProcessTag.Source {
     try {
       return Files.readAllLines(Path.of("/proc/" + process, "limits")).stream()
           .filter(line -> line.startsWith(LINE))
-          .map(line -> line.substring(LINE.length()).strip().split(" ", 2)[0]).findFirst().orElse("");
+          .map(line -> line.substring(LINE.length()).strip().split(" ", 2)[0])
+          .findFirst()
+          .orElse("");
     } catch (IOException ended) {
       return "";
     }

@@ -1,13 +1,14 @@
 package dev.ordinal.agent.runtime;
 
-import java.io.IOException;
-import java.time.Instant;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
-import java.util.Optional;
-import java.nio.file.Path;
 import com.google.common.base.Splitter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 /** Measures the processes of a container. */
 final class ProcessStats {
   private static final long BYTES_A_KIB = 1_024;
@@ -41,7 +42,9 @@ final class ProcessStats {
         // The process has ended.
       }
     }
-    return peak == 0 ? Optional.empty() : Optional.of(new UseCounters(cpuNanos, (own + mapped) * BYTES_A_KIB, peak * BYTES_A_KIB));
+    return peak == 0
+        ? Optional.empty()
+        : Optional.of(new UseCounters(cpuNanos, (own + mapped) * BYTES_A_KIB, peak * BYTES_A_KIB));
   }
 
   private static KernelFile status(long id) throws IOException {
@@ -50,14 +53,28 @@ final class ProcessStats {
 
   private static long cpuNanos(long id) throws IOException {
     String line = KernelFile.read(Path.of("/proc/" + id + "/stat")).text();
-    return NANOS_A_TICK * Splitter.on(' ').omitEmptyStrings().splitToStream(line.substring(line.lastIndexOf(')') + 1)).skip(TIMES_FROM).limit(TIMES).mapToLong(Long::parseLong).sum();
+    return NANOS_A_TICK
+        * Splitter.on(' ')
+            .omitEmptyStrings()
+            .splitToStream(line.substring(line.lastIndexOf(')') + 1))
+            .skip(TIMES_FROM)
+            .limit(TIMES)
+            .mapToLong(Long::parseLong)
+            .sum();
   }
 
   /** Returns the last counters of a process that has exited. Its tag must still exist. */
   static Optional<UseCounters> atExit(ProcessLauncher.Launched main) {
-    Optional<PosixSpawn.End> end = main.process() instanceof SpawnedProcess spawned ? Optional.of(spawned.end()) : Optional.empty();
-    long peak = end.map(PosixSpawn.End::peakKibibytes).filter(ProcessStats::exceedsAgent).orElse(0L);
-    return main.family().tag().flatMap(ProcessTag::cpuNanos).or(() -> end.map(PosixSpawn.End::cpuNanos))
+    Optional<PosixSpawn.End> end =
+        main.process() instanceof SpawnedProcess spawned
+            ? Optional.of(spawned.end())
+            : Optional.empty();
+    long peak =
+        end.map(PosixSpawn.End::peakKibibytes).filter(ProcessStats::exceedsAgent).orElse(0L);
+    return main.family()
+        .tag()
+        .flatMap(ProcessTag::cpuNanos)
+        .or(() -> end.map(PosixSpawn.End::cpuNanos))
         .map(cpuNanos -> new UseCounters(cpuNanos, 0, peak * BYTES_A_KIB));
   }
 
@@ -72,13 +89,20 @@ final class ProcessStats {
 
   /** Answers with the fields of Docker's statistics. */
   static Optional<JsonNode> of(ProcessFamily family) {
-    return counters(family).map(used -> {
-      ObjectNode stats = JsonMapper.shared().createObjectNode();
-      stats.put("id", Long.toString(family.parent().pid())).put("read", Instant.now().toString());
-      stats.putObject("pids_stats").put("current", family.tree().size());
-      stats.putObject("cpu_stats").put("online_cpus", Runtime.getRuntime().availableProcessors()).putObject("cpu_usage").put("total_usage", used.cpuNanos());
-      stats.putObject("memory_stats").put("usage", used.memoryBytes());
-      return stats;
-    });
+    return counters(family)
+        .map(used -> {
+          ObjectNode stats = JsonMapper.shared().createObjectNode();
+          stats
+              .put("id", Long.toString(family.parent().pid()))
+              .put("read", Instant.now().toString());
+          stats.putObject("pids_stats").put("current", family.tree().size());
+          stats
+              .putObject("cpu_stats")
+              .put("online_cpus", Runtime.getRuntime().availableProcessors())
+              .putObject("cpu_usage")
+              .put("total_usage", used.cpuNanos());
+          stats.putObject("memory_stats").put("usage", used.memoryBytes());
+          return stats;
+        });
   }
 }

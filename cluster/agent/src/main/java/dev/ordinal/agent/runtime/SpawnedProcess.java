@@ -99,11 +99,11 @@ final class SpawnedProcess extends Process {
       throw new IllegalThreadStateException("the process still runs");
     }
     return end().code();
-}
+  }
 
-/** Waits for its end. */
-PosixSpawn.End end() {
-return end.join();
+  /** Waits for its end. */
+  PosixSpawn.End end() {
+    return end.join();
   }
 
   @Override

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes one cgroup for each task. Docker puts the task's containers below it, so
- * the kernel limits their sum, and keeps their counters after they have ended.
+ * Makes one cgroup for each task. Docker puts the task's containers below it, so the kernel limits
+ * their sum, and keeps their counters after they have ended.
  *
  * @param root where the cgroup file systems are mounted
  * @param isNested whether they lie where Docker puts containers, and not at the root
@@ -80,7 +80,11 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
 
   CgroupCounters counters(String taskId) {
     String name = name(taskId);
-    return CgroupCounters.at(root, kind == Kind.SYSTEMD ? name.substring(0, name.indexOf('-')) + ".slice/" + parent(taskId) : name);
+    return CgroupCounters.at(
+        root,
+        kind == Kind.SYSTEMD
+            ? name.substring(0, name.indexOf('-')) + ".slice/" + parent(taskId)
+            : name);
   }
 
   /** The task's cgroup, as Docker's {@code CgroupParent}. */
@@ -90,8 +94,8 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
 
   /** In the name of a slice, a dash would open another level. */
   private String name(String taskId) {
-String nested = kind == Kind.SYSTEMD ? "system-ordinal_" : "docker/ordinal-";
-return (isNested ? nested : "ordinal-") + taskId.replace("-", "");
+    String nested = kind == Kind.SYSTEMD ? "system-ordinal_" : "docker/ordinal-";
+    return (isNested ? nested : "ordinal-") + taskId.replace("-", "");
   }
 
   /** Makes the cgroup if it is missing, and sets its limits. */
@@ -107,10 +111,10 @@ return (isNested ? nested : "ordinal-") + taskId.replace("-", "");
       }
       case V2 -> {
         Path above = root;
-for (Path level : Path.of(name)) {
-Files.writeString(above.resolve("cgroup.subtree_control"), "+cpu +memory");
-above = Files.createDirectories(above.resolve(level));
-}
+        for (Path level : Path.of(name)) {
+          Files.writeString(above.resolve("cgroup.subtree_control"), "+cpu +memory");
+          above = Files.createDirectories(above.resolve(level));
+        }
         set(root.resolve(name), "memory.max", size.memoryBytes());
         set(root.resolve(name), "cpu.weight", size.weight());
         set(root.resolve(name), "cpu.max", size.quotaMicros()); // The period is the default.

@@ -1,7 +1,8 @@
 package dev.ordinal.agent.runtime;
 
-import tools.jackson.databind.JsonNode;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
 /**
  * What the kernel has counted for a container or a task.
  *
@@ -14,15 +15,23 @@ public record UseCounters(long cpuNanos, long memoryBytes, long peakBytes) {
   static Optional<UseCounters> ofDocker(JsonNode stats) {
     JsonNode cpu = stats.at("/cpu_stats/cpu_usage/total_usage");
     JsonNode memory = stats.path("memory_stats");
-    long cache = memory.at("/stats/total_inactive_file").asLong(memory.at("/stats/inactive_file").asLong(0));
+    long cache =
+        memory.at("/stats/total_inactive_file").asLong(memory.at("/stats/inactive_file").asLong(0));
     return cpu.isNumber() && memory.has("usage")
-        ? Optional.of(new UseCounters(cpu.asLong(), Math.max(0, memory.path("usage").asLong(0) - cache), memory.path("max_usage").asLong(0)))
+        ? Optional.of(
+            new UseCounters(
+                cpu.asLong(),
+                Math.max(0, memory.path("usage").asLong(0) - cache),
+                memory.path("max_usage").asLong(0)))
         : Optional.empty();
   }
 
   /** Adds those of another container. Their peaks may lie at different times. */
   public UseCounters plus(UseCounters other) {
-    return new UseCounters(cpuNanos + other.cpuNanos, memoryBytes + other.memoryBytes, Math.max(peakBytes, other.peakBytes));
+    return new UseCounters(
+        cpuNanos + other.cpuNanos,
+        memoryBytes + other.memoryBytes,
+        Math.max(peakBytes, other.peakBytes));
   }
 
   /** Returns what remains after the container's end. */

@@ -1,15 +1,17 @@
 package dev.ordinal.agent.runtime;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordinal.agent.testing.SamplePayloads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class CgroupCountersTest {
   @TempDir private Path root;
 
@@ -30,8 +32,14 @@ class CgroupCountersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"V2, false, ordinal-ab", "V2, true, docker/ordinal-ab", "SYSTEMD, false, ordinal.slice/ordinal-ab.slice", "SYSTEMD, true, system.slice/system-ordinal_ab.slice"})
-  void versionTwoHasMicrosecondsAndMayLackThePeak(TaskCgroups.Kind kind, boolean isNested, String path) throws IOException {
+  @CsvSource({
+    "V2, false, ordinal-ab",
+    "V2, true, docker/ordinal-ab",
+    "SYSTEMD, false, ordinal.slice/ordinal-ab.slice",
+    "SYSTEMD, true, system.slice/system-ordinal_ab.slice"
+  })
+  void versionTwoHasMicrosecondsAndMayLackThePeak(
+      TaskCgroups.Kind kind, boolean isNested, String path) throws IOException {
     write("cgroup.controllers", "cpu memory");
     CgroupCounters counters = new TaskCgroups(kind, root, isNested).counters("a-b");
     write(path + "/cpu.stat", "usage_usec 5\nuser_usec 3\nsystem_usec 2");
@@ -47,12 +55,17 @@ class CgroupCountersTest {
 
   @Test
   void theStatisticsOfDockerHaveTheNamesOfEitherVersion() {
-    assertThat(ofDocker("'usage': 100, 'stats': {'inactive_file': 30}")).contains(new UseCounters(7, 70, 0));
-    assertThat(ofDocker("'usage': 100, 'max_usage': 170, 'stats': {'total_inactive_file': 40}")).contains(new UseCounters(7, 60, 170));
+    assertThat(ofDocker("'usage': 100, 'stats': {'inactive_file': 30}"))
+        .contains(new UseCounters(7, 70, 0));
+    assertThat(ofDocker("'usage': 100, 'max_usage': 170, 'stats': {'total_inactive_file': 40}"))
+        .contains(new UseCounters(7, 60, 170));
     assertThat(ofDocker("")).isEmpty();
   }
 
   private static Optional<UseCounters> ofDocker(String memory) {
-    return UseCounters.ofDocker(SamplePayloads.json("{'cpu_stats': {'cpu_usage': {'total_usage': 7}}, 'memory_stats': {%s}}".formatted(memory)));
+    return UseCounters.ofDocker(
+        SamplePayloads.json(
+            "{'cpu_stats': {'cpu_usage': {'total_usage': 7}}, 'memory_stats': {%s}}"
+                .formatted(memory)));
   }
 }

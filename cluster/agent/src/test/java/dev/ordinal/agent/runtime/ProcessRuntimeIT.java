@@ -470,13 +470,28 @@ class ProcessRuntimeIT {
   @ValueSource(booleans = {false, true})
   void theCountersHaveTheMemoryAndTheTimeOfChildren(boolean byMarks) throws Exception {
     runtime.close();
-    runtime = new ProcessRuntime(folder, PATIENCE, runtime.output(), false, byMarks ? ProcessMarks::find : ProcessTags::best);
+    runtime =
+        new ProcessRuntime(
+            folder,
+            PATIENCE,
+            runtime.output(),
+            false,
+            byMarks ? ProcessMarks::find : ProcessTags::best);
     // The kernel ends the loop after one second of processor time.
-    RunningContainer running = start("{}", "sh", "-c",
-        "(ulimit -t 1; while :; do :; done); dd if=/dev/zero bs=100M count=1 | sleep 600");
+    RunningContainer running =
+        start(
+            "{}",
+            "sh",
+            "-c",
+            "(ulimit -t 1; while :; do :; done); dd if=/dev/zero bs=100M count=1 | sleep 600");
     RunningContainer.Gauge gauge = running.gauge().orElseThrow();
 
-    UseCounters live = await().atMost(PATIENCE).until(gauge::read, read -> read.filter(it -> it.memoryBytes() >= 100 << 20).isPresent()).orElseThrow();
+    UseCounters live =
+        await()
+            .atMost(PATIENCE)
+            .until(
+                gauge::read, read -> read.filter(it -> it.memoryBytes() >= 100 << 20).isPresent())
+            .orElseThrow();
 
     assertThat(live.memoryBytes() >> 20).isLessThan(110);
     assertThat(live.peakBytes() >> 20).isBetween(90L, 110L);

@@ -1,13 +1,11 @@
 package dev.ordinal.manager.api;
 
-import dev.ordinal.manager.protocol.ReportBatch;
-import dev.ordinal.manager.usage.TaskTotals;
-import dev.ordinal.manager.catalog.TaskUpdates;
 import com.google.common.collect.Maps;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
+import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Container;
@@ -18,13 +16,14 @@ import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.protocol.ReportBatch;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Stores what agents report, by the API or on their websockets. */
@@ -56,7 +55,7 @@ public record AgentReports(ApiContext site) {
 
   /** Applies a report. One about an unknown task, or a task of another agent, changes nothing. */
   void submit(Rights rights, @Nullable String cluster, ReportBatch.Entry report) {
-String task = report.task();
+    String task = report.task();
     String name = Cluster.nameIn(cluster);
     requireInstance(rights, name);
     if (Realm.mayBeIn(name, Realm.Kind.TASK, task)) {
@@ -94,12 +93,15 @@ String task = report.task();
     }
   }
 
-  private TaskUpdates.Change change(Rights rights, String cluster, List<ReportBatch.Entry> entries) {
-List<TaskReport> reports = entries.stream().map(ReportBatch.Entry::report).toList();
-return new TaskUpdates.Change((known, seen) ->
-        AgentKeys.serves(rights, seen, cluster, known.instanceId())
-            ? afterAll(known, reports, seen)
-            : known.progress(), Objects.requireNonNullElse(entries.getLast().ordinalUsed(), TaskTotals.UNKNOWN));
+  private TaskUpdates.Change change(
+      Rights rights, String cluster, List<ReportBatch.Entry> entries) {
+    List<TaskReport> reports = entries.stream().map(ReportBatch.Entry::report).toList();
+    return new TaskUpdates.Change(
+        (known, seen) ->
+            AgentKeys.serves(rights, seen, cluster, known.instanceId())
+                ? afterAll(known, reports, seen)
+                : known.progress(),
+        Objects.requireNonNullElse(entries.getLast().ordinalUsed(), TaskTotals.UNKNOWN));
   }
 
   private Task.Progress afterAll(Task before, List<TaskReport> reports, Catalog catalog) {

@@ -1,6 +1,5 @@
 package dev.ordinal.manager.api;
 
-import dev.ordinal.manager.usage.TaskTotals;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
@@ -11,6 +10,7 @@ import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.TaskTimes;
 import dev.ordinal.manager.protocol.AgentPaths;
 import dev.ordinal.manager.protocol.ReportBatch;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +46,8 @@ record ReportCalls(ApiContext site) {
       @Nullable String status,
       @Nullable String reason,
       @Nullable List<OfContainer> containers,
-      @JsonUnwrapped TaskTimes times, @Nullable TaskTotals ordinalUsed) {
+      @JsonUnwrapped TaskTimes times,
+      @Nullable TaskTotals ordinalUsed) {
     private ReportBatch.Entry entry() {
       return new ReportBatch.Entry(ApiRequest.given(task, "task"), report(), ordinalUsed);
     }
@@ -63,8 +64,7 @@ record ReportCalls(ApiContext site) {
   record Acknowledgment(String acknowledgment) {}
 
   Acknowledgment submitTask(OfTask asked, ApiRequest request) {
-    return submit(
-        request.rights(), asked.cluster(), asked.entry());
+    return submit(request.rights(), asked.cluster(), asked.entry());
   }
 
   /** A {@link ReportBatch}. */
@@ -93,7 +93,10 @@ record ReportCalls(ApiContext site) {
     return submit(
         request.rights(),
         asked.cluster(),
-        new ReportBatch.Entry(ApiRequest.given(asked.task(), "task"), new TaskReport(null, null, List.of(asked.container().report())), null));
+        new ReportBatch.Entry(
+            ApiRequest.given(asked.task(), "task"),
+            new TaskReport(null, null, List.of(asked.container().report())),
+            null));
   }
 
   record Discover(@Nullable String cluster, @Nullable String containerInstance) {}
@@ -107,8 +110,7 @@ record ReportCalls(ApiContext site) {
     return new Endpoints(manager + AgentPaths.COMMUNICATION, manager + AgentPaths.TELEMETRY);
   }
 
-  private Acknowledgment submit(
-      Rights rights, @Nullable String cluster, ReportBatch.Entry report) {
+  private Acknowledgment submit(Rights rights, @Nullable String cluster, ReportBatch.Entry report) {
     new AgentReports(site).submit(rights, cluster, report);
     return new Acknowledgment("ACCEPT");
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.channel;
 
 import java.util.Map;
+
 /** Knows what running tasks use, without asking their agents. */
 public interface LiveUse {
   LiveUse UNKNOWN = _ -> Map.of();

@@ -1,7 +1,5 @@
 package dev.ordinal.manager.channel;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -20,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param restarts how often its present agent has restarted its containers
  * @param gpu null: it has no GPU, or their use is unknown
  */
-public record TaskUsage(String task, long cpu, long memoryBytes, int restarts, @Nullable OfGpus gpu) {
+public record TaskUsage(
+    String task, long cpu, long memoryBytes, int restarts, @Nullable OfGpus gpu) {
   /** The kind of channel, at managers and agents. An agent answers for all its tasks. */
   public static final String KIND = "usage";
 
@@ -32,10 +33,10 @@ public record TaskUsage(String task, long cpu, long memoryBytes, int restarts, @
 
   /** The busy thousandths of a task's GPUs, and their memory in MiB. */
   public record OfGpus(long milli, long memory) {
-public OfGpus plus(OfGpus other) {
-return new OfGpus(milli + other.milli, memory + other.memory);
-}
-}
+    public OfGpus plus(OfGpus other) {
+      return new OfGpus(milli + other.milli, memory + other.memory);
+    }
+  }
 
   /** The message in which an agent tells its manager about all tasks, unasked. */
   public record Samples(List<TaskUsage> tasks) {

@@ -1,6 +1,5 @@
 package dev.ordinal.manager.inspect;
 
-import java.util.stream.Stream;
 import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
@@ -9,6 +8,7 @@ import dev.ordinal.manager.model.Moment;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /** Tells why a job waits. The job scheduler provides it, through {@link ServiceLoader}. */
 public interface JobWaits {

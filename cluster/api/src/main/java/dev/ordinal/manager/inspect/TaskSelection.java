@@ -1,6 +1,5 @@
 package dev.ordinal.manager.inspect;
 
-import dev.ordinal.manager.usage.SizeAdvice;
 import com.google.common.base.Strings;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
@@ -9,6 +8,7 @@ import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.usage.SizeAdvice;
 import dev.ordinal.workload.JobWorkloads;
 import java.util.Comparator;
 import java.util.List;
@@ -157,7 +157,9 @@ public record TaskSelection(
 
   /** Says which size would have been enough for the tasks of a job, if that is known. */
   public static Optional<String> sizeAdvice(Catalog catalog, String cluster, String job) {
-    return SizeAdvice.of(group(catalog, Kind.JOB, cluster, job, JobWorkloads.GROUP + job).tasks, catalog::definition);
+    return SizeAdvice.of(
+        group(catalog, Kind.JOB, cluster, job, JobWorkloads.GROUP + job).tasks,
+        catalog::definition);
   }
 
   /** Returns the archived tasks that {@link #tasks} lacks. */

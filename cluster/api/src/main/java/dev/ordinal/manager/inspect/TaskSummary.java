@@ -1,6 +1,5 @@
 package dev.ordinal.manager.inspect;
 
-import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.UnplacedRows;
@@ -10,6 +9,7 @@ import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.UnplacedTask;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +41,8 @@ public record TaskSummary(
     Moment createdAt,
     @Nullable String cpu,
     @Nullable String memory,
-    String note, @Nullable TaskTotals used) {
+    String note,
+    @Nullable TaskTotals used) {
   public static final String OPERATION = "ListTaskSummaries";
 
   private static final int NOTE_LENGTH_MAX = 60;
@@ -147,7 +148,8 @@ public record TaskSummary(
         task.acceptedAt(),
         task.cpu(),
         task.memory(),
-        Phrases.cut(note(task, diagnosis), NOTE_LENGTH_MAX), TaskTotals.find(task).orElse(null));
+        Phrases.cut(note(task, diagnosis), NOTE_LENGTH_MAX),
+        TaskTotals.find(task).orElse(null));
   }
 
   private static String note(Task task, Diagnosis diagnosis) {

@@ -1,6 +1,5 @@
 package dev.ordinal.engine.queue;
 
-import java.util.stream.Stream;
 import dev.ordinal.client.Row;
 import dev.ordinal.engine.queue.plan.PublishedHeads;
 import dev.ordinal.engine.queue.plan.QueueHead;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the heads of a cluster's queues from one catalog. For one thread. */
 public final class CatalogHeads implements PublishedHeads {
@@ -36,7 +36,9 @@ public final class CatalogHeads implements PublishedHeads {
 
   /** Returns the work in all heads of a cluster. */
   public static Stream<WaitingWork> work(Catalog seen, String cluster) {
-    return seen.documents().readable(QueueHeadRows.in(seen, cluster).values().stream(), HeadRow.Parsed.class).flatMap(row -> row.value().head().work().stream());
+    return seen.documents()
+        .readable(QueueHeadRows.in(seen, cluster).values().stream(), HeadRow.Parsed.class)
+        .flatMap(row -> row.value().head().work().stream());
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Lock;
@@ -25,6 +24,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.Webhook;
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
 import java.util.function.BiConsumer;

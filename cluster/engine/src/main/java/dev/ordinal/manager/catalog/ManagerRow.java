@@ -1,7 +1,7 @@
 package dev.ordinal.manager.catalog;
 
-import java.util.stream.Stream;
 import dev.ordinal.common.Internal;
+import java.util.stream.Stream;
 
 /**
  * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
@@ -16,17 +16,18 @@ public record ManagerRow(
     String publicKey,
     boolean knowsSharing,
     boolean knowsWaiting,
-    boolean knowsPlans, boolean sharesUse) {
+    boolean knowsPlans,
+    boolean sharesUse) {
   static ManagerRow of(ManagerAddress own) {
     return new ManagerRow(
         own.id(), own.url(), own.publicKey(), own.knowsSharing(), own.knowsWaiting(), true, true);
   }
 
   public static boolean allKnowPlans(Catalog seen) {
-return all(seen).allMatch(ManagerRow::knowsPlans);
-}
+    return all(seen).allMatch(ManagerRow::knowsPlans);
+  }
 
-public static Stream<ManagerRow> all(Catalog seen) {
+  public static Stream<ManagerRow> all(Catalog seen) {
     return seen.view()
         .scan(Keys.MANAGERS.under())
         .flatMap(row -> seen.documents().tryReadPart(row, ManagerRow.class).stream());

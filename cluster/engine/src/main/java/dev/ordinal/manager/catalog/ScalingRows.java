@@ -1,10 +1,11 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.scaling.ScalableTarget;
 import java.util.List;
 import java.util.Optional;
-import dev.ordinal.manager.scaling.ScalableTarget;
-import dev.ordinal.manager.model.Service;
+
 /** Reads and writes the records of services that scale by themselves. */
 @Internal
 public final class ScalingRows {
@@ -18,12 +19,14 @@ public final class ScalingRows {
   }
 
   public static Optional<ScalableTarget> of(Catalog seen, Service service) {
-    return seen.on(SHELF.in(service.clusterName()), service.serviceName()).filter(target -> belongsTo(target, service));
+    return seen.on(SHELF.in(service.clusterName()), service.serviceName())
+        .filter(target -> belongsTo(target, service));
   }
 
   /** Empty if it is deleted. */
   public static Optional<Service> service(Catalog seen, ScalableTarget target) {
-    return seen.service(target.identity().cluster(), target.identity().service()).filter(service -> belongsTo(target, service));
+    return seen.service(target.identity().cluster(), target.identity().service())
+        .filter(service -> belongsTo(target, service));
   }
 
   private static boolean belongsTo(ScalableTarget target, Service service) {
@@ -31,7 +34,8 @@ public final class ScalingRows {
   }
 
   public static boolean isUnchanged(Catalog seen, ScalableTarget target) {
-    return seen.on(SHELF.in(target.identity().cluster()), target.identity().service()).equals(Optional.of(target));
+    return seen.on(SHELF.in(target.identity().cluster()), target.identity().service())
+        .equals(Optional.of(target));
   }
 
   public static void put(Draft draft, ScalableTarget target) {

@@ -1,6 +1,5 @@
 package dev.ordinal.manager.catalog;
 
-import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
@@ -11,6 +10,7 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,15 +1,15 @@
 package dev.ordinal.manager.agents;
 
-import dev.ordinal.manager.channel.LiveUse;
-import java.util.Map;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.ManagerAddress;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.channel.TaskUsage;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
@@ -117,8 +117,10 @@ public final class AgentChannels {
   }
 
   /** Asks another manager for the recent samples of its agents. */
-  public Map<String, TaskUsage> useAt(ManagerAddress peer, LiveUse.Scope scope) throws IOException, InterruptedException {
-    try (MessageChannel channel = peers.open(peer, ChannelRequest.of(TaskUsage.KIND, scope).toBytes())) {
+  public Map<String, TaskUsage> useAt(ManagerAddress peer, LiveUse.Scope scope)
+      throws IOException, InterruptedException {
+    try (MessageChannel channel =
+        peers.open(peer, ChannelRequest.of(TaskUsage.KIND, scope).toBytes())) {
       return TaskUsage.read(channel, _ -> true);
     }
   }
@@ -127,12 +129,13 @@ public final class AgentChannels {
   public void relay(ChannelRequest request, MessageChannel channel)
       throws ChannelException, InterruptedException {
     if (request.kind().equals(TaskUsage.KIND)) {
-for (TaskUsage each : sessions.use(ChannelRequest.read(request.body(), LiveUse.Scope.class)).values()) {
-each.sendTo(channel);
-}
-return;
-}
-Relay relay = ChannelRequest.read(request.body(), Relay.class);
+      for (TaskUsage each :
+          sessions.use(ChannelRequest.read(request.body(), LiveUse.Scope.class)).values()) {
+        each.sendTo(channel);
+      }
+      return;
+    }
+    Relay relay = ChannelRequest.read(request.body(), Relay.class);
     AgentSession.Name name = new AgentSession.Name(relay.cluster(), relay.instance());
     try (MessageChannel agent = sessions.openChannel(name, relay.request())) {
       channel.relay(agent);

@@ -1,7 +1,5 @@
 package dev.ordinal.manager.agents;
 
-import java.util.HashMap;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
@@ -10,6 +8,7 @@ import dev.ordinal.engine.quota.ChargeCheck;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Task;
@@ -23,6 +22,7 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +139,8 @@ public final class AgentSession {
   /** Handles a message of the agent. Reports about tasks are API calls and do not come this way. */
   public void received(String text) {
     if (!text.contains(Ack.REFUSAL)
-        && !text.contains(AgentStatus.TYPE) && !text.contains(TaskUsage.Samples.TYPE)
+        && !text.contains(AgentStatus.TYPE)
+        && !text.contains(TaskUsage.Samples.TYPE)
         && !text.contains(MachineReport.TYPE)) {
       return; // Nearly all are acknowledgements, which are not worth parsing.
     }
@@ -148,8 +149,8 @@ public final class AgentSession {
       frame = JsonMapper.shared().readTree(text);
       if (frame.path("type").asString("").equals(AgentStatus.TYPE)) {
         take(JsonMapper.shared().treeToValue(frame.path("message"), AgentStatus.class));
-} else if (frame.path("type").asString("").equals(TaskUsage.Samples.TYPE)) {
-keep(JsonMapper.shared().treeToValue(frame.path("message"), TaskUsage.Samples.class));
+      } else if (frame.path("type").asString("").equals(TaskUsage.Samples.TYPE)) {
+        keep(JsonMapper.shared().treeToValue(frame.path("message"), TaskUsage.Samples.class));
       } else if (frame.path("type").asString("").equals(MachineReport.TYPE)) {
         directory.take(JsonMapper.shared().treeToValue(frame.path("message"), MachineReport.class));
         signals.offer(General.LOOK);
@@ -182,7 +183,9 @@ keep(JsonMapper.shared().treeToValue(frame.path("message"), TaskUsage.Samples.cl
   /** Returns what the agent has lately said about the use of tasks, by their IDs. */
   Map<String, TaskUsage> use() {
     Use last = use;
-    return host.nanoTime() - last.receivedNanos > TaskUsage.Samples.AGE_MAX.toNanos() ? Map.of() : last.tasks;
+    return host.nanoTime() - last.receivedNanos > TaskUsage.Samples.AGE_MAX.toNanos()
+        ? Map.of()
+        : last.tasks;
   }
 
   boolean isRivalOf(AgentSession other) {

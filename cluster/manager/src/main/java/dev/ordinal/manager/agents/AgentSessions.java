@@ -1,10 +1,5 @@
 package dev.ordinal.manager.agents;
 
-import java.util.HashMap;
-import dev.ordinal.manager.channel.LiveUse;
-import java.util.Map;
-import java.util.stream.Stream;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Presence;
@@ -13,17 +8,22 @@ import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ChannelMultiplexer;
 import dev.ordinal.manager.channel.ChannelRequest;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.MessageChannel;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.Admission;
 import dev.ordinal.manager.secrets.SecretReader;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The agents that are connected to this manager. */
 public final class AgentSessions {
@@ -157,7 +157,8 @@ public final class AgentSessions {
     sessions.forEach((name, session) -> {
       Map<String, TaskUsage> said = session.use();
       if (name.cluster().equals(scope.cluster()) && !said.isEmpty()) {
-        seen.tasksOn(name.cluster(), name.instance()).stream().map(Versioned::value)
+        seen.tasksOn(name.cluster(), name.instance()).stream()
+            .map(Versioned::value)
             .filter(task -> task.group().startsWith(scope.groups()))
             .flatMap(task -> Stream.ofNullable(said.get(task.id())))
             .forEach(sample -> found.put(sample.task(), sample));

@@ -1,21 +1,21 @@
 package dev.ordinal.manager.agents;
 
+import dev.ordinal.common.Host;
 import dev.ordinal.manager.catalog.Catalog;
-import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ManagerAddress;
+import dev.ordinal.manager.catalog.ManagerRow;
+import dev.ordinal.manager.channel.LiveUse;
+import dev.ordinal.manager.channel.TaskUsage;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import dev.ordinal.common.Host;
-import java.io.IOException;
-import dev.ordinal.manager.channel.LiveUse;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import dev.ordinal.manager.catalog.ManagerAddress;
-import dev.ordinal.manager.catalog.ManagerRow;
 import java.util.Map;
 import java.util.Set;
-import dev.ordinal.manager.channel.TaskUsage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Joins the samples of this manager's agents with those of the other managers. It fetches theirs in
  * the background while somebody keeps asking, so a first answer lacks them. Thread-safe.
@@ -33,7 +33,8 @@ public final class ClusterUse implements LiveUse {
 
   /** Asks another manager for the samples of its own agents. */
   public interface Peers {
-    Map<String, TaskUsage> ask(ManagerAddress peer, Scope scope) throws IOException, InterruptedException;
+    Map<String, TaskUsage> ask(ManagerAddress peer, Scope scope)
+        throws IOException, InterruptedException;
   }
 
   private record Source(String manager, Scope scope) {}
@@ -51,7 +52,8 @@ public final class ClusterUse implements LiveUse {
   public Map<String, TaskUsage> of(Scope scope) {
     Catalog seen = store.latest();
     Map<String, TaskUsage> all = new HashMap<>();
-    ManagerRow.all(seen).filter(row -> row.sharesUse() && !agents.peers().isThis(row.id()))
+    ManagerRow.all(seen)
+        .filter(row -> row.sharesUse() && !agents.peers().isThis(row.id()))
         .flatMap(row -> seen.manager(row.id()).stream())
         .forEach(peer -> all.putAll(known(peer, scope)));
     all.putAll(agents.sessions().use(scope));
@@ -76,7 +78,9 @@ public final class ClusterUse implements LiveUse {
         answers.put(source, answer);
       }
     } catch (IOException | RuntimeException failure) {
-      LOG.atWarn().addKeyValue("manager", peer.url()).addKeyValue("cause", failure.getMessage())
+      LOG.atWarn()
+          .addKeyValue("manager", peer.url())
+          .addKeyValue("cause", failure.getMessage())
           .log("the use of the tasks at another manager is unknown; check its --advertise");
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();

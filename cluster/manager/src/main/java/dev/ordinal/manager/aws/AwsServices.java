@@ -52,7 +52,10 @@ public final class AwsServices {
     operations.put(
         "sts:GetCallerIdentity", new Operation(AwsProtocol.QUERY, (_, rights) -> identity(rights)));
     addCloudMap(new CloudMapCalls(site));
-new ScalingCalls(site).operations().forEach((name, body) -> forReaders("application-autoscaling:" + name, AwsProtocol.JSON, body));
+    new ScalingCalls(site)
+        .operations()
+        .forEach(
+            (name, body) -> forReaders("application-autoscaling:" + name, AwsProtocol.JSON, body));
   }
 
   private void addCloudMap(CloudMapCalls calls) {

@@ -1,18 +1,20 @@
 package dev.ordinal.manager.aws;
 
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.JsonNode;
 import dev.ordinal.manager.model.Moment;
-import tools.jackson.databind.node.ObjectNode;
 import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
 /** Describes targets and policies in the form of Application Auto Scaling. */
 final class ScalingAnswers {
   private ScalingAnswers() {}
 
   private static ObjectNode about(ScalableTarget target, Moment created) {
-    return JsonMapper.shared().createObjectNode()
+    return JsonMapper.shared()
+        .createObjectNode()
         .put("ServiceNamespace", ScalingRequest.NAMESPACE)
         .put("ResourceId", target.identity().resourceId())
         .put("ScalableDimension", ScalingRequest.DIMENSION)
@@ -21,8 +23,12 @@ final class ScalingAnswers {
 
   static JsonNode target(ScalableTarget target) {
     ScalableTarget.Bounds bounds = target.bounds();
-    ObjectNode json = about(target, target.identity().createdAt()).put("ScalableTargetARN", target.identity().arn())
-        .put("MinCapacity", bounds.min()).put("MaxCapacity", bounds.max()).put("RoleARN", bounds.roleArn());
+    ObjectNode json =
+        about(target, target.identity().createdAt())
+            .put("ScalableTargetARN", target.identity().arn())
+            .put("MinCapacity", bounds.min())
+            .put("MaxCapacity", bounds.max())
+            .put("RoleARN", bounds.roleArn());
     json.putObject("SuspendedState")
         .put(ScalingRequest.IN_SUSPENDED, bounds.suspended().in())
         .put(ScalingRequest.OUT_SUSPENDED, bounds.suspended().out())
@@ -32,7 +38,11 @@ final class ScalingAnswers {
 
   static JsonNode policy(ScalableTarget target, ScalingPolicy policy) {
     ScalingPolicy.Goal goal = policy.goal();
-    ObjectNode json = about(target, policy.createdAt()).put("PolicyARN", policy.arn()).put("PolicyName", policy.name()).put("PolicyType", ScalingRequest.TRACKING);
+    ObjectNode json =
+        about(target, policy.createdAt())
+            .put("PolicyARN", policy.arn())
+            .put("PolicyName", policy.name())
+            .put("PolicyType", ScalingRequest.TRACKING);
     json.putArray("Alarms");
     json.putObject(ScalingRequest.CONFIGURATION)
         .put("TargetValue", goal.percent())
@@ -40,7 +50,8 @@ final class ScalingAnswers {
         .put("ScaleInCooldown", goal.inCooldownSeconds())
         .put("DisableScaleIn", goal.onlyGrows())
         .removeNulls()
-        .putObject(ScalingRequest.METRIC).put("PredefinedMetricType", goal.metric().wireName());
+        .putObject(ScalingRequest.METRIC)
+        .put("PredefinedMetricType", goal.metric().wireName());
     return json;
   }
 }

@@ -1,23 +1,23 @@
 package dev.ordinal.manager.aws;
 
 import com.google.errorprone.annotations.FormatMethod;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.manager.scaling.ScalingPolicy;
 import dev.ordinal.manager.model.Service;
-import java.util.Set;
-import java.util.stream.Stream;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
-import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.scaling.ScalableTarget.Bounds;
 import dev.ordinal.manager.scaling.ScalableTarget.Suspended;
+import dev.ordinal.manager.scaling.ScalingPolicy;
 import dev.ordinal.manager.scaling.ScalingPolicy.Metric;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Reads a call of Application Auto Scaling, and refuses by name what Ordinal does not do. */
 final class ScalingRequest {
@@ -30,7 +30,8 @@ final class ScalingRequest {
   static final String OUT_SUSPENDED = "DynamicScalingOutSuspended";
   static final String SCHEDULE_SUSPENDED = "ScheduledScalingSuspended";
 
-  private static final Pattern RESOURCE = Pattern.compile("service/([\\w-]{1,255})/([\\w-]{1,255})");
+  private static final Pattern RESOURCE =
+      Pattern.compile("service/([\\w-]{1,255})/([\\w-]{1,255})");
   private static final int TEXT_LENGTH_MAX = 1_600;
   private static final int PERCENT_MAX = 100_000;
 
@@ -50,7 +51,11 @@ final class ScalingRequest {
 
   /** Reads a call that has a namespace and a dimension beside the {@code others}. */
   static ScalingRequest ofEcs(AwsCall call, String... others) {
-    ScalingRequest asked = new ScalingRequest(call, Stream.concat(Stream.of("ServiceNamespace", "ScalableDimension"), Stream.of(others)).toArray(String[]::new));
+    ScalingRequest asked =
+        new ScalingRequest(
+            call,
+            Stream.concat(Stream.of("ServiceNamespace", "ScalableDimension"), Stream.of(others))
+                .toArray(String[]::new));
     asked.require("ServiceNamespace", NAMESPACE);
     if (asked.json.has("ScalableDimension")) {
       asked.require("ScalableDimension", DIMENSION);
@@ -61,7 +66,8 @@ final class ScalingRequest {
   static ScalingRequest ofPolicy(AwsCall call) {
     String steps = "StepScalingPolicyConfiguration";
     String forecasts = "PredictiveScalingPolicyConfiguration";
-    ScalingRequest asked = ofEcs(call, "ResourceId", "PolicyName", "PolicyType", CONFIGURATION, steps, forecasts);
+    ScalingRequest asked =
+        ofEcs(call, "ResourceId", "PolicyName", "PolicyType", CONFIGURATION, steps, forecasts);
     if (asked.json.has("PolicyType")) {
       asked.require("PolicyType", TRACKING);
     }
@@ -93,7 +99,8 @@ final class ScalingRequest {
   }
 
   private ScalingRequest part(String name, String... known) {
-    return new ScalingRequest(call, new JsonFields(call, typed(name, JsonNode::isObject, "an object"), List.of(known)));
+    return new ScalingRequest(
+        call, new JsonFields(call, typed(name, JsonNode::isObject, "an object"), List.of(known)));
   }
 
   /** Returns a parameter that is missing, or of the right kind. */
@@ -120,7 +127,9 @@ final class ScalingRequest {
     if (!json.has("MinCapacity") || !json.has("MaxCapacity")) {
       throw invalid("A new scalable target needs MinCapacity and MaxCapacity.");
     }
-    return bounds(new Bounds(0, 0, Suspended.NONE, "arn:aws:iam::%s:role/autoscaling".formatted(realm.account())));
+    return bounds(
+        new Bounds(
+            0, 0, Suspended.NONE, "arn:aws:iam::%s:role/autoscaling".formatted(realm.account())));
   }
 
   Bounds bounds(Bounds before) {
@@ -131,8 +140,13 @@ final class ScalingRequest {
     }
     ScalingRequest state = part("SuspendedState", IN_SUSPENDED, OUT_SUSPENDED, SCHEDULE_SUSPENDED);
     Suspended old = before.suspended();
-    return new Bounds(min, max,
-        new Suspended(state.flag(IN_SUSPENDED, old.in()), state.flag(OUT_SUSPENDED, old.out()), state.flag(SCHEDULE_SUSPENDED, old.scheduled())),
+    return new Bounds(
+        min,
+        max,
+        new Suspended(
+            state.flag(IN_SUSPENDED, old.in()),
+            state.flag(OUT_SUSPENDED, old.out()),
+            state.flag(SCHEDULE_SUSPENDED, old.scheduled())),
         json.has("RoleARN") ? text("RoleARN") : before.roleArn());
   }
 
@@ -145,20 +159,39 @@ final class ScalingRequest {
   }
 
   ScalingPolicy.Goal goal() {
-    ScalingRequest given = part(CONFIGURATION, "TargetValue", METRIC, "ScaleOutCooldown", "ScaleInCooldown", "DisableScaleIn");
+    ScalingRequest given =
+        part(
+            CONFIGURATION,
+            "TargetValue",
+            METRIC,
+            "ScaleOutCooldown",
+            "ScaleInCooldown",
+            "DisableScaleIn");
     Metric metric = given.part(METRIC, "PredefinedMetricType", "ResourceLabel").metric();
     JsonNode value = given.json.path("TargetValue");
     double percent = value.doubleValue(0);
     if (percent <= 0 || percent > PERCENT_MAX) {
-      throw invalid("TargetValue is a percentage above 0 and up to %d, not '%s'.", PERCENT_MAX, value);
+      throw invalid(
+          "TargetValue is a percentage above 0 and up to %d, not '%s'.", PERCENT_MAX, value);
     }
-    return new ScalingPolicy.Goal(metric, percent, given.seconds("ScaleOutCooldown"), given.seconds("ScaleInCooldown"), given.flag("DisableScaleIn", false));
+    return new ScalingPolicy.Goal(
+        metric,
+        percent,
+        given.seconds("ScaleOutCooldown"),
+        given.seconds("ScaleInCooldown"),
+        given.flag("DisableScaleIn", false));
   }
 
   private Metric metric() {
     String type = text("PredefinedMetricType");
-    Metric metric = Stream.of(Metric.values()).filter(each -> each.wireName().equals(type)).findFirst()
-        .orElseThrow(() -> invalid("Ordinal does not offer the metric %s. Use %s or %s.", type, Metric.CPU.wireName(), Metric.MEMORY.wireName()));
+    Metric metric =
+        Stream.of(Metric.values())
+            .filter(each -> each.wireName().equals(type))
+            .findFirst()
+            .orElseThrow(() ->
+                invalid(
+                    "Ordinal does not offer the metric %s. Use %s or %s.",
+                    type, Metric.CPU.wireName(), Metric.MEMORY.wireName()));
     if (json.has("ResourceLabel")) {
       throw invalid("The metric %s takes no ResourceLabel.", type);
     }
@@ -171,13 +204,25 @@ final class ScalingRequest {
 
   /** Returns {@code before} with the tags that the call adds or removes. */
   List<Tag> tags(List<Tag> before) {
-    List<Tag> added = typed("Tags", all -> all.isObject() && all.valueStream().allMatch(JsonNode::isString), "a map of strings")
-        .propertyStream().map(tag -> new Tag(tag.getKey(), tag.getValue().asString())).toList();
+    List<Tag> added =
+        typed(
+                "Tags",
+                all -> all.isObject() && all.valueStream().allMatch(JsonNode::isString),
+                "a map of strings")
+            .propertyStream()
+            .map(tag -> new Tag(tag.getKey(), tag.getValue().asString()))
+            .toList();
     return Tags.with(Tags.without(before, texts("TagKeys")), added);
   }
 
   private List<String> texts(String name) {
-    return typed(name, all -> all.isArray() && all.valueStream().allMatch(JsonNode::isString), "a list of strings").valueStream().map(JsonNode::asString).toList();
+    return typed(
+            name,
+            all -> all.isArray() && all.valueStream().allMatch(JsonNode::isString),
+            "a list of strings")
+        .valueStream()
+        .map(JsonNode::asString)
+        .toList();
   }
 
   /** Accepts the text or the texts of a parameter, and everything if there is none. */

@@ -1,8 +1,5 @@
 package dev.ordinal.manager.http;
 
-import dev.ordinal.manager.channel.LiveUse;
-import java.util.Map;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.AccessControl;
 import dev.ordinal.http.HttpListener;
@@ -11,10 +8,13 @@ import dev.ordinal.manager.agents.AgentSession;
 import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.channel.LiveUse;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.stream.LineStream;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Serves the requests of clients and agents, from a port or from a simulated network. */

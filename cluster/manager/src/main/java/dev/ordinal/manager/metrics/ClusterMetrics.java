@@ -1,7 +1,5 @@
 package dev.ordinal.manager.metrics;
 
-import dev.ordinal.manager.scaling.ScalableTarget;
-import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.batch.Schedules;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.manager.attempt.AttemptEnd;
@@ -11,6 +9,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.InstanceState;
+import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
@@ -25,6 +24,7 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceDeployment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.UnplacedTask;
+import dev.ordinal.manager.scaling.ScalableTarget;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class ClusterMetrics {
       ShareMetrics.write(seen, name, ofCluster);
       NetworkMetrics.write(seen, name, ofCluster);
       provisioning(inspector, name, ofCluster);
-new DemandMetrics(inspector, name).write(ofCluster);
+      new DemandMetrics(inspector, name).write(ofCluster);
       for (Schedule schedule : Schedules.of(seen, name)) {
         MetricPage own = ofCluster.with("schedule", schedule.name());
         own.counter("schedule_runs", schedule.log().runs(), "Times at which a job was submitted.");
@@ -113,10 +113,14 @@ new DemandMetrics(inspector, name).write(ofCluster);
     List<Task> counted = live.stream().filter(task -> !lost.contains(task.instanceId())).toList();
     ServiceDeployment latest = standing.managed().latest();
     page.gauge("service_desired_tasks", standing.desired(), "Tasks that should run.");
-ScalingRows.of(inspector.catalog(), service).map(ScalableTarget::bounds).ifPresent(bounds -> {
-page.gauge("service_min_tasks", bounds.min(), "The least count of a service that scales.");
-page.gauge("service_max_tasks", bounds.max(), "The highest count of a service that scales.");
-});
+    ScalingRows.of(inspector.catalog(), service)
+        .map(ScalableTarget::bounds)
+        .ifPresent(bounds -> {
+          page.gauge(
+              "service_min_tasks", bounds.min(), "The least count of a service that scales.");
+          page.gauge(
+              "service_max_tasks", bounds.max(), "The highest count of a service that scales.");
+        });
     page.gauge(
         "service_running_tasks",
         standing.running(),

@@ -1,10 +1,5 @@
 package dev.ordinal.manager.metrics;
 
-import java.util.function.Function;
-import dev.ordinal.scheduler.chain.Gpu;
-import java.util.stream.Stream;
-import dev.ordinal.manager.usage.TaskTotals;
-import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.catalog.Archive;
@@ -12,17 +7,22 @@ import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.catalog.TaskUpdates;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.usage.TaskTotals;
+import dev.ordinal.scheduler.chain.Gpu;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Answers {@code GET /metrics}. Thread-safe. */
@@ -30,7 +30,10 @@ public final class ManagerMetrics {
   private static final String SERVICE_GROUP = "service:";
   private static final double UNITS_A_CORE = TaskTotals.UNITS_A_CORE;
 
-  private static final List<Breakdown> BREAKDOWNS = List.of(new Breakdown("share_", "share", task -> task.entitlement().share()), new Breakdown("instance_", "container_instance", Task::instanceId));
+  private static final List<Breakdown> BREAKDOWNS =
+      List.of(
+          new Breakdown("share_", "share", task -> task.entitlement().share()),
+          new Breakdown("instance_", "container_instance", Task::instanceId));
 
   /** A costly part is reused for this many times the time that it took. */
   private static final int REST_FACTOR = 10;
@@ -166,11 +169,20 @@ public final class ManagerMetrics {
       Map<Owner, List<Task>> byOwner = tasks.stream().collect(Collectors.groupingBy(Owner::of));
       restarts.keySet().retainAll(byOwner.keySet());
       byOwner.forEach((owner, own) -> writeUsage(owner, own, used, page));
-List<Task> measured = tasks.stream().filter(task -> used.containsKey(task.taskArn())).toList();
-for (Breakdown by : BREAKDOWNS) {
-  measured.stream().collect(Collectors.groupingBy(task -> new Touched.Name(task.clusterName(), by.value.apply(task))))
-     .forEach((name, some) -> writeSums(by.prefix, some, some.stream().map(Task::taskArn).map(used::get).toList(), page.with("cluster", name.cluster()).with(by.label, name.name())));
-}
+      List<Task> measured =
+          tasks.stream().filter(task -> used.containsKey(task.taskArn())).toList();
+      for (Breakdown by : BREAKDOWNS) {
+        measured.stream()
+            .collect(
+                Collectors.groupingBy(
+                    task -> new Touched.Name(task.clusterName(), by.value.apply(task))))
+            .forEach((name, some) ->
+                writeSums(
+                    by.prefix,
+                    some,
+                    some.stream().map(Task::taskArn).map(used::get).toList(),
+                    page.with("cluster", name.cluster()).with(by.label, name.name())));
+      }
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -193,9 +205,12 @@ for (Breakdown by : BREAKDOWNS) {
         "Restarts of containers by their restartPolicy.");
   }
 
-  private static void writeSums(String prefix, List<Task> tasks, List<TaskUsage> used, MetricPage page) {
+  private static void writeSums(
+      String prefix, List<Task> tasks, List<TaskUsage> used, MetricPage page) {
     page.gauge(
-        prefix + "tasks_measured", tasks.size(), "Tasks that the agents of this manager have measured.");
+        prefix + "tasks_measured",
+        tasks.size(),
+        "Tasks that the agents of this manager have measured.");
     page.gauge(
         prefix + "tasks_cpu_used_cores",
         used.stream().mapToLong(TaskUsage::cpu).sum() / UNITS_A_CORE,
@@ -212,10 +227,19 @@ for (Breakdown by : BREAKDOWNS) {
         prefix + "tasks_memory_reserved_bytes",
         tasks.stream().mapToLong(task -> amount(task.memory())).sum() << 20,
         "The memory that they reserve.");
-used.stream().flatMap(each -> Stream.ofNullable(each.gpu())).reduce(TaskUsage.OfGpus::plus).ifPresent(gpus -> {
-page.gauge(prefix + "tasks_gpus_used", (double) gpus.milli() / Gpu.WHOLE, "How many of their GPUs are busy.");
-page.gauge(prefix + "tasks_gpu_memory_used_bytes", gpus.memory() << 20, "The memory that they use on GPUs.");
-});
+    used.stream()
+        .flatMap(each -> Stream.ofNullable(each.gpu()))
+        .reduce(TaskUsage.OfGpus::plus)
+        .ifPresent(gpus -> {
+          page.gauge(
+              prefix + "tasks_gpus_used",
+              (double) gpus.milli() / Gpu.WHOLE,
+              "How many of their GPUs are busy.");
+          page.gauge(
+              prefix + "tasks_gpu_memory_used_bytes",
+              gpus.memory() << 20,
+              "The memory that they use on GPUs.");
+        });
   }
 
   private static long amount(@Nullable String text) {

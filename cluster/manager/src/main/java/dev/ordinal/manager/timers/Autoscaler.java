@@ -3,38 +3,38 @@ package dev.ordinal.manager.timers;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
-import java.util.stream.Collectors;
 import dev.ordinal.manager.catalog.Draft;
-import java.util.EnumMap;
-import dev.ordinal.manager.model.EventSubject;
-import java.util.HashMap;
-import dev.ordinal.manager.model.HealthStatus;
-import java.util.List;
-import dev.ordinal.manager.channel.LiveUse;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import dev.ordinal.manager.model.ManagedService;
-import java.util.Map;
-import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.scaling.Observation;
-import dev.ordinal.manager.share.Resources;
-import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.catalog.ScalingRows;
-import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.model.ServiceAction;
-import dev.ordinal.manager.placement.ServiceDemand;
-import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.catalog.ServiceRecords;
-import java.util.Set;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.StoreClock;
-import dev.ordinal.manager.scaling.TargetTracking;
-import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
-import java.util.concurrent.TimeUnit;
-import dev.ordinal.manager.scaling.UseHistory;
+import dev.ordinal.manager.model.EventSubject;
+import dev.ordinal.manager.model.HealthStatus;
+import dev.ordinal.manager.model.ManagedService;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.ServiceAction;
+import dev.ordinal.manager.model.ServiceDetails;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.placement.ServiceDemand;
+import dev.ordinal.manager.scaling.Observation;
+import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy.Metric;
+import dev.ordinal.manager.scaling.TargetTracking;
 import dev.ordinal.manager.scaling.TargetTracking.Decision;
+import dev.ordinal.manager.scaling.UseHistory;
+import dev.ordinal.manager.share.Resources;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Observes the services that scale by themselves, and stores what {@link TargetTracking} decides.
@@ -62,16 +62,25 @@ public final class Autoscaler {
   /** Looks at each such service once. */
   public void tick() {
     List<ScalableTarget> targets = ScalingRows.all(store.latest());
-    histories.keySet().retainAll(targets.stream().map(ScalableTarget::identity).collect(Collectors.toSet()));
+    histories
+        .keySet()
+        .retainAll(targets.stream().map(ScalableTarget::identity).collect(Collectors.toSet()));
     Map<String, Map<String, TaskUsage>> samples = new HashMap<>();
     for (ScalableTarget target : targets) {
       try {
-        review(target, samples.computeIfAbsent(target.identity().cluster(), cluster -> use.of(new LiveUse.Scope(cluster, Service.GROUP))));
+        review(
+            target,
+            samples.computeIfAbsent(
+                target.identity().cluster(),
+                cluster -> use.of(new LiveUse.Scope(cluster, Service.GROUP))));
       } catch (RuntimeException failure) {
         if (Thread.currentThread().isInterrupted()) {
           return;
         }
-        LOG.atWarn().addKeyValue("service", target.identity().resourceId()).setCause(failure).log("a service could not be scaled; trying again");
+        LOG.atWarn()
+            .addKeyValue("service", target.identity().resourceId())
+            .setCause(failure)
+            .log("a service could not be scaled; trying again");
       }
     }
   }
@@ -81,26 +90,40 @@ public final class Autoscaler {
     Catalog seen = store.latest();
     Service service = ScalingRows.service(seen, target).orElse(null);
     if (service == null) {
-      boolean _ = store.changeIf(present -> ScalingRows.isUnchanged(present, target), draft -> ScalingRows.delete(draft, target));
+      boolean _ =
+          store.changeIf(
+              present -> ScalingRows.isUnchanged(present, target),
+              draft -> ScalingRows.delete(draft, target));
       return;
     }
     ManagedService managed = ServiceRecords.joined(seen, service);
-    UseHistory history = histories.getOrDefault(target.identity(), UseHistory.EMPTY).with(observe(seen, managed, samples, now));
+    UseHistory history =
+        histories
+            .getOrDefault(target.identity(), UseHistory.EMPTY)
+            .with(observe(seen, managed, samples, now));
     histories.put(target.identity(), history);
     if (!Sharing.policy(seen, service.clusterName()).isPaused(Service.SCHEDULER)) {
       boolean isDeploying = service.deployments().size() > 1 || managed.latest().isInProgress();
-      new TargetTracking(target, history, isDeploying, ceiling(seen, service), now).decide()
+      new TargetTracking(target, history, isDeploying, ceiling(seen, service), now)
+          .decide()
           .filter(decision -> isNews(service, decision))
-          .ifPresent(decision -> store.update(draft -> write(draft, target, service, decision, now)));
+          .ifPresent(
+              decision -> store.update(draft -> write(draft, target, service, decision, now)));
     }
   }
 
-  private Observation observe(Catalog seen, ManagedService managed, Map<String, TaskUsage> samples, Moment now) {
+  private Observation observe(
+      Catalog seen, ManagedService managed, Map<String, TaskUsage> samples, Moment now) {
     Service service = managed.service();
-    long warmBefore = now.millis() - TimeUnit.SECONDS.toMillis(Math.max(WARM_UP_SECONDS, managed.settings().healthCheckGracePeriodSeconds()));
+    long warmBefore =
+        now.millis()
+            - TimeUnit.SECONDS.toMillis(
+                Math.max(WARM_UP_SECONDS, managed.settings().healthCheckGracePeriodSeconds()));
     Set<String> lost = ServiceRecords.lostInstances(seen, service);
-    List<Task> tasks = seen.liveTasks(service.clusterName(), service.group()).stream()
-        .filter(task -> !task.progress().isToStop() && !lost.contains(task.instanceId())).toList();
+    List<Task> tasks =
+        seen.liveTasks(service.clusterName(), service.group()).stream()
+            .filter(task -> !task.progress().isToStop() && !lost.contains(task.instanceId()))
+            .toList();
     List<Task> serving = tasks.stream().filter(task -> isServing(seen, task, warmBefore)).toList();
     Map<Metric, Observation.Mean> percents = new EnumMap<>(Metric.class);
     for (Task task : serving) {
@@ -111,21 +134,31 @@ public final class Autoscaler {
         add(percents, Metric.MEMORY, sample.memoryMebibytes(), size.memory());
       }
     }
-    return new Observation(TimeUnit.NANOSECONDS.toMillis(store.host().nanoTime()), service.desiredCount(), tasks.size(), serving.size(), percents);
+    return new Observation(
+        TimeUnit.NANOSECONDS.toMillis(store.host().nanoTime()),
+        service.desiredCount(),
+        tasks.size(),
+        serving.size(),
+        percents);
   }
 
   /** A task with a health check warms up until its first result. */
   private static boolean isServing(Catalog seen, Task task, long warmBefore) {
     Moment started = task.progress().startedAt();
-    return started != null && started.millis() <= warmBefore
+    return started != null
+        && started.millis() <= warmBefore
         && seen.isConnected(task.clusterName(), task.instanceId())
         && (task.progress().healthStatus() != HealthStatus.UNKNOWN
-            || Charges.definition(seen, task).stream().flatMap(each -> each.containerDefinitions().stream()).noneMatch(each -> each.isEssential() && each.healthCheck() != null));
+            || Charges.definition(seen, task).stream()
+                .flatMap(each -> each.containerDefinitions().stream())
+                .noneMatch(each -> each.isEssential() && each.healthCheck() != null));
   }
 
-  private static void add(Map<Metric, Observation.Mean> percents, Metric metric, long used, long reserved) {
+  private static void add(
+      Map<Metric, Observation.Mean> percents, Metric metric, long used, long reserved) {
     if (reserved > 0) {
-      percents.merge(metric, new Observation.Mean(PERCENT * used / reserved, 1), Observation.Mean::plus);
+      percents.merge(
+          metric, new Observation.Mean(PERCENT * used / reserved, 1), Observation.Mean::plus);
     }
   }
 
@@ -134,11 +167,17 @@ public final class Autoscaler {
     String cluster = service.clusterName();
     String share = ServiceRecords.entitlement(seen, service).share();
     Resources each = Resources.of(ServiceDemand.ofAll(service, seen::definition).need());
-    return seen.liveTaskCount(cluster, service.group()) + Sharing.policy(seen, cluster).quota(share).roomFor(Sharing.usage(seen, cluster, share), each);
+    return seen.liveTaskCount(cluster, service.group())
+        + Sharing.policy(seen, cluster)
+            .quota(share)
+            .roomFor(Sharing.usage(seen, cluster, share), each);
   }
 
   private static String message(Service service, Decision decision) {
-    String what = decision.count() == service.desiredCount() ? "cannot scale" : "has scaled from %s to %s tasks".formatted(service.desiredCount(), decision.count());
+    String what =
+        decision.count() == service.desiredCount()
+            ? "cannot scale"
+            : "has scaled from %s to %s tasks".formatted(service.desiredCount(), decision.count());
     return "(service %s) %s: %s.".formatted(service.serviceName(), what, decision.reason());
   }
 
@@ -146,12 +185,19 @@ public final class Autoscaler {
   private static boolean isNews(Service service, Decision decision) {
     long changed = service.deployments().getFirst().updatedAt().millis();
     return decision.count() != service.desiredCount()
-        || service.events().stream().filter(event -> event.createdAt().millis() >= changed).map(Service.Event::message).noneMatch(message(service, decision)::equals);
+        || service.events().stream()
+            .filter(event -> event.createdAt().millis() >= changed)
+            .map(Service.Event::message)
+            .noneMatch(message(service, decision)::equals);
   }
 
-  private void write(Draft draft, ScalableTarget target, Service seen, Decision decision, Moment now) {
+  private void write(
+      Draft draft, ScalableTarget target, Service seen, Decision decision, Moment now) {
     Service present = ScalingRows.service(draft, target).orElse(null);
-    if (present == null || !ServiceDetails.goalOf(present).equals(ServiceDetails.goalOf(seen)) || !ScalingRows.isUnchanged(draft, target) || !isNews(present, decision)) {
+    if (present == null
+        || !ServiceDetails.goalOf(present).equals(ServiceDetails.goalOf(seen))
+        || !ScalingRows.isUnchanged(draft, target)
+        || !isNews(present, decision)) {
       return;
     }
     Service next = present;
@@ -159,7 +205,12 @@ public final class Autoscaler {
       next = present.scaledTo(decision.count(), now);
       ScalingRows.put(draft, target.scaled(decision.count() > present.desiredCount(), now));
     }
-    next = next.telling(store.host().randomUuid().toString(), now, message(present, decision), EventSubject.of(ServiceAction.OTHER));
+    next =
+        next.telling(
+            store.host().randomUuid().toString(),
+            now,
+            message(present, decision),
+            EventSubject.of(ServiceAction.OTHER));
     ServiceRecords.put(draft, ServiceRecords.joined(draft, present).with(next));
   }
 }

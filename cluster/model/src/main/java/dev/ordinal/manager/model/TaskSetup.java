@@ -1,7 +1,7 @@
 package dev.ordinal.manager.model;
 
-import dev.ordinal.common.Internal;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param launchType as requested; every task runs on a container instance
  * @param availabilityZone that of its instance
- * @param attributes the CPU architecture of its instance, if known, and what a stopped task has used
+ * @param attributes the CPU architecture of its instance, if known, and what a stopped task has
+ *     used
  * @param entitlement null: the default of its group; is stored, but not described
  * @param limits null: none; is stored, but not described
  */
@@ -87,7 +88,17 @@ public record TaskSetup(
 
   @Internal
   public TaskSetup withAttributes(List<Attribute> others) {
-    return new TaskSetup(launchType, platformVersion, capacityProviderName, availabilityZone, enableExecuteCommand, attachments, others, request, entitlement, limits);
+    return new TaskSetup(
+        launchType,
+        platformVersion,
+        capacityProviderName,
+        availabilityZone,
+        enableExecuteCommand,
+        attachments,
+        others,
+        request,
+        entitlement,
+        limits);
   }
 
   TaskSetup after(Task.Progress progress) {

@@ -1,10 +1,10 @@
 package dev.ordinal.manager.protocol;
 
-import org.jspecify.annotations.Nullable;
-import dev.ordinal.manager.usage.TaskTotals;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reports about several tasks, in one call. Managers up to 0.4.0 do not know it.
@@ -20,7 +20,8 @@ public record ReportBatch(String cluster, List<Entry> reports) {
   }
 
   /** A report about the task with this ARN. That of its end has what it has used. */
-  public record Entry(String task, @JsonUnwrapped TaskReport report, @Nullable TaskTotals ordinalUsed) {}
+  public record Entry(
+      String task, @JsonUnwrapped TaskReport report, @Nullable TaskTotals ordinalUsed) {}
 
   /**
    * The manager's answer.

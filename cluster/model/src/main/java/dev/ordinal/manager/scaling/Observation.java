@@ -1,7 +1,7 @@
 package dev.ordinal.manager.scaling;
 
-import java.util.Map;
 import dev.ordinal.manager.scaling.ScalingPolicy.Metric;
+import java.util.Map;
 
 /**
  * The use of a service at one moment.
@@ -12,7 +12,8 @@ import dev.ordinal.manager.scaling.ScalingPolicy.Metric;
  * @param serving those of them that have warmed up, on an instance with an agent
  * @param percents the use of each measured one of these, relative to what it reserves
  */
-public record Observation(long millis, int desired, int tasks, int serving, Map<Metric, Mean> percents) {
+public record Observation(
+    long millis, int desired, int tasks, int serving, Map<Metric, Mean> percents) {
   /** A sum of so many values. */
   public record Mean(double sum, int count) {
     public Mean plus(Mean other) {

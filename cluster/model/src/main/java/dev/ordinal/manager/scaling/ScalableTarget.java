@@ -1,15 +1,21 @@
 package dev.ordinal.manager.scaling;
 
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.Tag;
 import java.util.Comparator;
 import java.util.List;
-import dev.ordinal.manager.model.Moment;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import dev.ordinal.manager.model.Tag;
+import org.jspecify.annotations.Nullable;
+
 /** The stored record of a service that scales by itself. Its policies are sorted by name. */
-public record ScalableTarget(Identity identity, Bounds bounds, List<Tag> tags, List<ScalingPolicy> policies, LastChanges last) {
+public record ScalableTarget(
+    Identity identity,
+    Bounds bounds,
+    List<Tag> tags,
+    List<ScalingPolicy> policies,
+    LastChanges last) {
   public ScalableTarget {
     Stream.of(identity, bounds, last).forEach(Objects::requireNonNull);
     tags = List.copyOf(tags);
@@ -21,7 +27,8 @@ public record ScalableTarget(Identity identity, Bounds bounds, List<Tag> tags, L
    *
    * @param serviceCreatedAt tells its service from a later one of the same name
    */
-  public record Identity(String arn, String cluster, String service, Moment serviceCreatedAt, Moment createdAt) {
+  public record Identity(
+      String arn, String cluster, String service, Moment serviceCreatedAt, Moment createdAt) {
     public String resourceId() {
       return "service/" + cluster + "/" + service;
     }
@@ -59,11 +66,13 @@ public record ScalableTarget(Identity identity, Bounds bounds, List<Tag> tags, L
   /** Replaces the policy of this name; null deletes it. */
   public ScalableTarget withPolicy(String name, @Nullable ScalingPolicy policy) {
     Stream<ScalingPolicy> others = policies.stream().filter(each -> !each.name().equals(name));
-    return new ScalableTarget(identity, bounds, tags, Stream.concat(others, Stream.ofNullable(policy)).toList(), last);
+    return new ScalableTarget(
+        identity, bounds, tags, Stream.concat(others, Stream.ofNullable(policy)).toList(), last);
   }
 
   /** Returns it after a change of the count. */
   public ScalableTarget scaled(boolean hasGrown, Moment now) {
-    return new ScalableTarget(identity, bounds, tags, policies, new LastChanges(hasGrown ? now : last.grownAt, now));
+    return new ScalableTarget(
+        identity, bounds, tags, policies, new LastChanges(hasGrown ? now : last.grownAt, now));
   }
 }

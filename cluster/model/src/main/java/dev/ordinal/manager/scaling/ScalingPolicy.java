@@ -1,9 +1,10 @@
 package dev.ordinal.manager.scaling;
 
-import java.time.Duration;
 import dev.ordinal.manager.model.Moment;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /** A policy of target tracking. */
 public record ScalingPolicy(String name, String arn, Moment createdAt, Goal goal) {
   /** What a policy tracks. */
@@ -35,7 +36,12 @@ public record ScalingPolicy(String name, String arn, Moment createdAt, Goal goal
    * @param outCooldownSeconds the least time from one growth to the next; null: the default
    * @param inCooldownSeconds the least time from any change to a shrinking; null: the default
    */
-  public record Goal(Metric metric, double percent, @Nullable Integer outCooldownSeconds, @Nullable Integer inCooldownSeconds, boolean onlyGrows) {
+  public record Goal(
+      Metric metric,
+      double percent,
+      @Nullable Integer outCooldownSeconds,
+      @Nullable Integer inCooldownSeconds,
+      boolean onlyGrows) {
     private static final int COOLDOWN_SECONDS = 300;
 
     boolean mayGrow(ScalableTarget.LastChanges last, Moment now) {
@@ -46,8 +52,12 @@ public record ScalingPolicy(String name, String arn, Moment createdAt, Goal goal
       return hasPassed(last.changedAt(), inCooldownSeconds, now);
     }
 
-    private static boolean hasPassed(@Nullable Moment since, @Nullable Integer seconds, Moment now) {
-      return since == null || now.millis() - since.millis() >= Duration.ofSeconds(Objects.requireNonNullElse(seconds, COOLDOWN_SECONDS)).toMillis();
+    private static boolean hasPassed(
+        @Nullable Moment since, @Nullable Integer seconds, Moment now) {
+      return since == null
+          || now.millis() - since.millis()
+              >= Duration.ofSeconds(Objects.requireNonNullElse(seconds, COOLDOWN_SECONDS))
+                  .toMillis();
     }
   }
 }

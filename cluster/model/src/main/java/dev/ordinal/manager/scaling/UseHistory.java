@@ -1,9 +1,10 @@
 package dev.ordinal.manager.scaling;
 
-import java.util.ArrayList;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /** The recent observations of a service, the oldest first. They have one count, and no gap. */
 public record UseHistory(List<Observation> all) {
   public static final UseHistory EMPTY = new UseHistory(List.of());
@@ -16,7 +17,9 @@ public record UseHistory(List<Observation> all) {
 
   public UseHistory with(Observation next) {
     List<Observation> kept = new ArrayList<>(all);
-    if (!all.isEmpty() && (all.getLast().desired() != next.desired() || next.millis() - all.getLast().millis() > GAP_MAX.toMillis())) {
+    if (!all.isEmpty()
+        && (all.getLast().desired() != next.desired()
+            || next.millis() - all.getLast().millis() > GAP_MAX.toMillis())) {
       kept.clear();
     }
     kept.add(next);

@@ -41,8 +41,11 @@ public record Quota(Resources guarantee, Resources ceiling) {
   /** Returns how many more tasks of this size the ceiling allows. */
   @Internal
   public long roomFor(Resources used, Resources each) {
-    return Stream.of(Resources.Kind.values()).filter(kind -> each.get(kind) > 0)
-        .mapToLong(kind -> ceiling.above(used).get(kind) / each.get(kind)).min().orElse(Resources.NO_LIMIT);
+    return Stream.of(Resources.Kind.values())
+        .filter(kind -> each.get(kind) > 0)
+        .mapToLong(kind -> ceiling.above(used).get(kind) / each.get(kind))
+        .min()
+        .orElse(Resources.NO_LIMIT);
   }
 
   /** Returns whether {@code wanted} needs this resource, and stays within its guarantee. */

@@ -1,15 +1,15 @@
 package dev.ordinal.manager.usage;
 
-import java.util.ArrayList;
 import dev.ordinal.manager.attempt.AttemptEnd;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.ordinal.manager.diagnosis.Phrases;
-import java.util.stream.Stream;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Says which size would have been enough for the tasks of a job. */
 public final class SizeAdvice {
@@ -24,25 +24,39 @@ public final class SizeAdvice {
   private SizeAdvice() {}
 
   /** Judges by the tasks that have succeeded. It is empty if none was measured. */
-  public static Optional<String> of(List<Task> tasks, Function<String, Optional<TaskDefinition>> definitions) {
-Optional<Task> killed = tasks.stream().filter(SizeAdvice::ranOutOfMemory).findFirst();
+  public static Optional<String> of(
+      List<Task> tasks, Function<String, Optional<TaskDefinition>> definitions) {
+    Optional<Task> killed = tasks.stream().filter(SizeAdvice::ranOutOfMemory).findFirst();
     if (killed.isPresent()) {
-      return killed.map(task -> "A task ran out of memory, so %s MiB were not enough.".formatted(task.memory()));
+      return killed.map(
+          task -> "A task ran out of memory, so %s MiB were not enough.".formatted(task.memory()));
     }
-    List<Task> done = tasks.stream().filter(task -> TaskTotals.find(task).isPresent() && AttemptEnd.of(task, definitions).isSuccess()).toList();
+    List<Task> done =
+        tasks.stream()
+            .filter(task ->
+                TaskTotals.find(task).isPresent() && AttemptEnd.of(task, definitions).isSuccess())
+            .toList();
     List<String> peaks = new ArrayList<>();
     List<String> options = new ArrayList<>();
-    highest(done, TaskTotals::peakCpu).ifPresent(peak -> {
-      peaks.add("%d of %s CPU units".formatted(peak, done.getFirst().cpu()));
-      options.add("--cpu " + enough(peak, CPU_MIN, done.getFirst().cpu()));
-    });
-    highest(done, TaskTotals::peakMemory).ifPresent(peak -> {
-      peaks.add("%d of %s MiB".formatted(peak, done.getFirst().memory()));
-      options.add("--memory " + enough(peak, MEMORY_MIN, done.getFirst().memory()));
-    });
+    highest(done, TaskTotals::peakCpu)
+        .ifPresent(peak -> {
+          peaks.add("%d of %s CPU units".formatted(peak, done.getFirst().cpu()));
+          options.add("--cpu " + enough(peak, CPU_MIN, done.getFirst().cpu()));
+        });
+    highest(done, TaskTotals::peakMemory)
+        .ifPresent(peak -> {
+          peaks.add("%d of %s MiB".formatted(peak, done.getFirst().memory()));
+          options.add("--memory " + enough(peak, MEMORY_MIN, done.getFirst().memory()));
+        });
     highest(done, TaskTotals::peakGpuMemory).ifPresent(peak -> peaks.add(peak + " MiB on GPUs"));
-    return options.isEmpty() ? Optional.empty()
-        : Optional.of("The peak of %s was %s. %s would have been enough.".formatted(Phrases.count(done.size(), "measured task"), String.join(" and ", peaks), String.join(" ", options)));
+    return options.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The peak of %s was %s. %s would have been enough."
+                .formatted(
+                    Phrases.count(done.size(), "measured task"),
+                    String.join(" and ", peaks),
+                    String.join(" ", options)));
   }
 
   /** The margin stops at a size that has proved to be enough. */
@@ -52,11 +66,15 @@ Optional<Task> killed = tasks.stream().filter(SizeAdvice::ranOutOfMemory).findFi
     return given > 0 && peak <= given ? Math.min(size, given) : size;
   }
 
-  private static Optional<Long> highest(List<Task> tasks, Function<TaskTotals, @Nullable Long> figure) {
-    return tasks.stream().flatMap(task -> Stream.ofNullable(figure.apply(TaskTotals.of(task)))).max(Long::compare);
+  private static Optional<Long> highest(
+      List<Task> tasks, Function<TaskTotals, @Nullable Long> figure) {
+    return tasks.stream()
+        .flatMap(task -> Stream.ofNullable(figure.apply(TaskTotals.of(task))))
+        .max(Long::compare);
   }
 
   private static boolean ranOutOfMemory(Task task) {
-    return task.progress().containers().stream().anyMatch(each -> String.valueOf(each.reason()).startsWith("OutOfMemoryError"));
+    return task.progress().containers().stream()
+        .anyMatch(each -> String.valueOf(each.reason()).startsWith("OutOfMemoryError"));
   }
 }

@@ -1,16 +1,17 @@
 package dev.ordinal.manager.usage;
 
-import java.util.ArrayList;
-import dev.ordinal.manager.model.Attribute;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.ordinal.manager.share.Resources;
-import dev.ordinal.manager.model.Task;
 import com.google.common.primitives.Longs;
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.share.Resources;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a task has really used in its whole run. A stopped task has these figures as attributes. Null means unknown.
+ * What a task has really used in its whole run. A stopped task has these figures as attributes.
+ * Null means unknown.
  *
  * @param cpuMillis its processor time
  * @param peakCpu units, in its busiest ten seconds
@@ -19,7 +20,13 @@ import com.google.common.primitives.Longs;
  * @param meanGpuMilli the busy thousandths of GPUs
  * @param peakGpuMemory MiB
  */
-public record TaskTotals(@Nullable Long cpuMillis, @Nullable Long peakCpu, @Nullable Long meanMemory, @Nullable Long peakMemory, @Nullable Long meanGpuMilli, @Nullable Long peakGpuMemory) {
+public record TaskTotals(
+    @Nullable Long cpuMillis,
+    @Nullable Long peakCpu,
+    @Nullable Long meanMemory,
+    @Nullable Long peakMemory,
+    @Nullable Long meanGpuMilli,
+    @Nullable Long peakGpuMemory) {
   public static final TaskTotals UNKNOWN = new TaskTotals(null, null, null, null, null, null);
   public static final long UNITS_A_CORE = 1_024;
 
@@ -49,7 +56,13 @@ public record TaskTotals(@Nullable Long cpuMillis, @Nullable Long peakCpu, @Null
   }
 
   public static TaskTotals of(Task task) {
-    return new TaskTotals(read(task, CPU_TIME), read(task, PEAK_CPU), read(task, MEAN_MEMORY), read(task, PEAK_MEMORY), read(task, MEAN_GPU), read(task, PEAK_GPU_MEMORY));
+    return new TaskTotals(
+        read(task, CPU_TIME),
+        read(task, PEAK_CPU),
+        read(task, MEAN_MEMORY),
+        read(task, PEAK_MEMORY),
+        read(task, MEAN_GPU),
+        read(task, PEAK_GPU_MEMORY));
   }
 
   /** Empty if no figure is known. */

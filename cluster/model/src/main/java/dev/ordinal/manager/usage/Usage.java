@@ -1,7 +1,7 @@
 package dev.ordinal.manager.usage;
 
-import java.util.Objects;
 import dev.ordinal.manager.share.Resources;
+import java.util.Objects;
 
 /**
  * Holds the sums of one share on one day. They are whole numbers, so they add up exactly in any
@@ -14,7 +14,12 @@ import dev.ordinal.manager.share.Resources;
  * @param measured rows of release 0.5.0 lack it
  */
 public record Usage(
-    long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost, MeasuredUse measured) {
+    long attempts,
+    long waitMillis,
+    long waitMillisMax,
+    Resources allocated,
+    Resources lost,
+    MeasuredUse measured) {
   public static final Usage NONE = new Usage(0, 0, 0, Resources.NONE, Resources.NONE);
 
   public Usage {
@@ -22,7 +27,8 @@ public record Usage(
   }
 
   /** Creates sums without measurements. */
-  public Usage(long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost) {
+  public Usage(
+      long attempts, long waitMillis, long waitMillisMax, Resources allocated, Resources lost) {
     this(attempts, waitMillis, waitMillisMax, allocated, lost, MeasuredUse.NONE);
   }
 
@@ -32,6 +38,7 @@ public record Usage(
         waitMillis + other.waitMillis,
         Math.max(waitMillisMax, other.waitMillisMax),
         allocated.plus(other.allocated),
-        lost.plus(other.lost), measured.plus(other.measured));
+        lost.plus(other.lost),
+        measured.plus(other.measured));
   }
 }

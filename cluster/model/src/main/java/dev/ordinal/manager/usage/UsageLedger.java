@@ -91,7 +91,15 @@ public final class UsageLedger {
     while (from < end) {
       long until = Math.min(end, (day(from).toEpochDay() + 1) * DAY_MILLIS);
       Resources part = size.times(Math.toIntExact(until - from));
-      add(new Cell(day(from), share), new Usage(0, 0, 0, part, isLost ? part : Resources.NONE, MeasuredUse.of(task, size, until - from)));
+      add(
+          new Cell(day(from), share),
+          new Usage(
+              0,
+              0,
+              0,
+              part,
+              isLost ? part : Resources.NONE,
+              MeasuredUse.of(task, size, until - from)));
       from = until;
     }
   }

@@ -53,7 +53,9 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
       Map<String, Measured> known = new TreeMap<>();
       for (Resources.Kind kind : Resources.Kind.values()) {
         if (sums.millis().get(kind) > 0) {
-          known.put(kind.word(), new Measured(Hours.of(sums.used()).get(kind), Hours.of(sums.allocated()).get(kind)));
+          known.put(
+              kind.word(),
+              new Measured(Hours.of(sums.used()).get(kind), Hours.of(sums.allocated()).get(kind)));
         }
       }
       return known;
@@ -78,7 +80,8 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
       Hours hours,
       Hours lostHours,
       double waitSeconds,
-      double waitSecondsMax, Map<String, Measured> measured) {
+      double waitSecondsMax,
+      Map<String, Measured> measured) {
     private static final double SECOND_MILLIS = 1_000;
 
     /** A manager of release 0.5.0 sends no measurements. */
@@ -94,12 +97,13 @@ public record UsageReport(String since, List<Line> shares, List<Line> days) {
           Hours.of(usage.allocated()),
           Hours.of(usage.lost()),
           usage.waitMillis() / SECOND_MILLIS,
-          usage.waitMillisMax() / SECOND_MILLIS, Measured.of(usage.measured()));
+          usage.waitMillisMax() / SECOND_MILLIS,
+          Measured.of(usage.measured()));
     }
 
     Line plus(Line other) {
-Map<String, Measured> both = new TreeMap<>(measured);
-other.measured.forEach((resource, hours) -> both.merge(resource, hours, Measured::plus));
+      Map<String, Measured> both = new TreeMap<>(measured);
+      other.measured.forEach((resource, hours) -> both.merge(resource, hours, Measured::plus));
       return new Line(
           day,
           share,
@@ -107,7 +111,8 @@ other.measured.forEach((resource, hours) -> both.merge(resource, hours, Measured
           hours.plus(other.hours),
           lostHours.plus(other.lostHours),
           waitSeconds + other.waitSeconds,
-          Math.max(waitSecondsMax, other.waitSecondsMax), both);
+          Math.max(waitSecondsMax, other.waitSecondsMax),
+          both);
     }
   }
 

@@ -1,22 +1,29 @@
 package dev.ordinal.manager.scaling;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import java.util.Map;
-import dev.ordinal.manager.model.Moment;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.scaling.ScalableTarget.Bounds;
 import dev.ordinal.manager.scaling.ScalableTarget.Suspended;
 import dev.ordinal.manager.scaling.ScalingPolicy.Metric;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The service has ten tasks, and aims at 50 % of CPU. */
 class TargetTrackingTest {
   private static final Moment START = new Moment(0);
 
-  private ScalableTarget target = new ScalableTarget(new ScalableTarget.Identity("", "c", "s", START, START), new Bounds(0, 30, Suspended.NONE, ""), List.of(), List.of(policy(Metric.CPU, false)), ScalableTarget.LastChanges.NONE);
+  private ScalableTarget target =
+      new ScalableTarget(
+          new ScalableTarget.Identity("", "c", "s", START, START),
+          new Bounds(0, 30, Suspended.NONE, ""),
+          List.of(),
+          List.of(policy(Metric.CPU, false)),
+          ScalableTarget.LastChanges.NONE);
   private UseHistory history = UseHistory.EMPTY;
   private long millis;
   private int measured = 10;
@@ -24,14 +31,26 @@ class TargetTrackingTest {
   private boolean isDeploying;
 
   private static ScalingPolicy policy(Metric metric, boolean onlyGrows) {
-    return new ScalingPolicy(metric.word(), "", START, new ScalingPolicy.Goal(metric, 50, null, 600, onlyGrows));
+    return new ScalingPolicy(
+        metric.word(), "", START, new ScalingPolicy.Goal(metric, 50, null, 600, onlyGrows));
   }
 
   /** Its memory is always at 30 %. */
   private int countAfter(int seconds, double cpu) {
     for (int passed = 0; passed < seconds; passed += 10) {
       millis += 10_000;
-      history = history.with(new Observation(millis, 10, 10, 10, Map.of(Metric.CPU, new Observation.Mean(cpu * measured, measured), Metric.MEMORY, new Observation.Mean(300, 10))));
+      history =
+          history.with(
+              new Observation(
+                  millis,
+                  10,
+                  10,
+                  10,
+                  Map.of(
+                      Metric.CPU,
+                      new Observation.Mean(cpu * measured, measured),
+                      Metric.MEMORY,
+                      new Observation.Mean(300, 10))));
     }
     return decision().map(TargetTracking.Decision::count).orElse(10);
   }
@@ -99,7 +118,8 @@ class TargetTrackingTest {
     for (int bound : List.of(4, 15)) {
       target = target.with(new Bounds(bound, bound, Suspended.NONE, ""));
       assertThat(countAfter(10, 100)).isEqualTo(bound);
-      target = target.with(new Bounds(bound, bound, new Suspended(bound < 10, bound > 10, false), ""));
+      target =
+          target.with(new Bounds(bound, bound, new Suspended(bound < 10, bound > 10, false), ""));
       assertThat(countAfter(10, 100)).isEqualTo(10);
     }
   }

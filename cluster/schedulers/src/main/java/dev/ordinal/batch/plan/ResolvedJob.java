@@ -1,13 +1,12 @@
 package dev.ordinal.batch.plan;
 
-import java.util.stream.Stream;
-import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.engine.queue.plan.Arrival;
 import dev.ordinal.engine.queue.plan.Backlog;
 import dev.ordinal.engine.queue.plan.Shape;
+import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.model.Moment;
@@ -15,6 +14,7 @@ import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Rules;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A job, and what each of its tasks needs. */
 public record ResolvedJob(JobState state, ResolvedTask task) {
@@ -56,7 +56,9 @@ public record ResolvedJob(JobState state, ResolvedTask task) {
   /** Returns the tasks that it has left to start, for any scheduler. */
   public Stream<UnmetDemand.Tasks> demand() {
     Shape shape = shape(job().request().gang() ? Math.max(1, waiting()) : 1);
-    return Stream.of(new UnmetDemand.Tasks(shape, waiting(), false), new UnmetDemand.Tasks(shape, state.count(JobTask.State.HELD) + state.paused(), true));
+    return Stream.of(
+        new UnmetDemand.Tasks(shape, waiting(), false),
+        new UnmetDemand.Tasks(shape, state.count(JobTask.State.HELD) + state.paused(), true));
   }
 
   Shape shape(int together) {

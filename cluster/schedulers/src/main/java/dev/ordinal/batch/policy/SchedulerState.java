@@ -1,12 +1,12 @@
 package dev.ordinal.batch.policy;
 
-import dev.ordinal.proto.scheduler.v1.Use;
 import dev.ordinal.common.Internal;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
 import dev.ordinal.proto.scheduler.v1.Limits;
 import dev.ordinal.proto.scheduler.v1.Refusal;
 import dev.ordinal.proto.scheduler.v1.State;
+import dev.ordinal.proto.scheduler.v1.Use;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -74,7 +74,8 @@ public final class SchedulerState {
 
   /** Returns what a running job really uses; empty if none of its tasks is measured. */
   public Optional<Use> use(Job job) {
-    return Optional.ofNullable(jobUse.get(job.getId())).filter(_ -> job.getPhase() == Job.Phase.RUNNING);
+    return Optional.ofNullable(jobUse.get(job.getId()))
+        .filter(_ -> job.getPhase() == Job.Phase.RUNNING);
   }
 
   /** Returns what the tasks of all schedulers really use there; empty if none is measured. */
@@ -109,8 +110,8 @@ public final class SchedulerState {
       instances.clear();
       byId.clear();
       jobs.clear();
-jobUse.clear();
-instanceUse.clear();
+      jobUse.clear();
+      instanceUse.clear();
       changes.clear();
     }
     part.getRemovedInstancesList().forEach(instances::remove);
@@ -121,8 +122,8 @@ instanceUse.clear();
       byId.put(job.getId(), job);
       jobs.add(job);
     }
-part.getJobUseList().forEach(each -> note(jobUse, each));
-part.getInstanceUseList().forEach(each -> note(instanceUse, each));
+    part.getJobUseList().forEach(each -> note(jobUse, each));
+    part.getInstanceUseList().forEach(each -> note(instanceUse, each));
     limits = part.hasLimits() ? part.getLimits() : limits;
     changes.add(part);
     last = part;

@@ -1,7 +1,5 @@
 package dev.ordinal.batch.protocol;
 
-import dev.ordinal.manager.channel.LiveUse;
-import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.batch.model.SchedulerName;
 import dev.ordinal.common.Mutex;
 import dev.ordinal.engine.Engine;
@@ -10,6 +8,8 @@ import dev.ordinal.engine.queue.Dispatcher;
 import dev.ordinal.engine.queue.plan.PolicyHead;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.StoreClock;
+import dev.ordinal.manager.channel.LiveUse;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.proto.scheduler.v1.Plan;
@@ -46,13 +46,14 @@ public final class SchedulerSession implements AutoCloseable {
 
   /** Begins on the mirror of {@code shared}, which it leaves open. It does not wait. */
   public SchedulerSession(ClusterStore shared, Realm realm, String cluster, String scheduler) {
-this(shared, realm, cluster, scheduler, LiveUse.UNKNOWN);
-}
+    this(shared, realm, cluster, scheduler, LiveUse.UNKNOWN);
+  }
 
-/** The same with a source of measurements. */
-SchedulerSession(ClusterStore shared, Realm realm, String cluster, String scheduler, LiveUse use) {
-this.use = use;
-this.useDueNanos = shared.host().nanoTime();
+  /** The same with a source of measurements. */
+  SchedulerSession(
+      ClusterStore shared, Realm realm, String cluster, String scheduler, LiveUse use) {
+    this.use = use;
+    this.useDueNanos = shared.host().nanoTime();
     this.scheduler = SchedulerName.checkedCustom(scheduler);
     this.cluster = cluster;
     this.store = shared.share();
@@ -70,10 +71,10 @@ this.useDueNanos = shared.host().nanoTime();
   public State state(String cursor) {
     return lock.call(() -> {
       StateFeed current = caughtUp();
-if (store.host().nanoTime() - useDueNanos >= 0) {
-useDueNanos = store.host().nanoTime() + TaskUsage.Samples.PAUSE.toNanos();
-current.readUse(use);
-}
+      if (store.host().nanoTime() - useDueNanos >= 0) {
+        useDueNanos = store.host().nanoTime() + TaskUsage.Samples.PAUSE.toNanos();
+        current.readUse(use);
+      }
       return current
           .log()
           .after(cursor)

@@ -1,11 +1,11 @@
 package dev.ordinal.batch.protocol;
 
-import dev.ordinal.manager.channel.LiveUse;
 import com.google.common.collect.Comparators;
 import dev.ordinal.common.Host;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class SessionTable implements AutoCloseable {
   }
 
   public SessionTable(ClusterStore store, Realm realm, LiveUse use) {
-this.use = use;
+    this.use = use;
     this.store = store;
     this.host = store.host();
     this.realm = realm;

@@ -1,6 +1,5 @@
 package dev.ordinal.batch.protocol;
 
-import dev.ordinal.manager.channel.LiveUse;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.ordinal.engine.preemption.Preemption;
@@ -8,6 +7,7 @@ import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
@@ -38,7 +38,7 @@ final class StateFeed {
     this.log = new StateLog(logName);
     this.units = new UnitIndex(cluster, scheduler, log);
     this.use = new UseFeed(log);
-units.readAll(first);
+    units.readAll(first);
     readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
     readLimits();
   }
@@ -64,8 +64,8 @@ units.readAll(first);
   }
 
   void readUse(LiveUse source) {
-use.update(seen, cluster, units.all(), source.of(new LiveUse.Scope(cluster, "")));
-}
+    use.update(seen, cluster, units.all(), source.of(new LiveUse.Scope(cluster, "")));
+  }
 
   /** Goes on to a later catalog of the same history. */
   void advance(PendingChanges.Batch batch) {

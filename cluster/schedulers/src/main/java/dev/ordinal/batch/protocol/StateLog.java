@@ -1,11 +1,11 @@
 package dev.ordinal.batch.protocol;
 
-import dev.ordinal.proto.scheduler.v1.Use;
 import com.google.protobuf.Message;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
 import dev.ordinal.proto.scheduler.v1.Limits;
 import dev.ordinal.proto.scheduler.v1.State;
+import dev.ordinal.proto.scheduler.v1.Use;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -39,10 +39,16 @@ final class StateLog {
   private long version;
   private long forgottenThrough;
 
-  enum Kind { JOB, INSTANCE, LIMITS, JOB_USE, INSTANCE_USE }
+  enum Kind {
+    JOB,
+    INSTANCE,
+    LIMITS,
+    JOB_USE,
+    INSTANCE_USE
+  }
 
-/** Names what an entry is about. */
-record Subject(Kind kind, String id) {
+  /** Names what an entry is about. */
+  record Subject(Kind kind, String id) {
     static final Subject LIMITS = new Subject(Kind.LIMITS, "");
 
     static Subject job(String id) {
@@ -78,7 +84,7 @@ record Subject(Kind kind, String id) {
     }
     Entry entry = new Entry(subject, value, ++lastSequence, order);
     version += subject.kind == Kind.JOB_USE || subject.kind == Kind.INSTANCE_USE ? 0 : 1;
-entries.put(subject, entry);
+    entries.put(subject, entry);
     bySequence.put(entry.sequence, entry);
     if (value == null && removed.add(subject) && removed.size() > REMOVALS_MAX) {
       Entry oldest = Objects.requireNonNull(entries.get(removed.getFirst()));
@@ -141,17 +147,19 @@ entries.put(subject, entry);
     } else if (entry.value instanceof Limits limits) {
       state.setLimits(limits);
     } else if (entry.subject.kind == Kind.JOB_USE) {
-state.addJobUse(use(entry));
-} else if (entry.subject.kind == Kind.INSTANCE_USE) {
-state.addInstanceUse(use(entry));
-} else if (entry.subject.kind == Kind.JOB) {
+      state.addJobUse(use(entry));
+    } else if (entry.subject.kind == Kind.INSTANCE_USE) {
+      state.addInstanceUse(use(entry));
+    } else if (entry.subject.kind == Kind.JOB) {
       state.addRemovedJobs(entry.subject.id);
     } else {
       state.addRemovedInstances(entry.subject.id);
     }
   }
 
-private static Use use(Entry entry) {
-return entry.value instanceof Use known ? known : Use.newBuilder().setId(entry.subject.id).build();
-}
+  private static Use use(Entry entry) {
+    return entry.value instanceof Use known
+        ? known
+        : Use.newBuilder().setId(entry.subject.id).build();
+  }
 }

@@ -1,6 +1,5 @@
 package dev.ordinal.batch.protocol;
 
-import java.util.Collection;
 import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.LinkedHashMultimap;
@@ -20,6 +19,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -79,8 +79,8 @@ final class UnitIndex {
   }
 
   Collection<UnitStatus> all() {
-return Collections.unmodifiableCollection(byId.values());
-}
+    return Collections.unmodifiableCollection(byId.values());
+  }
 
   Backlog backlog() {
     return backlog;

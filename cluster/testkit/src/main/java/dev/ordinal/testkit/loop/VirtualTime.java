@@ -57,7 +57,7 @@ final class VirtualTime {
 
   void skipOnlyUnless(BooleanSupplier condition) {
     BooleanSupplier earlier = needsTimers;
-needsTimers = () -> condition.getAsBoolean() || earlier.getAsBoolean();
+    needsTimers = () -> condition.getAsBoolean() || earlier.getAsBoolean();
   }
 
   boolean isSkipping() {

@@ -1,8 +1,8 @@
 package dev.ordinal.testkit.machine;
 
-import java.util.function.IntSupplier;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 
 /**
  * What the containers of a task do.
@@ -18,10 +18,10 @@ public record Script(
     Duration startTime,
     Duration stopTime,
     int stopCode,
-    Optional<Duration> healthyTime, Optional<Load> load) {
-/** The present CPU units and MiB. */
-public record Load(IntSupplier cpu, IntSupplier memory) {}
-
+    Optional<Duration> healthyTime,
+    Optional<Load> load) {
+  /** The present CPU units and MiB. */
+  public record Load(IntSupplier cpu, IntSupplier memory) {}
 
   /** What becomes of a container that nobody stops. */
   public sealed interface Fate {}

@@ -1,23 +1,23 @@
 package dev.ordinal.testkit.machine;
 
-import io.micrometer.core.instrument.Gauge;
-import dev.ordinal.manager.usage.TaskTotals;
-import java.util.concurrent.TimeUnit;
-import dev.ordinal.agent.runtime.UseCounters;
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.SimulatedStarts;
+import dev.ordinal.agent.runtime.UseCounters;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.testkit.loop.Timer;
+import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +93,7 @@ public final class SimulatedContainer implements RunningContainer {
 
   private void end(ContainerExit how) {
     if (exit == null) {
-load().ifPresent(this::count);
+      load().ifPresent(this::count);
       exit = how;
       timers.forEach(Timer::cancel);
       engine.tell(ContainerEvent.Kind.EXITED, this);
@@ -148,7 +148,13 @@ load().ifPresent(this::count);
 
   /** The first essential container has the load of its task. */
   private Optional<Script.Load> load() {
-    return script.load().filter(_ -> task.containers().stream().filter(PayloadMessage.OfContainer::essential).limit(1).anyMatch(first -> first.name().equals(definition.name())));
+    return script
+        .load()
+        .filter(_ ->
+            task.containers().stream()
+                .filter(PayloadMessage.OfContainer::essential)
+                .limit(1)
+                .anyMatch(first -> first.name().equals(definition.name())));
   }
 
   @Override
@@ -160,7 +166,12 @@ load().ifPresent(this::count);
     long nanos = TimeUnit.MILLISECONDS.toNanos(ranMillis() - countedMillis);
     long bytes = Math.max(1, (long) load.memory().getAsInt() << 20);
     countedMillis = ranMillis();
-    counted = counted.ended().plus(new UseCounters(nanos * load.cpu().getAsInt() / TaskTotals.UNITS_A_CORE, bytes, bytes));
+    counted =
+        counted
+            .ended()
+            .plus(
+                new UseCounters(
+                    nanos * load.cpu().getAsInt() / TaskTotals.UNITS_A_CORE, bytes, bytes));
     return counted;
   }
 

@@ -1,7 +1,6 @@
 package dev.ordinal.testkit.network;
 
 import dev.ordinal.manager.agents.ClusterUse;
-import java.util.Map;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.testkit.loop.SimulatedProcess;
@@ -11,6 +10,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -45,10 +45,15 @@ public final class Uplink {
   public ClusterUse.Peers peers(SimulatedProcess process) {
     return (peer, scope) -> {
       CompletableFuture<Map<String, TaskUsage>> answer = new CompletableFuture<>();
-      open(process, URI.create(peer.url()), TaskUsage.PATIENCE, answer, server -> {
-        Map<String, TaskUsage> samples = server.handlers().use(scope);
-        send(process, () -> answer.complete(samples));
-      });
+      open(
+          process,
+          URI.create(peer.url()),
+          TaskUsage.PATIENCE,
+          answer,
+          server -> {
+            Map<String, TaskUsage> samples = server.handlers().use(scope);
+            send(process, () -> answer.complete(samples));
+          });
       return process.join(answer);
     };
   }

@@ -1,6 +1,5 @@
 package dev.ordinal.batch.protocol;
 
-import dev.ordinal.manager.channel.LiveUse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import dev.ordinal.engine.quota.ShareTotals;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ReservationRows;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.proto.scheduler.v1.Ceiling;
 import dev.ordinal.proto.scheduler.v1.Job;
@@ -356,7 +356,8 @@ class PlanTest {
         List.of(
             ClusterRight.SCHEDULE.prefix("default/mine"), ClusterRight.WRITE_CLUSTER.prefix("*"));
     Rights rights = new Rights("key", granted, granted);
-    try (SessionTable sessions = new SessionTable(cluster.store(), cluster.realm(), LiveUse.UNKNOWN)) {
+    try (SessionTable sessions =
+        new SessionTable(cluster.store(), cluster.realm(), LiveUse.UNKNOWN)) {
       SchedulerApi api = new SchedulerApi(cluster.store(), sessions);
 
       assertThat(api.answer(ProtocolJson.GET_STATE, "{\"scheduler\":\"mine\"}", rights))

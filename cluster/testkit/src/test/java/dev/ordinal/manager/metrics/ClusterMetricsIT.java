@@ -1,18 +1,18 @@
 package dev.ordinal.manager.metrics;
 
-import dev.ordinal.testkit.Amounts;
-import dev.ordinal.testkit.JobSpec;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.testing.SimulatedEcs;
+import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @OrdinalTest
@@ -97,7 +97,8 @@ class ClusterMetricsIT {
     cluster.jobs().submit("orphan", JobSpec.of("small", 2).withScheduler("absent"));
     cluster.jobs().submit("halted", JobSpec.of("small", 3).withScheduler("halted"));
     cluster.call("RunTask", Map.of("taskDefinition", "core", "launchType", "FARGATE"));
-    cluster.call("CreateService", Map.of("serviceName", "web", "taskDefinition", "core", "desiredCount", 3));
+    cluster.call(
+        "CreateService", Map.of("serviceName", "web", "taskDefinition", "core", "desiredCount", 3));
 
     assertThat(scrapeLater(cluster).replace("\"", "").replace(",cluster=default", "").lines())
         .contains(

@@ -1,17 +1,20 @@
 package dev.ordinal.manager.scaling;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.time.Instant;
-import tools.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.TaskBehavior;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
 /** The service {@code web}. Each task reserves 100 CPU units, and they share its load evenly. */
 final class ScaledService {
-  static final String ID = "'ServiceNamespace': 'ecs', 'ResourceId': 'service/default/web', " + "'ScalableDimension': 'ecs:service:DesiredCount'";
+  static final String ID =
+      "'ServiceNamespace': 'ecs', 'ResourceId': 'service/default/web', "
+          + "'ScalableDimension': 'ecs:service:DesiredCount'";
   static final String POLICY =
       """
       'PolicyName': 'cpu', 'PolicyType': 'TargetTrackingScaling',
@@ -34,23 +37,34 @@ final class ScaledService {
   ScaledService(SimulatedCluster cluster) {
     this.cluster = cluster;
     cluster.define("web", 100, 10);
-    cluster.onContainer(event -> running += switch (event.kind()) {
-      case STARTED -> 1;
-      case EXITED -> -1;
-      case SIGNALED -> 0;
-    });
+    cluster.onContainer(event ->
+        running +=
+            switch (event.kind()) {
+              case STARTED -> 1;
+              case EXITED -> -1;
+              case SIGNALED -> 0;
+            });
     cluster.taskBehavior(_ -> {
       Instant warm = cluster.now().plus(startTime).plusSeconds(20);
-      return TaskBehavior.endless().startsIn(startTime).uses(() -> cluster.now().isBefore(warm) ? 300 : load / running, () -> 5);
+      return TaskBehavior.endless()
+          .startsIn(startTime)
+          .uses(() -> cluster.now().isBefore(warm) ? 300 : load / running, () -> 5);
     });
-    cluster.always("the counts are noted", seen -> seen.service("default", "web").map(Service::desiredCount).filter(count -> !count.equals(counts.getLast())).ifPresent(counts::add));
+    cluster.always(
+        "the counts are noted",
+        seen ->
+            seen.service("default", "web")
+                .map(Service::desiredCount)
+                .filter(count -> !count.equals(counts.getLast()))
+                .ifPresent(counts::add));
     create();
     call("RegisterScalableTarget", ID + ", 'MinCapacity': 1, 'MaxCapacity': 10");
     call("PutScalingPolicy", ID + "," + POLICY);
   }
 
   void create() {
-    cluster.call("CreateService", Map.of("serviceName", "web", "taskDefinition", "web", "desiredCount", 2));
+    cluster.call(
+        "CreateService", Map.of("serviceName", "web", "taskDefinition", "web", "desiredCount", 2));
   }
 
   JsonNode call(String operation, String fields) {
@@ -63,6 +77,8 @@ final class ScaledService {
   }
 
   List<String> events() {
-    return cluster.catalog().service("default", "web").orElseThrow().events().stream().map(Service.Event::message).toList();
+    return cluster.catalog().service("default", "web").orElseThrow().events().stream()
+        .map(Service.Event::message)
+        .toList();
   }
 }

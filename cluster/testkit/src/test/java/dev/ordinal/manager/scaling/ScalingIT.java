@@ -1,22 +1,25 @@
 package dev.ordinal.manager.scaling;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.ordinal.testkit.Amounts;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Random;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedManager;
 import dev.ordinal.testkit.TaskBehavior;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Services that scale by themselves. Each of two managers sees only the tasks of its agent. */
 class ScalingIT {
   private static SimulatedCluster start(long seed) {
-    SimulatedCluster cluster = SimulatedCluster.builder().seed(seed).managers(2).shippedSchedulers(false).start();
+    SimulatedCluster cluster =
+        SimulatedCluster.builder().seed(seed).managers(2).shippedSchedulers(false).start();
     cluster.serviceScheduler();
     cluster.addInstances(2, 1_000, 100);
     return cluster;
@@ -42,7 +45,10 @@ class ScalingIT {
       web.bear(120, 380);
 
       assertThat(web.counts).containsExactly(2, 4, 6, 3);
-      assertThat(web.events()).contains("(service web) has scaled from 2 to 4 tasks: its tasks used 95 % of their CPU," + " and policy cpu aims at 50 %.");
+      assertThat(web.events())
+          .contains(
+              "(service web) has scaled from 2 to 4 tasks: its tasks used 95 % of their CPU,"
+                  + " and policy cpu aims at 50 %.");
     }
   }
 
@@ -55,7 +61,8 @@ class ScalingIT {
       web.bear(400, 420);
 
       assertThat(web.counts).containsExactly(2, 3);
-      assertThat(web.events()).containsOnlyOnce("(service web) cannot scale: its share is at its ceiling.");
+      assertThat(web.events())
+          .containsOnlyOnce("(service web) cannot scale: its share is at its ceiling.");
     }
   }
 

@@ -183,7 +183,8 @@ class DirectoryIT {
         Times.SECONDS
             .mapper()
             .writeValueAsString(
-                new ReportBatch("default", List.of(new ReportBatch.Entry(task.arn(), report, null)))));
+                new ReportBatch(
+                    "default", List.of(new ReportBatch.Entry(task.arn(), report, null)))));
   }
 
   @Test

@@ -1,12 +1,12 @@
 package dev.ordinal.console.page;
 
-import java.util.stream.Stream;
 import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.channel.TaskUsage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Asks what tasks use now.
@@ -16,7 +16,9 @@ import java.util.Optional;
 public record LiveUsage(Optional<ManagerChannels> managers) {
   /** Throws unless the viewer may read the tasks, whose IDs have commas between them. */
   public TaskUsage.Query query(PageRequest request) {
-    return new TaskUsage.Query(request.readableCluster(), Stream.of(request.required("id").split(",", -1)).limit(TaskUsage.TASKS_MAX).toList());
+    return new TaskUsage.Query(
+        request.readableCluster(),
+        Stream.of(request.required("id").split(",", -1)).limit(TaskUsage.TASKS_MAX).toList());
   }
 
   /** Empty if it cannot be measured. */

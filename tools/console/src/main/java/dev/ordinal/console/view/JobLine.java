@@ -1,12 +1,12 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.placement.TaskSize;
 import java.util.Comparator;
@@ -38,14 +38,19 @@ public record JobLine(
    * @param size what each task gets, as far as the job names it
    * @param advice which size would have been enough, once it has ended
    */
-  public record Detail(JobLine job, boolean lacksScheduler, TaskSize size, @Nullable String advice) {
+  public record Detail(
+      JobLine job, boolean lacksScheduler, TaskSize size, @Nullable String advice) {
     public static Detail of(Catalog catalog, JobState job) {
       boolean hasScheduler =
           catalog.schedulers().stream().anyMatch(each -> each.scheduler().equals(Job.SCHEDULER));
       return new Detail(
           JobLine.of(job),
           !job.job().isOver() && !hasScheduler,
-          job.job().request().settingsOrNone().size(), job.job().isOver() ? TaskSelection.sizeAdvice(catalog, job.job().request().cluster(), job.job().name()).orElse(null) : null);
+          job.job().request().settingsOrNone().size(),
+          job.job().isOver()
+              ? TaskSelection.sizeAdvice(catalog, job.job().request().cluster(), job.job().name())
+                  .orElse(null)
+              : null);
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.ordinal.console.view;
 
-import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Container;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +31,10 @@ public record TaskLine(
     @Nullable Moment startedAt,
     @Nullable Moment stoppedAt,
     @Nullable String reason,
-    @Nullable Integer exitCode, @Nullable String cpu, @Nullable String memory, @Nullable TaskTotals used) {
+    @Nullable Integer exitCode,
+    @Nullable String cpu,
+    @Nullable String memory,
+    @Nullable TaskTotals used) {
   /** The status of a task, with its desired status and the way it ended. */
   public enum State {
     RUNNING,
@@ -55,7 +58,10 @@ public record TaskLine(
         progress.startedAt(),
         progress.stoppedAt(),
         progress.stoppedReason(),
-        exitCode(task), task.cpu(), task.memory(), TaskTotals.find(task).orElse(null));
+        exitCode(task),
+        task.cpu(),
+        task.memory(),
+        TaskTotals.find(task).orElse(null));
   }
 
   static String definition(String arn) {

@@ -1,19 +1,20 @@
 package dev.ordinal.engine.queue.plan;
 
+import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.scheduler.chain.Planner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.function.Function;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import dev.ordinal.scheduler.chain.Planner;
-import java.util.function.Predicate;
-import dev.ordinal.manager.share.Resources;
 import java.util.Set;
-import dev.ordinal.manager.share.SharingPolicy;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /**
  * Adds up what waits in a cluster, by cause. It lets the work take its share's ceiling and the free
  * room in the order of rank, so only what would start on a further instance lacks room.
@@ -61,7 +62,11 @@ public final class UnmetDemand {
   /** Returns a sum for every cause. Call it once. */
   public Map<Cause, Sum> of(List<Tasks> waiting, Predicate<Shape> neverFits) {
     List<Tasks> tooLarge = new ArrayList<>();
-    for (Tasks each : waiting.stream().filter(any -> any.count > 0).sorted(Comparator.comparingInt(any -> -any.shape.entitlement().precedence())).toList()) {
+    for (Tasks each :
+        waiting.stream()
+            .filter(any -> any.count > 0)
+            .sorted(Comparator.comparingInt(any -> -any.shape.entitlement().precedence()))
+            .toList()) {
       if (each.isHeld) {
         add(Cause.HELD, each.shape, each.count);
       } else if (policy.isPaused(each.shape.entitlement().scheduler())) {
@@ -104,7 +109,9 @@ public final class UnmetDemand {
 
   private boolean start(Shape shape) {
     if (shape.together() == 1) {
-      return planner.tryPlace(shape.need(), shape.rules(), planner.choice(shape.rules())).isPresent();
+      return planner
+          .tryPlace(shape.need(), shape.rules(), planner.choice(shape.rules()))
+          .isPresent();
     }
     List<String> places = shape.gang().firstFit(planner.fleet().instances());
     for (String id : places) {
@@ -114,6 +121,9 @@ public final class UnmetDemand {
   }
 
   private void add(Cause cause, Shape shape, int count) {
-    sums.merge(cause, new Sum(count, Resources.of(shape.need()).times(count)), (one, other) -> new Sum(one.tasks + other.tasks, one.amount.plus(other.amount)));
+    sums.merge(
+        cause,
+        new Sum(count, Resources.of(shape.need()).times(count)),
+        (one, other) -> new Sum(one.tasks + other.tasks, one.amount.plus(other.amount)));
   }
 }
