@@ -1,6 +1,8 @@
 package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
+import java.net.URI;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -31,5 +33,13 @@ public record ManagerRow(
     return seen.view()
         .scan(Keys.MANAGERS.under())
         .flatMap(row -> seen.documents().tryReadPart(row, ManagerRow.class).stream());
+  }
+
+  /** Returns where the running managers listen. */
+  public static List<URI> urls(Catalog seen) {
+    return seen.documents()
+        .readable(seen.view().scan(Keys.MANAGERS.under()), ManagerAddress.class)
+        .map(each -> URI.create(each.value().url()))
+        .toList();
   }
 }

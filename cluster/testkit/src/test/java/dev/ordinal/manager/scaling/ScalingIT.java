@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that scale by themselves. Each of two managers sees only the tasks of its agent. */
+@Tag("cluster")
 class ScalingIT {
   private static SimulatedCluster start(long seed) {
     SimulatedCluster cluster =
