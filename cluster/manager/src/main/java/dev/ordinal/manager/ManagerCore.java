@@ -9,6 +9,7 @@ import dev.ordinal.engine.repair.CounterRepair;
 import dev.ordinal.manager.agents.AgentChannels;
 import dev.ordinal.manager.agents.AgentSessions;
 import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.agents.ClusterUse;
 import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
@@ -16,6 +17,7 @@ import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Presence;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.directory.Directories;
 import dev.ordinal.manager.exec.ExecService;
@@ -33,6 +35,7 @@ import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
+import dev.ordinal.manager.timers.Autoscaler;
 import dev.ordinal.manager.timers.Timers;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -41,6 +44,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +65,7 @@ public final class ManagerCore implements AutoCloseable {
   private final SessionTable schedulers;
   private final RequestHandlers handlers;
   private final RequestLog log;
+  private final LiveUse use;
   private final Realm realm;
   private final Duration stoppedKept;
   private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
@@ -72,7 +77,16 @@ public final class ManagerCore implements AutoCloseable {
    * @param entropy for the key by which other managers know this one
    */
   public ManagerCore(OrdinalClient client, Manager.Settings settings, SecureRandom entropy) {
-    this(client, () -> new ClusterStore(client), settings, entropy);
+    this(client, () -> new ClusterStore(client), settings, entropy, null);
+  }
+
+  /** The same on a simulated network, over which {@code others} reaches the other managers. */
+  public ManagerCore(
+      OrdinalClient client,
+      Manager.Settings settings,
+      SecureRandom entropy,
+      ClusterUse.Peers others) {
+    this(client, () -> new ClusterStore(client), settings, entropy, others);
   }
 
   /** The same on the store that {@code clusters} opens, which it closes. */
@@ -80,7 +94,8 @@ public final class ManagerCore implements AutoCloseable {
       OrdinalClient client,
       Supplier<ClusterStore> clusters,
       Manager.Settings settings,
-      SecureRandom entropy) {
+      SecureRandom entropy,
+      ClusterUse.@Nullable Peers others) {
     this.host = client.host();
     AccessKeys keys = new AccessKeys(settings.secrets(), settings.accessKeys(), host::nanoTime);
     this.realm = settings.realm();
@@ -108,7 +123,8 @@ public final class ManagerCore implements AutoCloseable {
     channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey(), log.refusals()));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
-    this.schedulers = new SessionTable(store, realm);
+    this.use = new ClusterUse(store, agents, others == null ? agents::useAt : others);
+    this.schedulers = new SessionTable(store, realm, use);
     this.handlers =
         new RequestHandlers(site, new AgentServices(agents, channels), schedulers, log, keys);
   }
@@ -136,6 +152,7 @@ public final class ManagerCore implements AutoCloseable {
     repeat("timers", Timers.PAUSE, new Timers(store)::tick);
     Archiver archiver = new Archiver(store);
     repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
+    repeat("autoscaler", TaskUsage.Samples.PAUSE, new Autoscaler(store, use)::tick);
   }
 
   /** Starts to delete old records of who did what. A simulation is too short for that. */

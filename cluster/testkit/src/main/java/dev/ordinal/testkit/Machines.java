@@ -11,8 +11,10 @@ import dev.ordinal.testkit.machine.SimulatedContainer;
 import dev.ordinal.testkit.machine.SimulatedEngine;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
@@ -30,12 +32,17 @@ final class Machines {
   private final Judge judge;
   private final List<SimulatedInstance> all = new ArrayList<>();
   private final List<Consumer<ContainerEvent>> listeners = new ArrayList<>();
+
+  /** The running containers that their agents sample. */
+  private final Set<SimulatedContainer> measured = new HashSet<>();
+
   private Function<Task, TaskBehavior> behavior = _ -> TaskBehavior.endless();
 
   Machines(SimulatedCluster cluster, Managers managers, Judge judge) {
     this.cluster = cluster;
     this.managers = managers;
     this.judge = judge;
+    cluster.loop().stayAwakeWhile(() -> !measured.isEmpty());
   }
 
   List<SimulatedInstance> all() {
@@ -88,6 +95,11 @@ final class Machines {
 
   private void observe(ContainerEvent event) {
     judge.observe(event);
+    if (event.container().hasExited()) {
+      measured.remove(event.container());
+    } else if (event.container().gauge().isPresent()) {
+      measured.add(event.container());
+    }
     listeners.forEach(each -> each.accept(event));
   }
 

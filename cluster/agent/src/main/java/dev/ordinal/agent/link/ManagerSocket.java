@@ -7,6 +7,7 @@ import dev.ordinal.manager.channel.ChannelRequest;
 import dev.ordinal.manager.channel.ChannelService;
 import dev.ordinal.manager.channel.FrameAssembler;
 import dev.ordinal.manager.channel.SocketSender;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.network.Directory;
@@ -106,6 +107,10 @@ public final class ManagerSocket implements AutoCloseable {
   public void send(AgentStatus status) {
     receiver.sender.text(
         JsonMapper.shared().writeValueAsString(new Frame<>(AgentStatus.TYPE, status)));
+  }
+
+  public void send(TaskUsage.Samples samples) {
+    receiver.sender.text(MAPPER.writeValueAsString(new Frame<>(TaskUsage.Samples.TYPE, samples)));
   }
 
   public void send(MachineReport report) {

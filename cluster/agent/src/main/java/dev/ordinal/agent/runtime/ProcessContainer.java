@@ -8,6 +8,7 @@ import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
+import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,6 +41,7 @@ final class ProcessContainer implements RunningContainer {
 
   private volatile HealthStatus checked = HealthStatus.UNKNOWN;
   private volatile boolean isStopped;
+  private volatile Optional<UseCounters> atExit = Optional.empty();
 
   ProcessContainer(
       ProcessLauncher launcher,
@@ -102,7 +104,12 @@ final class ProcessContainer implements RunningContainer {
   }
 
   Optional<JsonNode> stats() {
-    return hasExited() ? Optional.empty() : Optional.of(ProcessStats.of(main.family()));
+    return hasExited() ? Optional.empty() : ProcessStats.of(main.family());
+  }
+
+  @Override
+  public Optional<Gauge> gauge() {
+    return Optional.of(() -> hasExited() ? atExit : ProcessStats.counters(main.family()));
   }
 
   /** Kills whatever the process leaves behind, as the end of a container does. */
@@ -113,6 +120,7 @@ final class ProcessContainer implements RunningContainer {
     }
     int code = main.process().waitFor();
     long ranMillis = ranMillis();
+    atExit = ProcessStats.atExit(main);
     main.family().kill();
     commands.forEach(ProcessFamily::kill);
     output.awaitEnd();

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +27,15 @@ record ProcessFamily(ProcessHandle parent, Optional<ProcessTag> tag) {
     Stream<ProcessHandle> others =
         tag.map(it -> it.processes().stream()).orElseGet(parent::descendants);
     return Stream.concat(Stream.of(parent), others).distinct().toList();
+  }
+
+  /** Their IDs, for a sample. The parent comes first, so a child that it reaps counts once. */
+  Set<Long> ids() {
+    Set<Long> ids = new LinkedHashSet<>(List.of(parent.pid()));
+    ids.addAll(
+        tag.map(ProcessTag::ids)
+            .orElseGet(() -> parent.descendants().map(ProcessHandle::pid).toList()));
+    return ids;
   }
 
   /** A descendant may have dropped its tag, and the parent may not have taken it yet. */

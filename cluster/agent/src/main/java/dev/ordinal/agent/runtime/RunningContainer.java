@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One run of a container, from a start to the next exit. */
@@ -31,6 +32,17 @@ public interface RunningContainer {
     throw new IOException(
         "This instance only simulates containers, so it cannot run a command. Use an instance"
             + " that runs processes or Docker.");
+  }
+
+  /** Reads the counters of one run. After {@link #awaitExit} it does not wait. */
+  interface Gauge {
+    /** Empty if they cannot be read now. */
+    Optional<UseCounters> read() throws InterruptedException;
+  }
+
+  /** Empty if its use cannot be measured. */
+  default Optional<Gauge> gauge() {
+    return Optional.empty();
   }
 
   /** Asks it to end, and kills it after its stop timeout. May block for that long. */

@@ -1,5 +1,6 @@
 package dev.ordinal.manager.inspect;
 
+import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.diagnosis.Diagnosis;
@@ -7,6 +8,7 @@ import dev.ordinal.manager.model.Moment;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 
 /** Tells why a job waits. The job scheduler provides it, through {@link ServiceLoader}. */
 public interface JobWaits {
@@ -35,6 +37,9 @@ public interface JobWaits {
 
   /** By cluster, for those where a job waits. It reads every job. */
   Map<String, QueueLength> queues(Catalog catalog);
+
+  /** Returns the tasks that the jobs of a cluster have left to start. It reads every job. */
+  Stream<UnmetDemand.Tasks> demand(Catalog catalog, String cluster);
 
   /** Counts the waiting jobs of each custom scheduler that does not run. It reads every job. */
   Map<Touched.Name, Long> withoutScheduler(Catalog catalog);

@@ -8,6 +8,7 @@ import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.usage.SizeAdvice;
 import dev.ordinal.workload.JobWorkloads;
 import java.util.Comparator;
 import java.util.List;
@@ -152,6 +153,13 @@ public record TaskSelection(
         .flatMap(
             jobs -> jobs.tasksOf(catalog, cluster, group.substring(JobWorkloads.GROUP.length())))
         .orElse(_ -> true);
+  }
+
+  /** Says which size would have been enough for the tasks of a job, if that is known. */
+  public static Optional<String> sizeAdvice(Catalog catalog, String cluster, String job) {
+    return SizeAdvice.of(
+        group(catalog, Kind.JOB, cluster, job, JobWorkloads.GROUP + job).tasks,
+        catalog::definition);
   }
 
   /** Returns the archived tasks that {@link #tasks} lacks. */

@@ -13,9 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the heads of a cluster's queues from one catalog. For one thread. */
-final class CatalogHeads implements PublishedHeads {
+public final class CatalogHeads implements PublishedHeads {
   private final Catalog seen;
   private final String cluster;
   private final QueueMemory memory;
@@ -31,6 +32,13 @@ final class CatalogHeads implements PublishedHeads {
     this.now = now;
     this.rows = QueueHeadRows.in(seen, cluster);
     this.live = memory.stalls().live(rows.keySet(), this::of, now);
+  }
+
+  /** Returns the work in all heads of a cluster. */
+  public static Stream<WaitingWork> work(Catalog seen, String cluster) {
+    return seen.documents()
+        .readable(QueueHeadRows.in(seen, cluster).values().stream(), HeadRow.Parsed.class)
+        .flatMap(row -> row.value().head().work().stream());
   }
 
   @Override

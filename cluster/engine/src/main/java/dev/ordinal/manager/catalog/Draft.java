@@ -24,6 +24,7 @@ import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskProtection;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.model.Webhook;
+import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.scheduler.chain.Port;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -291,6 +292,11 @@ public final class Draft extends Catalog {
    * @param before as it was read
    */
   public void update(Task before, Task.Progress after) {
+    update(before, after, TaskTotals.UNKNOWN);
+  }
+
+  /** The same with what the task has used, which is stored with its end. */
+  void update(Task before, Task.Progress after, TaskTotals used) {
     if (after.equals(before.progress())) {
       return;
     }
@@ -298,7 +304,7 @@ public final class Draft extends Catalog {
     if (scheduler != null) {
       Sharing.requireNotPaused(this, cluster, scheduler);
     }
-    Task task = before.with(after);
+    Task task = after.isStopped() ? used.addTo(before.with(after)) : before.with(after);
     Key key = Keys.TASKS.key(cluster, task.id());
     view.put(key, documents().write(key, task));
     if (before.progress().lastStatus() != after.lastStatus()) {

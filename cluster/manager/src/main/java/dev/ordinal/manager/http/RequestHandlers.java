@@ -8,10 +8,13 @@ import dev.ordinal.manager.api.AgentReports;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsServices;
 import dev.ordinal.manager.callers.RequestLog;
+import dev.ordinal.manager.channel.LiveUse;
+import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.keys.AccessKeys;
 import dev.ordinal.manager.metrics.ManagerMetrics;
 import dev.ordinal.manager.stream.LineStream;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Serves the requests of clients and agents, from a port or from a simulated network. */
@@ -79,5 +82,10 @@ public final class RequestHandlers {
    */
   public Function<AgentLink, AgentSession> admitAgent(SignedRequest handshake) {
     return agents.admit(handshake);
+  }
+
+  /** Answers another manager that asks for the samples of this one's agents. */
+  public Map<String, TaskUsage> use(LiveUse.Scope scope) {
+    return services.agents().sessions().use(scope);
   }
 }

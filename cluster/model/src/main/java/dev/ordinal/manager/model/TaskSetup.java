@@ -1,6 +1,7 @@
 package dev.ordinal.manager.model;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.ordinal.common.Internal;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param launchType as requested; every task runs on a container instance
  * @param availabilityZone that of its instance
- * @param attributes the CPU architecture of its instance, if known
+ * @param attributes the CPU architecture of its instance, if known, and what a stopped task has
+ *     used
  * @param entitlement null: the default of its group; is stored, but not described
  * @param limits null: none; is stored, but not described
  */
@@ -82,6 +84,21 @@ public record TaskSetup(
         attributes,
         request,
         null);
+  }
+
+  @Internal
+  public TaskSetup withAttributes(List<Attribute> others) {
+    return new TaskSetup(
+        launchType,
+        platformVersion,
+        capacityProviderName,
+        availabilityZone,
+        enableExecuteCommand,
+        attachments,
+        others,
+        request,
+        entitlement,
+        limits);
   }
 
   TaskSetup after(Task.Progress progress) {

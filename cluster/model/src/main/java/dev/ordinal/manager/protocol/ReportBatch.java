@@ -2,7 +2,9 @@ package dev.ordinal.manager.protocol;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.manager.model.TaskReport;
+import dev.ordinal.manager.usage.TaskTotals;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reports about several tasks, in one call. Managers up to 0.4.0 do not know it.
@@ -17,8 +19,9 @@ public record ReportBatch(String cluster, List<Entry> reports) {
     reports = List.copyOf(reports);
   }
 
-  /** A report about the task with this ARN. */
-  public record Entry(String task, @JsonUnwrapped TaskReport report) {}
+  /** A report about the task with this ARN. That of its end has what it has used. */
+  public record Entry(
+      String task, @JsonUnwrapped TaskReport report, @Nullable TaskTotals ordinalUsed) {}
 
   /**
    * The manager's answer.

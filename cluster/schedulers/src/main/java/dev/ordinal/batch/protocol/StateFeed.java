@@ -7,6 +7,7 @@ import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
+import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
@@ -27,6 +28,7 @@ final class StateFeed {
   private final String scheduler;
   private final StateLog log;
   private final UnitIndex units;
+  private final UseFeed use;
   private Catalog seen;
 
   StateFeed(Catalog first, String cluster, String scheduler, String logName) {
@@ -35,6 +37,7 @@ final class StateFeed {
     this.seen = first;
     this.log = new StateLog(logName);
     this.units = new UnitIndex(cluster, scheduler, log);
+    this.use = new UseFeed(log);
     units.readAll(first);
     readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
     readLimits();
@@ -58,6 +61,10 @@ final class StateFeed {
 
   UnitIndex units() {
     return units;
+  }
+
+  void readUse(LiveUse source) {
+    use.update(seen, cluster, units.all(), source.of(new LiveUse.Scope(cluster, "")));
   }
 
   /** Goes on to a later catalog of the same history. */

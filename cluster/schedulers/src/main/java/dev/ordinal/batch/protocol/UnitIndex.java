@@ -19,6 +19,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -75,6 +76,10 @@ final class UnitIndex {
 
   Optional<UnitStatus> unit(String id) {
     return Optional.ofNullable(byId.get(id));
+  }
+
+  Collection<UnitStatus> all() {
+    return Collections.unmodifiableCollection(byId.values());
   }
 
   Backlog backlog() {

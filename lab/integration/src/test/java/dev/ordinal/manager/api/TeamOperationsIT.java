@@ -152,11 +152,10 @@ class TeamOperationsIT {
       if (line.rule == Rule.SETUP) {
         String answer = call(cluster, "speech", line);
         assertThat(answer).as(line.toString()).doesNotContain("Exception");
-        if (line.operation.equals("batch:SubmitJob")) {
-          names.put("$JOB", JsonMapper.shared().readTree(answer).required("jobId").asString());
-        }
-      }
-    }
+remember("$JOB", "jobId", answer);
+remember("$TARGET", "ScalableTargetARN", answer);
+}
+}
     names.put("$TASK", running(cluster, "job:train").taskArn());
     names.put("$ID", running(cluster, "job:train").id());
     Task served = running(cluster, "service:web");
@@ -182,4 +181,10 @@ class TeamOperationsIT {
             Optional::isPresent)
         .orElseThrow();
   }
+
+private void remember(String name, String field, String answer) {
+ if (answer.contains(field)) {
+  names.put(name, JsonMapper.shared().readTree(answer).required(field).asString());
+ }
+}
 }

@@ -6,16 +6,19 @@ import dev.ordinal.manager.channel.TaskUsage;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Asks what a task uses now.
+ * Asks what tasks use now.
  *
  * @param managers empty if the console knows no cluster manager
  */
 public record LiveUsage(Optional<ManagerChannels> managers) {
-  /** Throws unless the viewer may read the task. */
+  /** Throws unless the viewer may read the tasks, whose IDs have commas between them. */
   public TaskUsage.Query query(PageRequest request) {
-    return new TaskUsage.Query(request.readableCluster(), List.of(request.required("id")));
+    return new TaskUsage.Query(
+        request.readableCluster(),
+        Stream.of(request.required("id").split(",", -1)).limit(TaskUsage.TASKS_MAX).toList());
   }
 
   /** Empty if it cannot be measured. */
