@@ -1,12 +1,12 @@
 package dev.ordinal.testkit;
 
-import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsCall;
 import dev.ordinal.manager.aws.AwsProtocol;
 import dev.ordinal.manager.aws.AwsReply;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
@@ -72,7 +72,9 @@ final class Managers {
 
   static JsonNode callScaling(SimulatedCluster cluster, String operation, String json) {
     AwsReply reply =
-        new AwsServices(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0), new RequestLog(cluster.store()))
+        new AwsServices(
+                new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0),
+                new RequestLog(cluster.store()))
             .answer(
                 new AwsCall("application-autoscaling", operation, AwsProtocol.JSON, json, ""),
                 () -> Rights.ALL);

@@ -3,6 +3,7 @@ package dev.ordinal.manager.remote;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.ChangedResources;
 import dev.ordinal.manager.catalog.Attribution;
 import java.io.IOException;
 import java.util.Optional;
@@ -25,7 +26,8 @@ final class VerbAttribution {
                 client,
                 client.host().randomUuid().toString(),
                 () -> manager.isPresent() ? context.rights().identity() : identity(client),
-                verb.qualifiedName().replaceFirst("^ordinal ", ""))
+                verb.qualifiedName().replaceFirst("^ordinal ", ""),
+                ChangedResources::of)
             .about(() -> subject(verb.commandLine().getParseResult()));
     return manager.isPresent()
         ? manager.get().refusals().serve(request, body)

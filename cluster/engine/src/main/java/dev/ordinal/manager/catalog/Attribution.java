@@ -2,6 +2,7 @@ package dev.ordinal.manager.catalog;
 
 import com.google.common.base.Suppliers;
 import dev.ordinal.client.Group;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
@@ -42,6 +43,7 @@ public final class Attribution {
   private final String id;
   private final Supplier<String> caller;
   private final String operation;
+  private final Function<List<Key>, List<String>> resourcesOf;
   private Supplier<Subject> subject = () -> new Subject(List.of(), "");
   private @Nullable String cluster;
   private boolean keepsRecords = true;
@@ -57,8 +59,15 @@ public final class Attribution {
    * @param client only its transactions belong to the request
    * @param id no other request has it
    * @param caller is asked only if the request writes or is refused
+   * @param resourcesOf names the resources that have these keys, which are all under {@code ecs/}
    */
-  public Attribution(OrdinalClient client, String id, Supplier<String> caller, String operation) {
+  public Attribution(
+      OrdinalClient client,
+      String id,
+      Supplier<String> caller,
+      String operation,
+      Function<List<Key>, List<String>> resourcesOf) {
+    this.resourcesOf = resourcesOf;
     this.client = client;
     this.id = id;
     this.caller = Suppliers.memoize(() -> Phrases.cut(caller.get(), LABEL_LENGTH_MAX));
@@ -116,7 +125,16 @@ public final class Attribution {
       return Optional.empty();
     }
     return Optional.of(
-        write(ChangeRecord.Kind.CHANGE, ChangedResources.of(groups), subject.get().detail()));
+        write(ChangeRecord.Kind.CHANGE, resourcesOf.apply(keysOf(groups)), subject.get().detail()));
+  }
+
+  private static List<Key> keysOf(List<Group> groups) {
+    return groups.stream()
+        .flatMap(group -> group.alternatives().getFirst().operations().stream())
+        .map(Operation::key)
+        .filter(key -> key.startsWith(Keys.ROOT))
+        .map(key -> key.startsWith(ArchiveKeys.ROOT) ? ArchiveKeys.live(key) : key)
+        .toList();
   }
 
   /** Returns the transaction that records a shell or a refusal. */

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * The stored form of a {@link ManagerAddress}, with the fields that its released record lacks.
  *
- * @param knowsPlans whether it leaves jobs to their custom schedulers, and confines teams; 0.5.0 does not
+ * @param knowsPlans whether it leaves jobs to their custom schedulers, and confines teams; 0.5.0
+ *     does not
  * @param sharesUse whether it tells other managers what the tasks of its agents use
  */
 @Internal

@@ -1,18 +1,16 @@
 package dev.ordinal.manager.aws;
 
-import dev.ordinal.manager.catalog.Attribution;
-import dev.ordinal.manager.api.ServiceAdmission;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.api.ServiceAdmission;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
-import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy;
 import java.util.ArrayList;
@@ -48,14 +46,16 @@ record ScalingCalls(ApiContext site) {
 
   /** Every operation passes here. A change needs the rights of {@code UpdateService}. */
   private static void authorize(Rights rights, Catalog seen, Service service, boolean changes) {
-rights.require(ClusterRight.READ_CLUSTER, Attribution.inCluster(service.clusterName()));
-if (changes) {
- ServiceAdmission.requireUpdate(rights, seen, service);
- if (ServiceAdmission.lacksLimits(rights, seen, service)) {
-   throw ScalingRequest.invalid("The service %s does not have the limits of its team yet. Deploy it first.", service.serviceName());
- }
-}
-}
+    rights.require(ClusterRight.READ_CLUSTER, Attribution.inCluster(service.clusterName()));
+    if (changes) {
+      ServiceAdmission.requireUpdate(rights, seen, service);
+      if (ServiceAdmission.lacksLimits(rights, seen, service)) {
+        throw ScalingRequest.invalid(
+            "The service %s does not have the limits of its team yet. Deploy it first.",
+            service.serviceName());
+      }
+    }
+  }
 
   /** Finds the service that a call changes. Only a reader learns that there is none. */
   private static Optional<Service> toChange(Draft draft, ScalingRequest asked, Rights rights) {

@@ -3,6 +3,7 @@ package dev.ordinal.manager.callers;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.CallerService;
+import dev.ordinal.manager.api.ChangedResources;
 import dev.ordinal.manager.api.RequestSubjects;
 import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.ChangeRecord;
@@ -35,7 +36,8 @@ public record RequestLog(OrdinalClient client, RefusalLog refusals, ChangeRetent
       return body.call();
     }
     Attribution named =
-        new Attribution(client, request.id, caller::identity, request.operation)
+        new Attribution(
+                client, request.id, caller::identity, request.operation, ChangedResources::of)
             .about(() -> RequestSubjects.of(request.body));
     return refusals.serve(
         STEADY.matcher(request.operation).matches() ? named.withoutRecords() : named, body);

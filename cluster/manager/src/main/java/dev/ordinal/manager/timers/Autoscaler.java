@@ -18,7 +18,6 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.scaling.Observation;
 import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy.Metric;

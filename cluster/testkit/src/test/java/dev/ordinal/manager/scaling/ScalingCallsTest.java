@@ -1,6 +1,5 @@
 package dev.ordinal.manager.scaling;
 
-import dev.ordinal.manager.callers.RequestLog;
 import static dev.ordinal.manager.scaling.ScaledService.ID;
 import static dev.ordinal.manager.scaling.ScaledService.POLICY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +11,7 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsCall;
 import dev.ordinal.manager.aws.AwsProtocol;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.ResourceName;
@@ -131,7 +131,9 @@ class ScalingCallsTest {
   }
 
   private static String callWith(SimulatedCluster cluster, String operation, String... prefixes) {
-    return new AwsServices(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0), new RequestLog(cluster.store()))
+    return new AwsServices(
+            new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0),
+            new RequestLog(cluster.store()))
         .answer(
             new AwsCall(
                 "application-autoscaling",

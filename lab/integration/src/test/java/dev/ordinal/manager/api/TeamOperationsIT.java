@@ -152,10 +152,10 @@ class TeamOperationsIT {
       if (line.rule == Rule.SETUP) {
         String answer = call(cluster, "speech", line);
         assertThat(answer).as(line.toString()).doesNotContain("Exception");
-remember("$JOB", "jobId", answer);
-remember("$TARGET", "ScalableTargetARN", answer);
-}
-}
+        remember("$JOB", "jobId", answer);
+        remember("$TARGET", "ScalableTargetARN", answer);
+      }
+    }
     names.put("$TASK", running(cluster, "job:train").taskArn());
     names.put("$ID", running(cluster, "job:train").id());
     Task served = running(cluster, "service:web");
@@ -182,9 +182,9 @@ remember("$TARGET", "ScalableTargetARN", answer);
         .orElseThrow();
   }
 
-private void remember(String name, String field, String answer) {
- if (answer.contains(field)) {
-  names.put(name, JsonMapper.shared().readTree(answer).required(field).asString());
- }
-}
+  private void remember(String name, String field, String answer) {
+    if (answer.contains(field)) {
+      names.put(name, JsonMapper.shared().readTree(answer).required(field).asString());
+    }
+  }
 }

@@ -10,6 +10,7 @@ import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Consequences;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.api.ApiRequest;
+import dev.ordinal.manager.api.ChangedResources;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.api.RequestSubjects;
 import dev.ordinal.manager.catalog.Attribution;
@@ -76,7 +77,8 @@ public record ClusterActions(Sources sources, RefusalLog refusals) {
                     context.store().client(),
                     call.token(),
                     request.viewer()::identity,
-                    action.operation())
+                    action.operation(),
+                    ChangedResources::of)
                 .about(() -> RequestSubjects.of(body)),
             () -> new EcsApi(context).answer(action.operation(), body, call));
     try {

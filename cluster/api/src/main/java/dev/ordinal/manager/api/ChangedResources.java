@@ -1,13 +1,13 @@
-package dev.ordinal.manager.catalog;
+package dev.ordinal.manager.api;
 
-import dev.ordinal.client.Group;
-import dev.ordinal.client.Operation;
+import dev.ordinal.client.Key;
+import dev.ordinal.manager.catalog.Keys;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names the resources that the operations of a transaction write. */
-final class ChangedResources {
+/** Names the resources whose keys a transaction writes. */
+public final class ChangedResources {
   /** The kinds of rows that users know by the last part of their key. */
   private static final Map<String, String> KINDS =
       Map.ofEntries(
@@ -25,15 +25,8 @@ final class ChangedResources {
 
   private ChangedResources() {}
 
-  static List<String> of(List<Group> groups) {
-    return groups.stream()
-        .flatMap(group -> group.alternatives().getFirst().operations().stream())
-        .map(Operation::key)
-        .filter(key -> key.startsWith(Keys.ROOT))
-        .map(key -> key.startsWith(ArchiveKeys.ROOT) ? ArchiveKeys.live(key) : key)
-        .flatMap(key -> name(Keys.parts(key)).stream())
-        .distinct()
-        .toList();
+  public static List<String> of(List<Key> keys) {
+    return keys.stream().flatMap(key -> name(Keys.parts(key)).stream()).distinct().toList();
   }
 
   private static Optional<String> name(List<String> parts) {
