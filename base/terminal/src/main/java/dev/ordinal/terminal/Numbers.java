@@ -131,8 +131,11 @@ final class Numbers {
   }
 
   private static Optional<String> timeObjection(ArgSpec argument) {
-    if (argument.userObject() instanceof AnnotatedElement declared
-        && declared.getAnnotation(Within.Time.class) instanceof Within.Time range
+    Within.Time range =
+        argument.userObject() instanceof AnnotatedElement declared
+            ? declared.getAnnotation(Within.Time.class)
+            : null;
+    if (range != null
         && argument.getValue() instanceof Duration time
         && !time.equals(Durations.NEVER)
         && !Range.closed(Durations.of(range.min()), Durations.of(range.max())).contains(time)) {

@@ -39,6 +39,9 @@ final class AuditVerb extends StoreVerb {
   @Override
   int run(ClusterStore store, String cluster) {
     List<Discrepancy> corrected = repair ? new CounterRepair(store, cluster).repair() : List.of();
+    if (!json.isOn()) {
+      corrected.forEach(each -> out().println("corrected: " + Printable.line(each.text())));
+    }
     Catalog seen = store.current();
     List<Discrepancy> found = new CounterAudit(seen, cluster).all();
     Result result =
@@ -54,7 +57,7 @@ final class AuditVerb extends StoreVerb {
   }
 
   private void print(Result result) {
-    result.corrected().forEach(each -> out().println("corrected: " + Printable.line(each)));
+
     result.problems().forEach(each -> out().println(Printable.line(each)));
     out()
         .printf(

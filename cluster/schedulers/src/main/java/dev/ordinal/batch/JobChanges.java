@@ -7,6 +7,7 @@ import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
@@ -39,11 +40,7 @@ public record JobChanges(Jobs jobs) {
                   .withCustomScheduler(
                       new JobAdmission(seen, jobs.rights()).customScheduler(state.job().request()));
           requireRetryable(draft, state);
-          if (job.request().confinement().map(Confinement::usesHost).orElse(true)) {
-            jobs.rights()
-                .in(job.request().cluster())
-                .requireHost("retry job %s, which may reach its host".formatted(name));
-          }
+          requireTerms(job);
           requireDependencies(draft, job, state);
           Schedules.requireNoOverlap(draft, List.of(job));
           JobAdmission.requireUse(
@@ -57,6 +54,18 @@ public record JobChanges(Jobs jobs) {
           return job.request().count()
               - (job.request().gang() ? 0 : state.count(JobTask.State.SUCCEEDED));
         });
+  }
+
+  /** A retry keeps the terms of the submission, so a team needs the rights for those. */
+  private void requireTerms(Job job) {
+    Ownership caller = jobs.rights().in(job.request().cluster());
+    Optional<Confinement> terms = job.request().confinement();
+    if (caller.isOfTeam() && terms.isEmpty()) {
+      throw EcsException.client(
+          "Job %s does not have the limits of your team. Submit it again.", job.name());
+    } else if (terms.filter(Confinement::usesHost).isPresent()) {
+      caller.requireHost("retry job %s, which may reach its host".formatted(job.name()));
+    }
   }
 
   private void requireRetryable(Catalog seen, JobState state) {

@@ -6,6 +6,7 @@ import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ContainerDefinition;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.network.ClusterNetwork;
@@ -55,7 +56,9 @@ public record Rendezvous(ClusterStore store, Task task) {
     try {
       return main.isPresent() ? variables(main.get(), own) : new TreeMap<>();
     } catch (Withheld withheld) {
-      if (task.isRunning()) {
+      // The submissions of earlier releases need no port, so a lack of ports must not fail them.
+      if (task.isRunning()
+          || (withheld.failure().isPresent() && task.group().startsWith(Entitlement.KIT_GROUP))) {
         return new TreeMap<>();
       }
       throw withheld;

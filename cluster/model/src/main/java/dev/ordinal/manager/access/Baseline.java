@@ -7,6 +7,7 @@ import dev.ordinal.manager.model.LinuxParameters;
 import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskDefinition.Volume;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -92,7 +93,7 @@ final class Baseline {
     allow("ulimits", each(container.ulimits()).map(ContainerDefinition.Ulimit::name), ULIMITS);
     allow(
         "logDriver",
-        Stream.ofNullable(container.logConfiguration())
+        Optional.ofNullable(container.logConfiguration()).stream()
             .map(ContainerDefinition.LogConfiguration::logDriver),
         LOG_DRIVERS);
     LinuxParameters linux = container.linuxParameters();
@@ -101,7 +102,7 @@ final class Baseline {
       addIf("maxSwap", linux.maxSwap() != null && linux.maxSwap() > 0);
       allow(
           "capabilities.add",
-          Stream.ofNullable(linux.capabilities()).flatMap(all -> each(all.add())),
+          Optional.ofNullable(linux.capabilities()).stream().flatMap(all -> each(all.add())),
           CAPABILITIES);
     }
   }

@@ -67,7 +67,7 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
     if (definition.cpu() != null) {
       cpu = Math.max(cpu, Long.parseLong(definition.cpu()));
     } else if (containers.stream().anyMatch(each -> each.cpu() == 0)) {
-      cpu += defaults.cpu();
+      cpu = Math.max(cpu, defaults.cpu());
     }
     return definition.limitedTo(
         Math.max(cpu, DefaultSize.LEAST.cpu()),

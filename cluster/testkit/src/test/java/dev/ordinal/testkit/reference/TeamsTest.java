@@ -238,13 +238,13 @@ class TeamsTest {
     }
     product.as(RED).ecs("UpdateService", "'service':'red-web','desiredCount':1").accepted();
     cluster.advance(A_WHILE);
-    assertThat(cluster.shares().usage("red").cpu()).isEqualTo(256 + 10);
+    assertThat(cluster.shares().usage("red").cpu()).isEqualTo(256);
     assertThat(product.as(RED).ecs("UpdateService", "'service':'red-db','desiredCount':1").text())
         .contains("team.red.data");
 
     product.verb("batch submit old red-web --share red --cpu 8192").accepted();
     product.as(RED).verb("batch cancel old").accepted();
-    assertThat(product.as(RED).verb("batch retry old").text()).contains("--use-host");
+    assertThat(product.as(RED).verb("batch retry old").text()).contains("Submit it again");
   }
 
   @Test

@@ -90,8 +90,11 @@ final class OptionTable {
   }
 
   private static String range(ArgSpec argument) {
-    if (argument.userObject() instanceof AnnotatedElement declared
-        && declared.getAnnotation(Within.Time.class) instanceof Within.Time time) {
+    Within.Time time =
+        argument.userObject() instanceof AnnotatedElement declared
+            ? declared.getAnnotation(Within.Time.class)
+            : null;
+    if (time != null) {
       return time.min() + " to " + time.max();
     }
     return NumberRange.of(argument).map(OptionTable::range).orElse("");

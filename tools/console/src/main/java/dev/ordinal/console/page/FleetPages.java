@@ -1,6 +1,8 @@
 package dev.ordinal.console.page;
 
+import dev.ordinal.client.AccessRule;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Comparison;
@@ -14,6 +16,7 @@ import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.GrantedRights;
 import dev.ordinal.manager.catalog.InstanceState;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +42,7 @@ record FleetPages(Sources sources) {
     Scene scene = sources.clusters().at(request.at());
     Optional<DefinitionFit> fit =
         DefinitionFit.of(scene.catalog(), cluster, definitionToFit(request));
-    Rights rights = request.viewer().rights();
+    Rights rights = rightsOnFamilies(request.viewer());
     return new Fleet(
         FleetMap.of(scene.tiles(cluster), choice, fit.orElse(null)),
         InstanceViews.families(scene.catalog()).stream()
@@ -76,11 +79,25 @@ record FleetPages(Sources sources) {
     return sources.clusters().at(order).tiles(cluster);
   }
 
-  private static String definitionToFit(PageRequest request) {
+  private String definitionToFit(PageRequest request) {
     String name = request.text("fit");
     if (!name.isEmpty()) {
-      request.viewer().rights().require(ClusterRight.READ_FAMILY, DefinitionRights.family(name));
+      rightsOnFamilies(request.viewer())
+          .require(ClusterRight.READ_FAMILY, DefinitionRights.family(name));
     }
     return name;
+  }
+
+  /** The families of a team depend on the names of the other teams. */
+  private Rights rightsOnFamilies(Viewer viewer) {
+    return viewer.rights().teams().isEmpty()
+        ? viewer.rights()
+        : GrantedRights.of(
+            viewer.identity(),
+            viewer.grants(),
+            sources.client().access().rules().rules().stream()
+                .filter(AccessRule.Grant.class::isInstance)
+                .map(AccessRule.Grant.class::cast)
+                .toList());
   }
 }

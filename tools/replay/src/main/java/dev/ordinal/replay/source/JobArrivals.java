@@ -43,7 +43,8 @@ final class JobArrivals {
               Needs.of(definition.with(job.overrides(0, definition))), definition, List.of());
       open.put(
           job.name(),
-          new TaskLog.Request(Job.SCHEDULER, "share:" + wish.share(), wish.priority(), demand));
+          new TaskLog.Request(
+              Job.SCHEDULER, "share:" + wish.share(), wish.entitlement().priority(), demand));
       for (int index = 0; index < job.sliceCount(); index++) {
         List<JobTask> begun = earlySlices.remove(job.name() + "." + index);
         arrive(job.name(), index, begun == null ? Slice.of(job, index).parts() : begun, now);
