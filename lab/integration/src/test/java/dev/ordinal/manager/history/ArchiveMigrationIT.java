@@ -75,7 +75,7 @@ class ArchiveMigrationIT {
         assertThat(cluster("usage", "--format=csv", manager)).contains("default,21001,");
         assertThat(cluster("usage", "--since=2", "--format=csv", manager))
             .contains("default,21001,");
-        assertThat(cluster("usage", "--since=36h", manager)).contains("1d to 400d, not '36h'");
+        assertThat(cluster("usage", "--since=36h", manager)).contains("'36h' must be whole days");
         assertThat(cluster("why", id(0), manager)).contains("stopped");
         String addresses = "--addresses=" + String.join(",", first.storeAddresses());
         assertThat(cluster("history", "--mib=5", addresses)).contains("20,001", "limit   5 MiB");
