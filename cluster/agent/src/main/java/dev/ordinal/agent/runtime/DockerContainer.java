@@ -9,7 +9,6 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
-import io.micrometer.core.instrument.Gauge;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;

@@ -8,7 +8,6 @@ import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
-import io.micrometer.core.instrument.Gauge;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
