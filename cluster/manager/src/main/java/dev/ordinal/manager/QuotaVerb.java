@@ -125,7 +125,9 @@ final class QuotaVerb extends StoreVerb {
     }
     Quota quota = policy.quota(share);
     Resources used = Sharing.usage(seen, cluster, share);
-    Optional<DefaultSize> defaults = seen.on(Confinements.DEFAULTS.in(cluster), share);
+    Optional<DefaultSize> defaults =
+        seen.on(Confinements.DEFAULTS.in(cluster), share)
+            .map(_ -> Confinements.defaults(seen, cluster, share));
     json.printOr(
         new Result(share, quota, used, defaults.orElse(null)),
         () ->

@@ -22,7 +22,7 @@ public final class RequestSubjects {
           Map.entry("service", "service/"),
           Map.entry("serviceName", "service/"),
           Map.entry("ResourceId", "service/"),
-          Map.entry("task", "task/"),
+          Map.entry("task", ""), // A shell may name a service or a job here.
           Map.entry("tasks", "task/"),
           Map.entry("containerInstance", "container-instance/"),
           Map.entry("containerInstances", "container-instance/"),
@@ -39,7 +39,15 @@ public final class RequestSubjects {
           Map.entry("Id", ""));
 
   private static final List<String> DETAILS =
-      List.of("desiredCount", "taskDefinition", "status", "force", "MinCapacity", "MaxCapacity");
+      List.of(
+          "desiredCount",
+          "taskDefinition",
+          "status",
+          "force",
+          "forceNewDeployment",
+          "PolicyName",
+          "MinCapacity",
+          "MaxCapacity");
 
   private RequestSubjects() {}
 

@@ -33,15 +33,13 @@ public final class Confinements {
     return all;
   }
 
-  /** Returns the operator's default, or else the usual one as far as the ceiling allows it. */
+  /** Returns the operator's default, or else the usual one, as far as the ceiling allows it. */
   public static DefaultSize defaults(Catalog seen, String cluster, String share) {
-    return seen.on(DEFAULTS.in(cluster), share)
-        .orElseGet(() -> {
-          Resources ceiling = Sharing.policy(seen, cluster).quota(share).ceiling();
-          return new DefaultSize(
-              Math.clamp(ceiling.cpu(), DefaultSize.LEAST.cpu(), DefaultSize.USUAL.cpu()),
-              Math.clamp(ceiling.memory(), DefaultSize.LEAST.memory(), DefaultSize.USUAL.memory()));
-        });
+    DefaultSize wanted = seen.on(DEFAULTS.in(cluster), share).orElse(DefaultSize.USUAL);
+    Resources ceiling = Sharing.policy(seen, cluster).quota(share).ceiling();
+    return new DefaultSize(
+        Math.clamp(ceiling.cpu(), DefaultSize.LEAST.cpu(), wanted.cpu()),
+        Math.clamp(ceiling.memory(), DefaultSize.LEAST.memory(), wanted.memory()));
   }
 
   /**

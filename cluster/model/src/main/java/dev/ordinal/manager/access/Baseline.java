@@ -83,7 +83,7 @@ final class Baseline {
   private void check(ContainerDefinition container, boolean isOnHost) {
     addIf("privileged", Boolean.TRUE.equals(container.privileged()));
     addIf(
-        "hostPort",
+        "hostPort other than 0",
         container.portMappings().stream().anyMatch(port -> isOnHost || port.hostPort() != 0));
     allow("dockerSecurityOptions", each(container.dockerSecurityOptions()), SECURITY_OPTIONS);
     allow(

@@ -132,7 +132,7 @@ public record Ownership(Rights rights, String cluster) {
       List<String> fields = Baseline.violations(definition, isGang);
       if (!fields.isEmpty()) {
         requireHost(
-            "run %s, which reaches its host by %s"
+            "run %s, because these fields reach the host: %s"
                 .formatted(definition.name(), String.join(", ", fields)));
       }
     }

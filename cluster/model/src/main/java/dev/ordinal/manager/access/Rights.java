@@ -87,7 +87,14 @@ public record Rights(
 
   /** Guards what all clusters share, such as webhooks and account settings. */
   public void requireAll(boolean changes) {
-    if (!hasAll(changes)) {
+    if (!hasAll(changes) && !teams.isEmpty()) {
+      // The usual advice would end the limits of the team.
+      throw new EcsException(
+          EcsException.Kind.ACCESS_DENIED,
+          "%s may not %s the settings of all teams. Ask an administrator to do it.",
+          identity,
+          changes ? "change" : "read");
+    } else if (!hasAll(changes)) {
       throw denied(
           (changes ? "change" : "read") + " what all clusters share",
           changes ? "--write ecs/" : "--read ecs/");

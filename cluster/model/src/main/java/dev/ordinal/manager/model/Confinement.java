@@ -3,6 +3,7 @@ package dev.ordinal.manager.model;
 import dev.ordinal.common.Internal;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -63,7 +64,14 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
   public TaskDefinition applyTo(TaskDefinition definition) {
     List<ContainerDefinition> containers = definition.containerDefinitions();
     long cpu = containers.stream().mapToLong(ContainerDefinition::cpu).sum();
-    long memory = containers.stream().mapToLong(this::limit).sum();
+    long memory =
+        containers.stream()
+            .mapToLong(each ->
+                hasLimit(each) ? Objects.requireNonNull(each.memory()) : each.reservedMemory())
+            .sum();
+    if (!containers.stream().allMatch(Confinement::hasLimit)) {
+      memory = Math.max(memory, defaults.memory());
+    }
     if (definition.cpu() != null) {
       cpu = Math.max(cpu, Long.parseLong(definition.cpu()));
     } else if (containers.stream().anyMatch(each -> each.cpu() == 0)) {
@@ -75,11 +83,8 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
         capabilities(containers.size()));
   }
 
-  private long limit(ContainerDefinition container) {
-    Integer hard = container.memory();
-    return hard != null && hard > 0
-        ? hard
-        : Math.max(container.reservedMemory(), defaults.memory());
+  private static boolean hasLimit(ContainerDefinition container) {
+    return container.memory() != null && container.memory() > 0;
   }
 
   /** Without a limit for the task, each of several containers would get its whole size. */

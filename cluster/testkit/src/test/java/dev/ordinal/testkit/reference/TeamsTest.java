@@ -278,6 +278,16 @@ class TeamsTest {
   }
 
   @Test
+  void theDefaultsOfATaskWithASidecarFitItsCeiling() {
+    product
+        .verb("cluster quota red --ceiling cpu=200,memory=256 --default-size memory=2g")
+        .accepted();
+    define("red-web", "'cpu':10,'memory':32},{'name':'side','image':'i','memoryReservation':8", "");
+    start(RED, "service", "red-web", 1).accepted();
+    assertThat(cluster.shares().usage("red")).isEqualTo(new Amounts(200, 256, 0));
+  }
+
+  @Test
   void aGangWithGpusNeedsNoFurtherRightAndItsEndNamesTheCaller() {
     cluster.addInstance(InstanceSpec.of(2_048, 4_096).withGpus(2));
     product.as(RED).verb("batch submit train --image i --gang --count 2 --gpus 1").accepted();
