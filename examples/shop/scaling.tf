@@ -19,7 +19,7 @@ resource "aws_appautoscaling_policy" "cpu" {
   scalable_dimension = each.value.scalable_dimension
 
   target_tracking_scaling_policy_configuration {
-    target_value       = 60
+    target_value       = 75
     scale_out_cooldown = 60
     scale_in_cooldown  = 300
 

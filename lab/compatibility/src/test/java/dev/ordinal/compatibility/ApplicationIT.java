@@ -146,7 +146,7 @@ class ApplicationIT {
       assertThat(shop.client.run("cat refused")).isEmpty();
       String events = shop.type("aws ecs describe-services --services web api | grep 'has scaled'");
       System.out.println(events);
-      assertThat(events).contains("from 2 to", "to 2 tasks", "policy cpu aims at 60 %");
+      assertThat(events).contains("from 2 to", "to 2 tasks", "policy cpu aims at 75 %");
       shop.type("tofu plan -detailed-exitcode && tofu destroy -auto-approve");
     }
   }
