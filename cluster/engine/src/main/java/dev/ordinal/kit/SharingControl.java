@@ -8,9 +8,11 @@ import dev.ordinal.client.Value;
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.quota.LateCharges;
 import dev.ordinal.engine.repair.CounterRepair;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -45,9 +47,14 @@ public record SharingControl(ClusterStore store, String cluster) {
     change(policy -> policy.withQuota(share, quota));
   }
 
-  /** Removes a quota. Its counters are deleted some time after its last task. */
+  /**
+   * Removes a quota and its default size. Its counters are deleted some time after its last task.
+   */
   public void removeQuota(String share) {
     change(policy -> policy.withQuota(share, null));
+    if (store.latest().on(Confinements.DEFAULTS.in(cluster), share).isPresent()) {
+      store.update(draft -> draft.delete(Confinements.DEFAULTS.in(cluster), share));
+    }
   }
 
   public void setPreemption(boolean isOn) {
@@ -104,7 +111,8 @@ public record SharingControl(ClusterStore store, String cluster) {
       Catalog seen = store.current();
       SharingPolicy before = Sharing.policy(seen, seen.activeCluster(cluster));
       SharingPolicy after = change.apply(before);
-      if (after.equals(before) || store.isDone(store.client().commit(write(seen, after)))) {
+      if (after.equals(before)
+          || store.isDone(Attribution.commit(store.client(), write(seen, after)))) {
         return;
       }
     }
@@ -115,7 +123,7 @@ public record SharingControl(ClusterStore store, String cluster) {
    * Builds the transaction, which also creates the missing counters. It reads no counter, because
    * launches change them.
    */
-  private Transaction write(Catalog seen, SharingPolicy policy) {
+  private Transaction.Builder write(Catalog seen, SharingPolicy policy) {
     Key key = Keys.SHARING.key(cluster);
     Transaction.Builder transaction =
         Transaction.reading(seen.view()).read(Keys.CLUSTERS.key(cluster));
@@ -129,11 +137,9 @@ public record SharingControl(ClusterStore store, String cluster) {
         }
       }
     }
-    return transaction
-        .operation(
-            policy.equals(SharingPolicy.DEFAULT)
-                ? Operation.delete(key)
-                : Operation.put(key, Documents.write(policy)))
-        .build();
+    return transaction.operation(
+        policy.equals(SharingPolicy.DEFAULT)
+            ? Operation.delete(key)
+            : Operation.put(key, Documents.write(policy)));
   }
 }

@@ -13,6 +13,7 @@ import dev.ordinal.manager.agents.ClusterUse;
 import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Presence;
@@ -63,6 +64,7 @@ public final class ManagerCore implements AutoCloseable {
   private final PeerManagers peers;
   private final SessionTable schedulers;
   private final RequestHandlers handlers;
+  private final RequestLog log;
   private final LiveUse use;
   private final Realm realm;
   private final Duration stoppedKept;
@@ -112,18 +114,19 @@ public final class ManagerCore implements AutoCloseable {
             () -> new SecretReader(client, settings.secretKey()),
             directories);
     AgentChannels agents = new AgentChannels(store, sessions, peers);
+    this.log = new RequestLog(store);
     Map<String, CallerService> channels = new HashMap<>();
     channels.put(TaskUsage.KIND, new UsageService(store, agents));
-    channels.put(LogQuery.KIND, new LogsService(store, agents));
-    channels.put(ExecRequest.KIND, new ExecService(store, agents, keys));
-    channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey()));
+    channels.put(LogQuery.KIND, log.around("cluster logs", new LogsService(store, agents)));
+    channels.put(
+        ExecRequest.KIND, log.around("cluster exec", new ExecService(store, agents, keys)));
+    channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey(), log.refusals()));
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
     this.use = new ClusterUse(store, agents, others == null ? agents::useAt : others);
     this.schedulers = new SessionTable(store, realm, use);
     this.handlers =
-        new RequestHandlers(
-            site, new AgentServices(agents, channels), schedulers, client.access(), keys);
+        new RequestHandlers(site, new AgentServices(agents, channels), schedulers, log, keys);
   }
 
   public ClusterStore store() {
@@ -150,6 +153,24 @@ public final class ManagerCore implements AutoCloseable {
     Archiver archiver = new Archiver(store);
     repeat("archiver", Archiver.PAUSE, () -> archive(archiver));
     repeat("autoscaler", TaskUsage.Samples.PAUSE, new Autoscaler(store, use)::tick);
+  }
+
+  /** Starts to delete old records of who did what. A simulation is too short for that. */
+  void boundChangeRecords() {
+    repeat(
+        "change records",
+        SWEEP_PAUSE,
+        () -> {
+          try {
+            log.retention().run();
+          } catch (RuntimeException failure) {
+            if (!closed.isDone()) {
+              LOG.atWarn()
+                  .setCause(failure)
+                  .log("old records of changes could not be deleted; trying again");
+            }
+          }
+        });
   }
 
   private void repeat(String name, Duration pause, Runnable chore) {

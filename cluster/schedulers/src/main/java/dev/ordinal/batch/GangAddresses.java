@@ -3,6 +3,7 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.JobVariables;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.batch.plan.ResolvedTask;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.JobDefinition;
@@ -29,7 +30,8 @@ record GangAddresses(@Nullable String mainTask, @Nullable String hostAddress, bo
     }
     String cluster = job.job().request().cluster();
     boolean isInNetwork =
-        allowsNetwork(seen, job.task().definition())
+        (allowsNetwork(seen, job.task().definition())
+                || ResolvedTask.mustLeaveHost(job.job(), job.task().definition()))
             && places.values().stream()
                 .allMatch(id ->
                     seen.instance(cluster, id)

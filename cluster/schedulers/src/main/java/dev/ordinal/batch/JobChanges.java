@@ -7,10 +7,12 @@ import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
+import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
@@ -38,6 +40,7 @@ public record JobChanges(Jobs jobs) {
                   .withCustomScheduler(
                       new JobAdmission(seen, jobs.rights()).customScheduler(state.job().request()));
           requireRetryable(draft, state);
+          requireTerms(job);
           requireDependencies(draft, job, state);
           Schedules.requireNoOverlap(draft, List.of(job));
           JobAdmission.requireUse(
@@ -51,6 +54,18 @@ public record JobChanges(Jobs jobs) {
           return job.request().count()
               - (job.request().gang() ? 0 : state.count(JobTask.State.SUCCEEDED));
         });
+  }
+
+  /** A retry keeps the terms of the submission, so a team needs the rights for those. */
+  private void requireTerms(Job job) {
+    Ownership caller = jobs.rights().in(job.request().cluster());
+    Optional<Confinement> terms = job.request().confinement();
+    if (caller.isOfTeam() && terms.isEmpty()) {
+      throw EcsException.client(
+          "Job %s does not have the limits of your team. Submit it again.", job.name());
+    } else if (terms.filter(Confinement::usesHost).isPresent()) {
+      caller.requireHost("retry job %s, which may reach its host".formatted(job.name()));
+    }
   }
 
   private void requireRetryable(Catalog seen, JobState state) {
@@ -122,10 +137,11 @@ public record JobChanges(Jobs jobs) {
 
   /** Cancels a job unless one of its tasks has an instance. An array loses only the other tasks. */
   public void cancelUnstarted(String name, String reason) {
-    Cancellation cancellation = new Cancellation(reason, false);
+
     change(
         name,
         (draft, state) -> {
+          Cancellation cancellation = jobs.cancellation(state.job(), reason, false);
           if (state.present() == 0) {
             JobRows.put(draft, state.slice(0), jobs.cancelled(draft, state.slice(0), cancellation));
           } else if (state.job().request().optionsOrNone().array()) {
@@ -160,7 +176,8 @@ public record JobChanges(Jobs jobs) {
             JobRows.put(
                 draft,
                 slice,
-                slice.with(number, after.withCancellation(new Cancellation(reason, stops))));
+                slice.with(
+                    number, after.withCancellation(jobs.cancellation(state.job(), reason, stops))));
           }
         });
   }

@@ -328,12 +328,11 @@ public final class ClusterStore implements Clusters, AutoCloseable {
     Transacted<T> done;
     try {
       done =
-          client.transact(
+          Attribution.transact(
+              client,
               mirror,
-              view -> {
-                labels.forEach(view::label);
-                return body.apply(new Draft(view, documents, labels.get(SCHEDULER_LABEL)));
-              });
+              labels,
+              view -> body.apply(new Draft(view, documents, labels.get(SCHEDULER_LABEL))));
     } catch (OrdinalException failure) {
       throw StoreErrors.failed(failure);
     }

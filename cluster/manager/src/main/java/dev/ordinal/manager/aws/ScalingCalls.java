@@ -3,14 +3,14 @@ package dev.ordinal.manager.aws;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.api.ServiceAdmission;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Touched;
-import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Service;
-import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy;
 import java.util.ArrayList;
@@ -46,10 +46,14 @@ record ScalingCalls(ApiContext site) {
 
   /** Every operation passes here. A change needs the rights of {@code UpdateService}. */
   private static void authorize(Rights rights, Catalog seen, Service service, boolean changes) {
-    rights.require(
-        changes ? ClusterRight.WRITE_CLUSTER : ClusterRight.READ_CLUSTER, service.clusterName());
+    rights.require(ClusterRight.READ_CLUSTER, Attribution.inCluster(service.clusterName()));
     if (changes) {
-      rights.requireUse(Entitlement.of(service), ServiceRecords.entitlement(seen, service));
+      ServiceAdmission.requireUpdate(rights, seen, service);
+      if (ServiceAdmission.lacksLimits(rights, seen, service)) {
+        throw ScalingRequest.invalid(
+            "The service %s does not have the limits of its team yet. Deploy it first.",
+            service.serviceName());
+      }
     }
   }
 
@@ -133,7 +137,7 @@ record ScalingCalls(ApiContext site) {
       ScalableTarget target = registered(draft, asked, rights);
       Service service = ScalingRows.service(draft, target).orElseThrow();
       if (goal.metric() == ScalingPolicy.Metric.CPU
-          && ServiceDemand.ofAll(service, draft::definition).need().cpu() == 0) {
+          && ServiceRecords.demand(draft, service).need().cpu() == 0) {
         throw ScalingRequest.invalid(
             "The tasks of %s reserve no CPU, so their use has no percentage."
                 + " Set cpu in the task definition.",

@@ -108,7 +108,7 @@ record DemandMetrics(Inspector inspector, String cluster) {
     if (count == 0) {
       return Optional.empty();
     }
-    ServiceDemand demand = ServiceDemand.ofAll(service, seen()::definition);
+    ServiceDemand demand = ServiceRecords.demand(seen(), service);
     return Optional.of(
         new Tasks(
             new Shape(

@@ -1,6 +1,7 @@
 package dev.ordinal.manager.secrets;
 
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.program.JsonOption;
 import dev.ordinal.manager.remote.AnyClusterOption;
 import dev.ordinal.manager.remote.ClusterVerb;
@@ -34,8 +35,22 @@ public final class SecretVerbs {
    * Returns the secrets, if the caller has the store's right on those that begin with {@code name}.
    */
   static SecretStore secrets(VerbContext context, String name, boolean changes) {
-    context.rights().requireKeys(SecretStore.key(name).text(), changes);
+    if (!context.rights().ownsSecret(name)) {
+      context.rights().requireKeys(SecretStore.key(name).text(), changes);
+    }
     return new SecretStore(context.store().client());
+  }
+
+  /** A team lists its own secrets. */
+  private static Stream<SecretStore.Stored> listed(VerbContext context) {
+    Rights rights = context.rights();
+    return rights.teams().isEmpty()
+        ? secrets(context, "", false).list()
+        : new SecretStore(context.store().client())
+            .list()
+            .filter(each ->
+                rights.ownsSecret(each.name())
+                    || rights.hasKeys(SecretStore.key(each.name()).text(), false));
   }
 
   /** A secret as {@code --json} prints it. A damaged one has no key. */
@@ -50,8 +65,9 @@ public final class SecretVerbs {
 
     @Override
     protected int run(VerbContext context) {
+
       cluster.check(context);
-      Stream<SecretStore.Stored> secrets = secrets(context, "", false).list();
+      Stream<SecretStore.Stored> secrets = listed(context);
       if (json.isOn()) {
         secrets.forEach(each ->
             json.print(

@@ -18,7 +18,6 @@ import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.ServiceAction;
 import dev.ordinal.manager.model.ServiceDetails;
 import dev.ordinal.manager.model.Task;
-import dev.ordinal.manager.placement.ServiceDemand;
 import dev.ordinal.manager.scaling.Observation;
 import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.scaling.ScalingPolicy.Metric;
@@ -166,7 +165,7 @@ public final class Autoscaler {
   private static long ceiling(Catalog seen, Service service) {
     String cluster = service.clusterName();
     String share = ServiceRecords.entitlement(seen, service).share();
-    Resources each = Resources.of(ServiceDemand.ofAll(service, seen::definition).need());
+    Resources each = Resources.of(ServiceRecords.demand(seen, service).need());
     return seen.liveTaskCount(cluster, service.group())
         + Sharing.policy(seen, cluster)
             .quota(share)

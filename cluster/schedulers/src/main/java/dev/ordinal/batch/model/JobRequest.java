@@ -2,6 +2,7 @@ package dev.ordinal.batch.model;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
+import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
@@ -10,6 +11,7 @@ import dev.ordinal.manager.model.WorkOption;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,11 +181,14 @@ public record JobRequest(
     return Objects.requireNonNullElse(options, JobOptions.NONE);
   }
 
-  /** The terms on which its tasks compete. */
+  /** The terms on which its tasks compete. A team's priority counts only within its share. */
   @Internal
   public Entitlement entitlement() {
     return new Entitlement(
-        Objects.requireNonNullElse(precedence, Precedence.JOB), priority, share, Job.SCHEDULER);
+        Objects.requireNonNullElse(precedence, Precedence.JOB),
+        confinement().isPresent() ? 0 : priority,
+        share,
+        Job.SCHEDULER);
   }
 
   public TaskSettings settingsOrNone() {
@@ -206,5 +211,10 @@ public record JobRequest(
   /** Returns {@code name} if it is a valid name for a job or share. */
   public static String checkedName(String name) {
     return Entitlement.checkedName(name);
+  }
+
+  /** Returns the limits of a team's job. */
+  public Optional<Confinement> confinement() {
+    return Optional.ofNullable(optionsOrNone().confinement());
   }
 }

@@ -11,6 +11,7 @@ import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.aws.AwsCall;
 import dev.ordinal.manager.aws.AwsProtocol;
 import dev.ordinal.manager.aws.AwsServices;
+import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.ResourceName;
@@ -130,7 +131,9 @@ class ScalingCallsTest {
   }
 
   private static String callWith(SimulatedCluster cluster, String operation, String... prefixes) {
-    return new AwsServices(new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0))
+    return new AwsServices(
+            new ApiContext(cluster.store(), cluster.realm(), cluster::now, 0),
+            new RequestLog(cluster.store()))
         .answer(
             new AwsCall(
                 "application-autoscaling",

@@ -1,6 +1,8 @@
 package dev.ordinal.console.page;
 
+import dev.ordinal.client.AccessRule;
 import dev.ordinal.console.access.Denied;
+import dev.ordinal.console.access.Viewer;
 import dev.ordinal.console.source.Scene;
 import dev.ordinal.console.source.Sources;
 import dev.ordinal.console.view.Comparison;
@@ -10,7 +12,11 @@ import dev.ordinal.console.view.InstanceViews;
 import dev.ordinal.console.view.SearchText;
 import dev.ordinal.console.view.ShortIds;
 import dev.ordinal.console.view.Tile;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.DefinitionRights;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.GrantedRights;
 import dev.ordinal.manager.catalog.InstanceState;
 import java.util.List;
 import java.util.Optional;
@@ -34,10 +40,14 @@ record FleetPages(Sources sources) {
             request.text("text"));
     String cluster = request.readableCluster();
     Scene scene = sources.clusters().at(request.at());
-    Optional<DefinitionFit> fit = DefinitionFit.of(scene.catalog(), cluster, request.text("fit"));
+    Optional<DefinitionFit> fit =
+        DefinitionFit.of(scene.catalog(), cluster, definitionToFit(request));
+    Rights rights = rightsOnFamilies(request.viewer());
     return new Fleet(
         FleetMap.of(scene.tiles(cluster), choice, fit.orElse(null)),
-        InstanceViews.families(scene.catalog()),
+        InstanceViews.families(scene.catalog()).stream()
+            .filter(family -> rights.has(ClusterRight.READ_FAMILY, family))
+            .toList(),
         fit.map(DefinitionFit::summary).orElse(null));
   }
 
@@ -60,12 +70,34 @@ record FleetPages(Sources sources) {
             .instanceState(cluster, ShortIds.expand(scene.tiles(cluster), id).orElse(id))
             .filter(found -> found.instance().isRegistered())
             .orElseThrow(() -> Denied.missing("instance", id));
-    DefinitionFit fit = DefinitionFit.of(catalog, cluster, request.text("fit")).orElse(null);
+    DefinitionFit fit = DefinitionFit.of(catalog, cluster, definitionToFit(request)).orElse(null);
     return InstanceViews.detail(catalog, state, request.offset(), fit);
   }
 
   private List<Tile> tiles(PageRequest request, OptionalLong order) {
     String cluster = request.readableCluster();
     return sources.clusters().at(order).tiles(cluster);
+  }
+
+  private String definitionToFit(PageRequest request) {
+    String name = request.text("fit");
+    if (!name.isEmpty()) {
+      rightsOnFamilies(request.viewer())
+          .require(ClusterRight.READ_FAMILY, DefinitionRights.family(name));
+    }
+    return name;
+  }
+
+  /** The families of a team depend on the names of the other teams. */
+  private Rights rightsOnFamilies(Viewer viewer) {
+    return viewer.rights().teams().isEmpty()
+        ? viewer.rights()
+        : GrantedRights.of(
+            viewer.identity(),
+            viewer.grants(),
+            sources.client().access().rules().rules().stream()
+                .filter(AccessRule.Grant.class::isInstance)
+                .map(AccessRule.Grant.class::cast)
+                .toList());
   }
 }
