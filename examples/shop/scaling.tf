@@ -1,12 +1,17 @@
 # web and api each have two to four tasks, by their use of CPU.
 
+variable "max_tasks" {
+  description = "The most tasks of web, and of api."
+  default     = 4
+}
+
 resource "aws_appautoscaling_target" "app" {
   for_each           = aws_ecs_service.app
   service_namespace  = "ecs"
   resource_id        = "service/default/${each.value.name}"
   scalable_dimension = "ecs:service:DesiredCount"
   min_capacity       = 2
-  max_capacity       = 4
+  max_capacity       = var.max_tasks
   tags               = { application = "shop" }
 }
 

@@ -26,7 +26,7 @@ final class UsageMeter {
   private final List<String> gpuIds;
 
   /** The latest run of each container that can be measured, by name. */
-  private final Map<String, Run> runs = new ConcurrentSkipListMap<>();
+  private final Map<String, CountedRun> runs = new ConcurrentSkipListMap<>();
 
   private int restarts;
 
@@ -36,31 +36,6 @@ final class UsageMeter {
   private Optional<TaskUsage> latest = Optional.empty();
   private long latestNanos;
   private @Nullable TaskTotals totals;
-
-  /** One run of a container. It keeps its counters, which may vanish when it ends. */
-  private static final class Run {
-    final RunningContainer.Gauge gauge;
-    final boolean isAdopted;
-
-    /** What the earlier runs of the container have used. */
-    final UseCounters before;
-
-    volatile Optional<UseCounters> known;
-
-    Run(RunningContainer.Gauge gauge, boolean isAdopted, Optional<UseCounters> before) {
-      this.gauge = gauge;
-      this.isAdopted = isAdopted;
-      this.known = before.map(UseCounters::ended);
-      this.before = known.orElse(new UseCounters(0, 0, 0));
-    }
-
-    Optional<UseCounters> read() throws InterruptedException {
-      Optional<UseCounters> now =
-          gauge.read().map(before::plus).or(() -> known.map(UseCounters::ended));
-      known = now;
-      return now;
-    }
-  }
 
   UsageMeter(Host host, PayloadMessage.OfTask task, TaskSandbox sandbox, GpuLoad gpus) {
     this.host = host;
@@ -86,9 +61,9 @@ final class UsageMeter {
     if (gauge.isEmpty()) {
       return false;
     }
-    Run earlier = runs.get(name);
+    CountedRun earlier = runs.get(name);
     runs.put(
-        name, new Run(gauge.get(), isAdopted, earlier == null ? Optional.empty() : earlier.read()));
+        name, new CountedRun(gauge.get(), earlier == null ? Optional.empty() : earlier.read()));
     synchronized (this) {
       restarts += earlier == null ? 0 : 1;
       if (tally != null) {
@@ -115,7 +90,7 @@ final class UsageMeter {
       return whole;
     }
     List<UseCounters> parts = new ArrayList<>();
-    for (Run each : runs.values()) {
+    for (CountedRun each : runs.values()) {
       each.read().ifPresent(parts::add);
     }
     return parts.stream().reduce(UseCounters::plus);
@@ -150,15 +125,16 @@ final class UsageMeter {
   /** Takes the totals. All containers must have ended, and the sandbox must still exist. */
   void finish() throws InterruptedException {
     Optional<UseCounters> last = read();
-    // A container that has ended without an agent has left its counters only in the task's cgroup.
-    boolean hasGap =
-        runs.values().stream().anyMatch(each -> each.isAdopted && each.known.isEmpty())
-            && sandbox.counters().isEmpty();
+    boolean isWhole = sandbox.counters().isPresent();
+    boolean hasGap = !isWhole && !runs.values().stream().allMatch(CountedRun::wasRead);
+    boolean isFinal = isWhole || runs.values().stream().allMatch(CountedRun::isCurrent);
     synchronized (this) {
       UseTally sums = tally;
       if (sums != null) {
-        last.ifPresent(counters -> sums.addTotals(host.nanoTime(), counters));
-        totals = hasGap ? TaskTotals.UNKNOWN : sums.totals();
+        totals =
+            hasGap || last.isEmpty()
+                ? TaskTotals.UNKNOWN
+                : sums.end(host.nanoTime(), last.get(), isFinal);
         gpus.release(gpuIds);
       }
     }

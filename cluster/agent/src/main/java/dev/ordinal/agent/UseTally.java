@@ -23,6 +23,9 @@ final class UseTally {
   /** A task that uses fewer CPU units than this is idle. */
   private static final long IDLE_UNITS = 10;
 
+  /** A program takes about so much processor time only to exit. */
+  private static final long EXIT_NANOS = 20_000_000;
+
   private static final long MIB = 1 << 20;
 
   private final long firstNanos;
@@ -35,6 +38,7 @@ final class UseTally {
   private final Series gpuMilli = new Series();
   private final Series gpuMemory = new Series();
   private boolean hasSample;
+  private boolean isPeakMissed;
   private long peakCpu;
   private long kernelPeakBytes;
 
@@ -83,8 +87,24 @@ final class UseTally {
     addTotals(nanos, counters);
   }
 
-  /** Adds only the counters that never fall, as after the task's end. */
-  void addTotals(long nanos, UseCounters counters) {
+  /**
+   * Returns the totals. What may have happened unseen in a long time after the last sample makes
+   * them unknown.
+   *
+   * @param isFinal whether the kernel has counted the time through the end
+   */
+  TaskTotals end(long nanos, UseCounters counters, boolean isFinal) {
+    Point seen = window.isEmpty() ? new Point(firstNanos, 0) : window.getLast();
+    boolean isTailLong =
+        nanos - seen.nanos > (nanos - firstNanos) / AGE_DIVISOR + PAUSE_MIN.toNanos();
+    boolean hasWorked =
+        counters.cpuNanos() - seen.cpuNanos > counters.cpuNanos() / AGE_DIVISOR + EXIT_NANOS;
+    addTotals(nanos, counters);
+    isPeakMissed = isTailLong && hasWorked && counters.peakBytes() == 0;
+    return isTailLong && !isFinal ? TaskTotals.UNKNOWN : totals();
+  }
+
+  private void addTotals(long nanos, UseCounters counters) {
     hasSample = true;
     kernelPeakBytes = Math.max(kernelPeakBytes, counters.peakBytes());
     window.add(
@@ -131,7 +151,7 @@ final class UseTally {
         TimeUnit.NANOSECONDS.toMillis(last.cpuNanos),
         isAdopted ? null : Math.max(peakCpu, last.unitsSince(start)),
         memory.mean(),
-        peak == 0 || (isAdopted && kernelPeakBytes == 0) ? null : peak,
+        peak == 0 || isPeakMissed || (isAdopted && kernelPeakBytes == 0) ? null : peak,
         gpuMilli.mean(),
         isAdopted || gpuMemory.nanos == 0 ? null : gpuMemory.peak);
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.agent.runtime.UseCounters;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.usage.TaskTotals;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +46,29 @@ class UseTallyTest {
     UseTally tally = new UseTally(0, false);
     assertThat(tally.totals()).isEqualTo(TaskTotals.UNKNOWN);
 
-    tally.addTotals(SECOND, new UseCounters(SECOND / 2, 0, 0));
-    assertThat(tally.totals()).isEqualTo(new TaskTotals(500L, 512L, null, null, null, null));
+    assertThat(tally.end(SECOND, new UseCounters(SECOND / 2, 0, 0), true))
+        .isEqualTo(new TaskTotals(500L, 512L, null, null, null, null));
+  }
+
+  @Test
+  void workAfterTheLastSampleIsNotGuessed() {
+    UseCounters idle = new UseCounters(25 * SECOND, 0, 0);
+    UseCounters busy = new UseCounters(33 * SECOND, 0, 0);
+
+    assertThat(sampled(false, 0).end(49 * SECOND, idle, false)).isEqualTo(TaskTotals.UNKNOWN);
+    assertThat(sampled(false, 0).end(41 * SECOND, idle, false).peakMemory()).isEqualTo(40);
+    assertThat(sampled(false, 0).end(49 * SECOND, idle, true).peakMemory()).isEqualTo(40);
+    assertThat(sampled(false, 0).end(49 * SECOND, busy, true).peakMemory()).isNull();
+  }
+
+  @Test
+  void timeGoesOnAfterACounterHasFallen() throws InterruptedException {
+    Iterator<Integer> readings = List.of(100, 50, 110, 1, 2, 12).iterator();
+    CountedRun run =
+        new CountedRun(() -> Optional.of(new UseCounters(readings.next(), 1, 0)), Optional.empty());
+
+    for (int expected : List.of(100, 100, 110, 110, 110, 120)) {
+      assertThat(run.read().orElseThrow().cpuNanos()).isEqualTo(expected);
+    }
   }
 }

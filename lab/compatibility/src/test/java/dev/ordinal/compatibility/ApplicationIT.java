@@ -126,6 +126,7 @@ class ApplicationIT {
       Shop shop = new Shop(lan, folder);
       shop.askAt(shop.workers);
 
+      shop.type("echo max_tasks=4 >terraform.tfvars; tofu apply -auto-approve");
       shop.client.run(
           """
           touch loading refused

@@ -90,10 +90,10 @@ final class Shop {
     worker.run(ProgramsIT.programs() + IMAGES);
   }
 
-  /** Runs a command as the reader of the tutorial. */
+  /** Runs a command as the reader of the tutorial. Nothing scales unless a test allows it. */
   String type(String command) throws Exception {
     return server.asAdmin(
-        ("cd shop; export TF_CLI_ARGS=-no-color"
+        ("cd shop; export TF_CLI_ARGS=-no-color TF_VAR_max_tasks=2"
                 + " TF_CLI_ARGS_init=-plugin-dir='%s'; tofu() { '%s' \"$@\"; }; %s")
             .formatted(System.getenv("TOFU_PLUGINS"), System.getenv("TOFU"), command));
   }

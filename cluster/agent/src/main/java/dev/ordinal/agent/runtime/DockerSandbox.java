@@ -75,9 +75,9 @@ final class DockerSandbox implements TaskSandbox {
   }
 
   private Optional<TaskCgroups> cgroups() throws InterruptedException {
-    return runtime
-        .cgroups()
-        .map(each -> ContainerShape.size(task).isLimited() ? each : each.nested());
+    return ContainerShape.size(task).isLimited()
+        ? runtime.cgroups()
+        : runtime.cgroups().filter(_ -> !TaskCgroups.hasEngineOwnParent()).map(TaskCgroups::nested);
   }
 
   @Override
@@ -228,7 +228,10 @@ final class DockerSandbox implements TaskSandbox {
 
   @Override
   public Optional<UseCounters> counters() {
-    return hasStrayContainer ? Optional.empty() : cgroup.flatMap(CgroupCounters::tryRead);
+    // An agent in a container may see another cgroup of that name, which is empty.
+    return cgroup
+        .flatMap(CgroupCounters::tryRead)
+        .filter(read -> !hasStrayContainer && read.cpuNanos() > 0);
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,6 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Measures the processes of a container. */
 final class ProcessStats {
   private static final long BYTES_A_KIB = 1_024;
+  private static final long SMALL_KIB = 1_024;
 
   /** Linux reports times in hundredths of a second. */
   private static final long NANOS_A_TICK = 10_000_000;
@@ -30,12 +32,13 @@ final class ProcessStats {
     long own = 0;
     long mapped = 0;
     long peak = 0;
-    for (long id : family.ids()) {
+    Set<Long> ids = family.ids();
+    for (long id : ids) {
       try {
         cpuNanos += ofCgroup.isPresent() ? 0 : cpuNanos(id);
         KernelFile status = status(id);
         long anonymous = status.number("RssAnon:");
-        own += anonymous;
+        own += ids.size() > 1 && anonymous > SMALL_KIB ? ownPart(id, anonymous) : anonymous;
         mapped = Math.max(mapped, status.number("VmRSS:") - anonymous);
         peak = Math.max(peak, status.number("VmHWM:"));
       } catch (IOException _) {
@@ -45,6 +48,15 @@ final class ProcessStats {
     return peak == 0
         ? Optional.empty()
         : Optional.of(new UseCounters(cpuNanos, (own + mapped) * BYTES_A_KIB, peak * BYTES_A_KIB));
+  }
+
+  /** Divides the pages that forked processes share. That is costly, so small processes skip it. */
+  private static long ownPart(long id, long anonymous) {
+    try {
+      return KernelFile.read(Path.of("/proc/" + id + "/smaps_rollup")).number("Pss_Anon:");
+    } catch (IOException untold) {
+      return anonymous;
+    }
   }
 
   private static KernelFile status(long id) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Optional;
 record TaskCgroups(Kind kind, Path root, boolean isNested) {
   static final long PERIOD_MICROS = 100_000;
   static final long UNITS_A_CORE = 1_024;
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   /** Who writes the limits, and in which format. */
   enum Kind {
@@ -78,6 +80,15 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
     return new TaskCgroups(kind, root, true);
   }
 
+  /** Returns whether the operator has told Docker where containers belong. */
+  static boolean hasEngineOwnParent() {
+    try {
+      return Files.readString(Path.of("/etc/docker/daemon.json")).contains("\"cgroup-parent\"");
+    } catch (IOException none) {
+      return false;
+    }
+  }
+
   CgroupCounters counters(String taskId) {
     String name = name(taskId);
     return CgroupCounters.at(
@@ -119,7 +130,7 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
         set(root.resolve(name), "cpu.weight", size.weight());
         set(root.resolve(name), "cpu.max", size.quotaMicros()); // The period is the default.
       }
-      case SYSTEMD -> HostPrograms.run(setProperties(taskId, size));
+      case SYSTEMD -> HostPrograms.run(setProperties(taskId, size), "", PATIENCE);
     }
   }
 
@@ -157,7 +168,7 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
       case V2 -> Files.deleteIfExists(root.resolve(name(taskId)));
       case SYSTEMD -> {
         for (List<String> command : removal(taskId)) {
-          String _ = HostPrograms.run(command);
+          String _ = HostPrograms.run(command, "", PATIENCE);
         }
       }
     }

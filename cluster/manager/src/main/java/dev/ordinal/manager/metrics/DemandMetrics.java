@@ -10,6 +10,7 @@ import dev.ordinal.engine.queue.plan.UnmetDemand;
 import dev.ordinal.engine.queue.plan.UnmetDemand.Tasks;
 import dev.ordinal.manager.attempt.Overruns;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.Placed;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -114,7 +115,8 @@ record DemandMetrics(Inspector inspector, String cluster) {
             new Shape(
                 ServiceRecords.entitlement(seen(), service),
                 demand.need(),
-                demand.rules(),
+                demand.rulesWith(
+                    FeatureRows.of(seen(), service, standing.managed().revision().id())),
                 1,
                 Overruns.NEVER),
             count,

@@ -45,6 +45,7 @@ public final class Autoscaler {
   /** A new task does not count for so long, or for the grace period of its service. */
   private static final int WARM_UP_SECONDS = 30;
 
+  private static final int WARM_UP_SECONDS_MAX = 300;
   private static final double PERCENT = 100;
 
   private final ClusterStore store;
@@ -114,16 +115,13 @@ public final class Autoscaler {
   private Observation observe(
       Catalog seen, ManagedService managed, Map<String, TaskUsage> samples, Moment now) {
     Service service = managed.service();
-    long warmBefore =
-        now.millis()
-            - TimeUnit.SECONDS.toMillis(
-                Math.max(WARM_UP_SECONDS, managed.settings().healthCheckGracePeriodSeconds()));
+    int grace = managed.settings().healthCheckGracePeriodSeconds();
     Set<String> lost = ServiceRecords.lostInstances(seen, service);
     List<Task> tasks =
         seen.liveTasks(service.clusterName(), service.group()).stream()
             .filter(task -> !task.progress().isToStop() && !lost.contains(task.instanceId()))
             .toList();
-    List<Task> serving = tasks.stream().filter(task -> isServing(seen, task, warmBefore)).toList();
+    List<Task> serving = tasks.stream().filter(task -> isServing(seen, task, grace, now)).toList();
     Map<Metric, Observation.Mean> percents = new EnumMap<>(Metric.class);
     for (Task task : serving) {
       TaskUsage sample = samples.get(task.id());
@@ -142,7 +140,12 @@ public final class Autoscaler {
   }
 
   /** A task with a health check warms up until its first result. */
-  private static boolean isServing(Catalog seen, Task task, long warmBefore) {
+  private static boolean isServing(Catalog seen, Task task, int graceSeconds, Moment now) {
+    int warmUp =
+        task.progress().healthStatus() == HealthStatus.HEALTHY
+            ? WARM_UP_SECONDS
+            : Math.clamp(graceSeconds, WARM_UP_SECONDS, WARM_UP_SECONDS_MAX);
+    long warmBefore = now.millis() - TimeUnit.SECONDS.toMillis(warmUp);
     Moment started = task.progress().startedAt();
     return started != null
         && started.millis() <= warmBefore
@@ -202,7 +205,9 @@ public final class Autoscaler {
     Service next = present;
     if (decision.count() != present.desiredCount()) {
       next = present.scaledTo(decision.count(), now);
-      ScalingRows.put(draft, target.scaled(decision.count() > present.desiredCount(), now));
+      // The step up to the minimum starts no cooldown of growth.
+      int before = Math.max(present.desiredCount(), target.bounds().min());
+      ScalingRows.put(draft, target.scaled(decision.count() > before, now));
     }
     next =
         next.telling(

@@ -37,9 +37,15 @@ public record TargetTracking(
     if (more.isPresent()) {
       return more;
     }
-    return bounds.suspended().in() || isDeploying
-        ? Optional.empty()
-        : shrinking().or(this::blindness);
+    if (bounds.suspended().in()) {
+      return Optional.empty();
+    } else if (desired() > bounds.max()) {
+      return Optional.of(new Decision(bounds.max(), "its maximum is " + bounds.max()));
+    }
+    return shrinking()
+        .map(wanted ->
+            isDeploying ? new Decision(desired(), "its deployment has not ended") : wanted)
+        .or(this::blindness);
   }
 
   private int desired() {
@@ -83,10 +89,6 @@ public record TargetTracking(
   }
 
   private Optional<Decision> shrinking() {
-    int max = target.bounds().max();
-    if (desired() > max) {
-      return Optional.of(new Decision(max, "its maximum is " + max));
-    }
     List<Goal> goals = target.policies().stream().map(ScalingPolicy::goal).toList();
     List<Observation> window = history.last(SHRINK_AFTER).orElse(List.of());
     if (window.isEmpty()

@@ -21,6 +21,9 @@ public final class SizeAdvice {
 
   private static final long CPU_MIN = 2;
 
+  /** A smaller number without its unit draws a warning. */
+  private static final long BARE_UNITS_MIN = 100;
+
   private SizeAdvice() {}
 
   /** Judges by the tasks that have succeeded. It is empty if none was measured. */
@@ -34,14 +37,16 @@ public final class SizeAdvice {
     List<Task> done =
         tasks.stream()
             .filter(task ->
-                TaskTotals.find(task).isPresent() && AttemptEnd.of(task, definitions).isSuccess())
+                TaskTotals.of(task).peakMemory() != null
+                    && AttemptEnd.of(task, definitions).isSuccess())
             .toList();
     List<String> peaks = new ArrayList<>();
     List<String> options = new ArrayList<>();
     highest(done, TaskTotals::peakCpu)
         .ifPresent(peak -> {
           peaks.add("%d of %s CPU units".formatted(peak, done.getFirst().cpu()));
-          options.add("--cpu " + enough(peak, CPU_MIN, done.getFirst().cpu()));
+          long units = enough(peak, CPU_MIN, done.getFirst().cpu());
+          options.add("--cpu " + units + (units < BARE_UNITS_MIN ? "units" : ""));
         });
     highest(done, TaskTotals::peakMemory)
         .ifPresent(peak -> {

@@ -90,6 +90,7 @@ class TargetTrackingTest {
   void aDeploymentOrAMissingMeasurementLetsItOnlyGrow() {
     isDeploying = true;
     assertThat(countAfter(400, 0)).isEqualTo(10);
+    assertThat(decision().orElseThrow().reason()).contains("deployment");
     assertThat(countAfter(70, 100)).isEqualTo(20);
 
     isDeploying = false;
@@ -115,6 +116,7 @@ class TargetTrackingTest {
     ceiling = 3;
     assertThat(countAfter(10, 100)).isEqualTo(10);
 
+    isDeploying = true;
     for (int bound : List.of(4, 15)) {
       target = target.with(new Bounds(bound, bound, Suspended.NONE, ""));
       assertThat(countAfter(10, 100)).isEqualTo(bound);

@@ -10,7 +10,6 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.testkit.loop.Timer;
-import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import { Empty, loaded } from './states.js';
 import { pager, table } from './table.js';
 import { useTaskUse } from './task-use.js';
 
-const { a, span } = tags;
+const { a, div, span } = tags;
 
 const STATES = ['RUNNING', 'PENDING', 'STOPPING', 'STOPPED', 'FAILED'];
 
@@ -32,8 +32,8 @@ const columns = (group, tasks, useOf) => [
   ...(group ? [] : [['Group', (task) => groupLink(task.group), 'text']]),
   ['Definition', (task) => task.definition, group ? 'text' : 'text wide'],
   ['Instance', instanceLink, 'wide'],
-  ['CPU used / asked', (task) => `${useOf(task).cpu ?? NONE} / ${task.cpu ?? NONE}`, 'wide number'],
-  ['MiB used / asked', (task) => `${useOf(task).memory ?? NONE} / ${task.memory ?? NONE}`, 'wide number'],
+  ['Used / asked', (task) => [['cpu', 'CPU'], ['memory', 'MiB']].map(([kind, unit]) =>
+    div(`${useOf(task)[kind] ?? NONE} / ${task[kind] ?? NONE} ${unit}`)), 'wide number'],
   ['Created', (task) => time(task.createdAt), 'wide'],
   ...(tasks.some((task) => task.reason) ? [['Stop reason', (task) => task.reason ?? NONE, 'text wide']] : []),
   ['Exit code', (task) => task.exitCode ?? NONE, 'number'],
