@@ -126,6 +126,7 @@ class ApplicationIT {
       Shop shop = new Shop(lan, folder);
       shop.askAt(shop.workers);
 
+      shop.type("echo max_tasks=4 >terraform.tfvars; tofu apply -auto-approve");
       shop.client.run(
           """
           touch loading refused
@@ -146,7 +147,7 @@ class ApplicationIT {
       assertThat(shop.client.run("cat refused")).isEmpty();
       String events = shop.type("aws ecs describe-services --services web api | grep 'has scaled'");
       System.out.println(events);
-      assertThat(events).contains("from 2 to", "to 2 tasks", "policy cpu aims at 60 %");
+      assertThat(events).contains("from 2 to", "to 2 tasks", "policy cpu aims at 75 %");
       shop.type("tofu plan -detailed-exitcode && tofu destroy -auto-approve");
     }
   }
