@@ -57,11 +57,21 @@ public final class SizeAdvice {
     return options.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "The peak of %s was %s. %s would have been enough."
+            "The peak of %s was %s. %s would have been enough.%s"
                 .formatted(
                     Phrases.count(done.size(), "measured task"),
                     String.join(" and ", peaks),
-                    String.join(" ", options)));
+                    String.join(" ", options),
+                    done.stream().anyMatch(SizeAdvice::wasAtItsCpu)
+                        ? " A task used all its CPU, so more may make it faster."
+                        : ""));
+  }
+
+  /** A limit hides how much a task would have used. */
+  private static boolean wasAtItsCpu(Task task) {
+    Long peak = TaskTotals.of(task).peakCpu();
+    long asked = task.cpu() == null ? 0 : Long.parseLong(task.cpu());
+    return peak != null && Math.abs(peak - asked) < asked / MARGIN_DIVISOR;
   }
 
   /** The margin stops at a size that has proved to be enough. */

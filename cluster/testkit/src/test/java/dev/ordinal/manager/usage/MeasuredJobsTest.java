@@ -59,6 +59,14 @@ class MeasuredJobsTest {
   }
 
   @Test
+  void theAdviceSaysWhenALimitMayHaveHiddenTheNeed(SimulatedCluster cluster) {
+    cluster.jobs().submit("known", JobSpec.of(cluster.define("tight", 256, 100), 1));
+    cluster.advance(Duration.ofSeconds(40));
+    assertThat(TaskSelection.sizeAdvice(cluster.catalog(), "default", "known").orElseThrow())
+        .contains("--cpu 256 ", "used all its CPU");
+  }
+
+  @Test
   void aSchedulerSeesTheUseOfItsJobsAndOfTheInstances(SimulatedCluster cluster) {
     List<String> seen = new ArrayList<>();
     cluster
