@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code ./ordinal chaos} finds a bug of the client. */
 @Tag("chaos")
+@Tag("long")
 class ChaosCommandIT {
   @Test
   void aTransactionThatMissesKeysOutsideItsMirrorIsFound() throws Exception {

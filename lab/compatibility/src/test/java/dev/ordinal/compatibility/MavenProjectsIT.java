@@ -134,6 +134,7 @@ class MavenProjectsIT {
   }
 
   @Test
+  @Tag("long")
   void aSpringBootApplicationCountsItsVisitsInTheStore() throws Exception {
     Path project = folder.resolve("spring-boot");
     copy(Page.PROJECT.resolve("examples/spring-boot"), project, Set.of("target"));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster's profile and its backup in S3 use the same variables of AWS. */
 @Tag("backup")
+@Tag("long")
 @EnabledOnOs(OS.LINUX)
 @Tag("alone")
 class NodeBackupS3IT {

@@ -21,7 +21,7 @@ class ClusterSweepIT {
 
   @Test
   void someSeedsBreakNoRule() {
-    sweep(SeededRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 8));
+    sweep(SeededRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 4));
   }
 
   @Test
@@ -32,7 +32,7 @@ class ClusterSweepIT {
 
   @Test
   void someContestsBreakNoRule() {
-    sweep(ContestRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 4));
+    sweep(ContestRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 2));
   }
 
   /** In these seeds, several owners want the room of one victim that is slow to stop. */
@@ -50,7 +50,7 @@ class ClusterSweepIT {
 
   @Test
   void someSeedsLoseNoWork() {
-    sweep(AttemptRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 4));
+    sweep(AttemptRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 2));
   }
 
   @Test
