@@ -1,4 +1,4 @@
-package dev.ordinal.manager.api;
+package dev.ordinal.manager.history;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.manager.catalog.Keys;
