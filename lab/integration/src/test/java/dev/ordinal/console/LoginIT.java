@@ -229,8 +229,8 @@ class LoginIT {
     grant("blue", ClusterRight.TEAM.prefix("default/blue"), Right.WRITE);
     ecs(
         "RegisterTaskDefinition",
-        "{'family':'f','containerDefinitions':[{'name':'c','image':'i','memory':8}]}");
-    String share = "'taskDefinition':'f','tags':[{'key':'ordinal:share','value':'red'}]}";
+        "{'family':'red','containerDefinitions':[{'name':'c','image':'i','memory':8}]}");
+    String share = "'taskDefinition':'red','tags':[{'key':'ordinal:share','value':'red'}]}";
     ecs("CreateService", "{'serviceName':'web','desiredCount':0," + share);
     String task =
         ecs("RunTask", "{'launchType':'FARGATE'," + share)

@@ -95,10 +95,12 @@ class SecretVerbsIT {
 
     assertThat(reader().value("arn:aws:ssm:us-east-1:1:parameter/prod/db"))
         .isEqualTo("hunter2 ü\n");
-    Row row = client.snapshot().scan(KeyRange.prefix("ecs")).collect(onlyElement());
+    Row row = client.snapshot().scan(KeyRange.prefix("ecs-secrets/")).collect(onlyElement());
     assertThat(row.key().text()).isEqualTo("ecs-secrets/prod/db");
-    assertThat(new String(row.value().toBytes(), StandardCharsets.ISO_8859_1))
-        .doesNotContain("hunter2", Files.readString(key).strip());
+    for (Row stored : client.snapshot().scan(KeyRange.prefix("ecs")).toList()) {
+      assertThat(new String(stored.value().toBytes(), StandardCharsets.ISO_8859_1))
+          .doesNotContain("hunter2", Files.readString(key).strip());
+    }
     assertThat(run("list")).contains("prod/db").doesNotContain("hunter2");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
         .isEqualTo("rw-------");
