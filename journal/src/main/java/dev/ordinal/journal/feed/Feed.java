@@ -24,8 +24,11 @@ public final class Feed {
   private final Tail tail;
   private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
 
-  /** The number of subscriptions with each selection. Guarded by this. */
-  private final Map<Selection, Integer> subscribers = new LinkedHashMap<>();
+  /** The subscriptions with one selection. Its ID is the number of the filter that added it. */
+  private record Audience(long id, int size) {}
+
+  /** Guarded by this. */
+  private final Map<Selection, Audience> subscribers = new LinkedHashMap<>();
 
   /**
    * The records that the tail keeps. It may lag: a subscriber reads from the store what is missing.
@@ -52,6 +55,7 @@ public final class Feed {
       tail.skip(records.getLast().order());
     } else {
       tail.add(records, filter);
+      tail.release(lowestPin());
     }
     head = records.getLast().order();
     subscriptions.forEach(Subscription::wake);
@@ -97,16 +101,22 @@ public final class Feed {
     }
   }
 
-  /** Returns the number of the new filter. */
+  /** Returns the ID of the selection. */
   private synchronized long updateFilter(Selection selection, int added) {
-    subscribers.merge(selection, added, (old, _) -> old + added == 0 ? null : old + added);
+    long next = filter.number() + 1;
+    Audience before = subscribers.getOrDefault(selection, new Audience(next, 0));
+    if (before.size + added == 0) {
+      subscribers.remove(selection);
+    } else {
+      subscribers.put(selection, new Audience(before.id, before.size + added));
+    }
     List<Selection> distinct = subscribers.keySet().stream().limit(FILTER_RANGES_MAX + 1).toList();
     int ranges = distinct.stream().mapToInt(each -> Math.max(1, each.ranges().size())).sum();
-    long number = filter.number() + 1;
+
     filter =
         new Tail.Filter(
-            number, ranges > FILTER_RANGES_MAX ? List.of(Selection.EVERYTHING) : distinct);
-    return number;
+            next, ranges > FILTER_RANGES_MAX ? List.of(Selection.EVERYTHING) : distinct);
+    return before.id;
   }
 
   /** Keeps the present snapshot, and all later ones, readable until the pin is closed. */
@@ -146,9 +156,11 @@ public final class Feed {
   }
 
   /** Records after {@code afterOrder}, at least one if there is one. */
-  List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
-    JournalRecord next = tail.find(afterOrder + 1);
-    return next != null ? List.of(next) : store.recordsAfter(afterOrder, countMax);
+  List<SharedRecord> recordsAfter(long afterOrder, int countMax) {
+    SharedRecord next = tail.find(afterOrder + 1);
+    return next != null
+        ? List.of(next)
+        : store.recordsAfter(afterOrder, countMax).stream().map(SharedRecord::new).toList();
   }
 
   /** See {@link Tail#endOfGaps}. */

@@ -37,7 +37,7 @@ public final class SnapshotPin implements AutoCloseable {
    * there are any. Throws {@link NotRetained} if they are collected.
    */
   public List<JournalRecord> recordsAfter(long afterOrder, int countMax) {
-    return feed.recordsAfter(afterOrder, countMax);
+    return feed.recordsAfter(afterOrder, countMax).stream().map(SharedRecord::whole).toList();
   }
 
   @Override

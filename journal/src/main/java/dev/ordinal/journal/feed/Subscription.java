@@ -1,6 +1,5 @@
 package dev.ordinal.journal.feed;
 
-import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Head;
@@ -46,6 +45,9 @@ public final class Subscription implements AutoCloseable {
 
   /** The first filter of the tail that includes the selection. None does after {@link #close}. */
   private volatile long firstFilter = Long.MAX_VALUE;
+
+  /** The same for all subscriptions with an equal selection. */
+  private long selectionId;
 
   /** The cursor never passes this order ID. */
   private long through = Long.MAX_VALUE;
@@ -157,14 +159,15 @@ public final class Subscription implements AutoCloseable {
     long bytes = 0;
     int lookedAt = 0;
     while (skipGaps(head) && !lost && lookedAt < LOOKED_AT_MAX && bytes < RECORDS_BYTES_MAX) {
-      for (JournalRecord next : nextRecords(RECORDS_BYTES_MAX - bytes)) {
-        JournalRecord part = selectedPart(next);
-        long partBytes = Tail.bytesOf(part);
+      for (SharedRecord next : nextRecords(RECORDS_BYTES_MAX - bytes)) {
+        SharedRecord.Part shared = next.part(selectionId, selection);
+        JournalRecord part = shared.record();
+        long partBytes = shared.bytes();
         lastBytes = partBytes;
-        if (next.order() > head || (!selected.isEmpty() && bytes + partBytes > RECORDS_BYTES_MAX)) {
+        if (part.order() > head || (!selected.isEmpty() && bytes + partBytes > RECORDS_BYTES_MAX)) {
           return selected;
         }
-        cursor = next.order();
+        cursor = part.order();
         lookedAt++;
         if (selection.selects(part)) {
           selected.add(part);
@@ -182,7 +185,7 @@ public final class Subscription implements AutoCloseable {
   }
 
   /** Fetches about as many as fit into {@code room}: any more would be read and decoded again. */
-  private List<JournalRecord> nextRecords(long room) {
+  private List<SharedRecord> nextRecords(long room) {
     try {
       long wanted = Math.min(room / lastBytes, through - cursor);
       return feed.recordsAfter(cursor, Math.clamp(wanted, 1, FETCHED_MAX));
@@ -199,6 +202,7 @@ public final class Subscription implements AutoCloseable {
 
   void filteredFrom(long filter) {
     firstFilter = filter;
+    selectionId = filter;
   }
 
   Selection selection() {
@@ -207,31 +211,6 @@ public final class Subscription implements AutoCloseable {
 
   long cursor() {
     return cursor;
-  }
-
-  /** Filters the effects. Returns the same object if all match, so its encoding can be shared. */
-  private JournalRecord selectedPart(JournalRecord whole) {
-    List<Effect> effects = whole.effects();
-    int first = 0;
-    while (first < effects.size() && selection.admits(effects.get(first).key())) {
-      first++;
-    }
-    if (first == effects.size()) {
-      return whole;
-    }
-    List<Effect> selected = new ArrayList<>(effects.subList(0, first));
-    for (Effect effect : effects.subList(first + 1, effects.size())) {
-      if (selection.admits(effect.key())) {
-        selected.add(effect);
-      }
-    }
-    return new JournalRecord(
-        whole.order(),
-        whole.origin(),
-        whole.labels(),
-        selected,
-        whole.digest(),
-        whole.bytesBefore());
   }
 
   void wake() {

@@ -1,8 +1,6 @@
 package dev.ordinal.journal.feed;
 
-import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
-import dev.ordinal.journal.store.PageLimit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class Tail {
   private static final int ORDERS_MAX = 1 << 16;
   private static final int RECORDS_MAX = 1 << 13;
-  private static final int RECORD_OVERHEAD_BYTES = 256;
 
-  /** The heap of a deletion beside its key. One short command can make a great many of them. */
-  private static final int DELETION_BYTES = 96;
+  /** So much stays after all subscribers have passed it, for those that reconnect. */
+  private static final long PASSED_BYTES = 512 << 10;
 
   private final long bytesMax;
 
-  /** For each order ID, its {@link JournalRecord} or its {@link Gap}. */
+  /** For each order ID, its {@link SharedRecord} or its {@link Gap}. */
   private final AtomicReferenceArray<@Nullable Object> ring =
       new AtomicReferenceArray<>(ORDERS_MAX);
 
@@ -69,7 +66,7 @@ final class Tail {
     for (JournalRecord next : added) {
       if (filter.selects(next)) {
         addGap(next.order() - 1, filter);
-        keep(next);
+        keep(new SharedRecord(next));
       }
     }
     addGap(added.getLast().order(), filter);
@@ -84,10 +81,10 @@ final class Tail {
     }
   }
 
-  private void keep(JournalRecord kept) {
+  private void keep(SharedRecord kept) {
     append(kept);
     records++;
-    bytes += bytesOf(kept);
+    bytes += kept.bytes();
     // The newest record stays, or each subscriber would decode its own copy.
     while (records > RECORDS_MAX || (records > 1 && bytes > bytesMax)) {
       dropOldest();
@@ -102,6 +99,16 @@ final class Tail {
     ring.setRelease(place(newest), entry);
   }
 
+  /**
+   * Drops old records that all subscribers have passed. They would otherwise outlive several
+   * garbage collections, each of which copies them.
+   */
+  void release(long passed) {
+    while (oldest <= passed && records > 1 && bytes > PASSED_BYTES) {
+      dropOldest();
+    }
+  }
+
   /** Empties the buffer and moves it past {@code order}. Used while there are no subscribers. */
   void skip(long order) {
     while (oldest <= newest) {
@@ -112,16 +119,16 @@ final class Tail {
   }
 
   private void dropOldest() {
-    if (ring.getAndSet(place(oldest), null) instanceof JournalRecord dropped) {
+    if (ring.getAndSet(place(oldest), null) instanceof SharedRecord dropped) {
       records--;
-      bytes -= bytesOf(dropped);
+      bytes -= dropped.bytes();
     }
     oldest++;
   }
 
   /** Returns null if the record is not buffered. */
-  @Nullable JournalRecord find(long order) {
-    return ring.get(place(order)) instanceof JournalRecord found && found.order() == order
+  @Nullable SharedRecord find(long order) {
+    return ring.get(place(order)) instanceof SharedRecord found && found.whole().order() == order
         ? found
         : null;
   }
@@ -147,14 +154,5 @@ final class Tail {
 
   private static int place(long order) {
     return (int) (order & (ORDERS_MAX - 1));
-  }
-
-  static long bytesOf(JournalRecord counted) {
-    long bytes = RECORD_OVERHEAD_BYTES;
-    for (Effect effect : counted.effects()) {
-      bytes += effect.key().length() + PageLimit.bytesOf(effect.state());
-      bytes += effect.state().exists() ? 0 : DELETION_BYTES;
-    }
-    return bytes;
   }
 }

@@ -130,6 +130,48 @@ class FeedTest {
   }
 
   @Test
+  void equalSelectionsShareTheirPartOfARecordAndOthersGetTheirOwn() {
+    try (Subscription one = resumeUnder("a");
+        Subscription two = resumeUnder("a");
+        Subscription other = resumeUnder("b")) {
+      apply(journal, put("a", "1"), put("b", "2"));
+
+      JournalRecord part = records(told(one)).getFirst();
+
+      assertThat(part.effects()).extracting(Effect::key).containsExactly(Key.of("a"));
+      assertThat(records(told(two)).getFirst()).isSameAs(part);
+      assertThat(records(told(other)).getFirst().effects())
+          .extracting(Effect::key)
+          .containsExactly(Key.of("b"));
+    }
+  }
+
+  @Test
+  void recordsStayInMemoryUntilTheSlowestSubscriberHasPassedThem() {
+    try (Subscription quick = resumeUnder("a");
+        Subscription slow = resumeUnder("a")) {
+      for (long order = 1; order <= 20; order++) {
+        apply(journal, put("a", "v".repeat(100_000)));
+        assertThat(allOrders(quick)).containsExactly(order);
+      }
+      long before = store.recordsAsked();
+      assertThat(allOrders(slow)).hasSize(20);
+      assertThat(store.recordsAsked()).isEqualTo(before);
+
+      apply(journal, put("a", "last"));
+
+      try (Subscription late = resumeUnder("a")) {
+        assertThat(allOrders(late)).hasSize(21);
+        assertThat(store.recordsAsked()).isGreaterThan(before);
+      }
+    }
+  }
+
+  private Subscription resumeUnder(String prefix) {
+    return feed.resume(0, Selection.under(List.of(Key.of(prefix))), () -> {});
+  }
+
+  @Test
   void aSubscriberThatTheTailHasLappedMissesNothing() {
     try (Subscription mine = feed.resume(0, Selection.under(List.of(Key.of("mine"))), () -> {})) {
       apply(journal, put("mine", "first"));
