@@ -75,7 +75,7 @@ public record SavePolicy(long checkpointBytes) {
    *
    * @param orders the number of committed transactions
    * @param keyBytes the heap of the dirty keys
-   * @param tombstones the number of deletions among them
+   * @param tombstones the number of deletions among them, as far as scans have met them
    * @param generationFull whether the current generation should end, which takes a checkpoint
    * @param flushedSinceCheckpoint whether no checkpoint has run since the previous flush, or since
    *     the store was opened

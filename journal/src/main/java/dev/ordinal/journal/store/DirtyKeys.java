@@ -6,6 +6,7 @@ import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,10 @@ final class DirtyKeys {
   private long removable;
 
   private long tombstones;
+
+  /** How often scans have passed a tombstone. */
+  private final LongAdder skipped = new LongAdder();
+
   private long deletedBytes;
 
   /**
@@ -92,9 +97,12 @@ final class DirtyKeys {
     return log.bytes() + keys * KEY_OVERHEAD_BYTES;
   }
 
-  /** The number of deletions. Not safe while another thread adds. */
-  long tombstones() {
-    return tombstones;
+  /**
+   * The number of deletions, but no more than scans have had to skip. Not safe while another thread
+   * adds.
+   */
+  long scannedTombstones() {
+    return Math.min(tombstones, skipped.sum());
   }
 
   /** The size of the deleted keys and values. Not safe while another thread adds. */
@@ -176,7 +184,11 @@ final class DirtyKeys {
 
     /** See {@link DirtyKeys#at}. */
     byte @Nullable [] rowAt(long order) {
-      return at(position, order);
+      byte[] row = at(position, order);
+      if (row != null && !StateBytes.exists(row)) {
+        skipped.increment();
+      }
+      return row;
     }
 
     /** All rows of the key. The dirty keys must be sealed. */

@@ -255,7 +255,7 @@ final class StateWriter {
         new SavePolicy.Dirty(
             head.order().order() - generations.writtenThrough(),
             unsaved.keys().bytes(),
-            unsaved.keys().tombstones(),
+            unsaved.keys().scannedTombstones(),
             generations.isLastFull(
                 generationStart,
                 head,

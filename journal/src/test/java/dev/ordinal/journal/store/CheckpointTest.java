@@ -149,6 +149,22 @@ class CheckpointTest {
   }
 
   @Test
+  void deletionsCauseNoCheckpointUntilAScanMeetsThem() {
+    MemoryDatabase database = new MemoryDatabase();
+    StateStore store = formatted(database, MEMORY.checkpointBytes());
+    StateMachine machine = StateMachine.open(store);
+    apply(puts(2_000, "v"), machine, store);
+    apply(List.of(new Operation.DeleteRange(KeyRange.under(Key.of("k")), true)), machine, store);
+
+    store.save();
+    assertThat(checkpointed(database)).isZero();
+
+    assertThat(store.scan(KeyRange.EVERYTHING, 2, PAGE).rows()).isEmpty();
+    store.save();
+    assertThat(checkpointed(database)).isEqualTo(2);
+  }
+
+  @Test
   void aKeyThatReadersHaveCachedShowsEveryLaterVersion() {
     RowStateStore store = RowStateStore.inMemory(RandomSlots.INITIAL);
     for (int slot = 1; slot <= 20; slot++) {
