@@ -18,11 +18,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The state during a slot: the stored state, overlaid with the slot's commits so far. */
 final class SlotView implements CurrentState {
+  private static final int LOOKED_MAX = 4_096;
+
   private final StateView stored;
   private final LeaseView leases;
   private final RangeCache ranges;
@@ -30,7 +33,10 @@ final class SlotView implements CurrentState {
   /** What the slot wrote so far. */
   private final Map<Key, Version> written = new HashMap<>();
 
-  /** The same entries in key order. Built for the first range lookup. */
+  /** The stored headers that were read lately. Validation and commit need the same ones. */
+  private final Map<Key, Optional<VersionHeader>> looked = new HashMap<>();
+
+  /** The entries of {@link #written} in key order. Built for the first range lookup. */
   private @Nullable NavigableMap<Key, Version> sorted;
 
   SlotView(StateView stored, LeaseView leases, RangeCache ranges) {
@@ -48,9 +54,16 @@ final class SlotView implements CurrentState {
   public @Nullable VersionHeader header(Key key) {
     Version changed = written.get(key);
     if (changed == null) {
-      return stored.header(key);
+      return storedHeader(key);
     }
     return changed.state().exists() ? VersionHeader.of(changed) : null;
+  }
+
+  private @Nullable VersionHeader storedHeader(Key key) {
+    if (looked.size() == LOOKED_MAX) {
+      looked.clear();
+    }
+    return looked.computeIfAbsent(key, _ -> Optional.ofNullable(stored.header(key))).orElse(null);
   }
 
   @Override

@@ -11,7 +11,9 @@ import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -25,7 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class Draft {
   private final CurrentState present;
   private final RangeLimits limits;
-  private final NavigableMap<Key, Write> writes = new TreeMap<>();
+  private final Map<Key, Write> writes = new HashMap<>();
+
+  /** The same entries in key order. Built when that order is first needed. */
+  private @Nullable NavigableMap<Key, Write> sorted;
+
   private final Attachments attachments;
 
   /** The undo log since the last {@link #keep}, oldest first. */
@@ -47,7 +53,10 @@ final class Draft {
 
   /** One write a key, ascending. Some may equal what was there before. */
   NavigableMap<Key, Write> writes() {
-    return writes;
+    if (sorted == null) {
+      sorted = new TreeMap<>(writes);
+    }
+    return sorted;
   }
 
   /**
@@ -92,7 +101,7 @@ final class Draft {
       case Operation.Delete(Key key, var blind) -> write(key, Write.DELETED);
       case Operation.DeleteRange(KeyRange range, var blind) -> deleteRange(range);
       case Operation.Add(Key key, long delta) ->
-          onCounter(key, counter -> move(key, counter, delta, claims(key).total(), claims(key)));
+          onCounter(key, counter -> add(key, counter, delta));
       case Operation.Claim claim -> onCounter(claim.key(), counter -> claim(claim, counter));
       case Operation.CreateCounter(Key key, long initial, Bounds bounds, var blind) ->
           exists(key)
@@ -129,6 +138,11 @@ final class Draft {
     Write earlier = writes.get(key);
     Tenure tenure = earlier == null ? null : earlier.tenure();
     return write(key, new Write(new KeyState.Stored(value), tenure, Claims.NONE));
+  }
+
+  private @Nullable Refusal add(Key key, KeyState.Counter counter, long delta) {
+    Claims claims = claims(key);
+    return move(key, counter, delta, claims.total(), claims);
   }
 
   /** The lease's own earlier claim does not limit this one, because both are released together. */
@@ -219,8 +233,8 @@ final class Draft {
 
   private NavigableMap<Key, Write> inRange(KeyRange range) {
     return range.end() == null
-        ? writes.tailMap(range.start(), true)
-        : writes.subMap(range.start(), true, range.end(), false);
+        ? writes().tailMap(range.start(), true)
+        : writes().subMap(range.start(), true, range.end(), false);
   }
 
   /** Whether {@code key} exists after the writes so far. */
@@ -263,6 +277,9 @@ final class Draft {
   /** Replaces the write of {@code key} and returns the previous one. Null means "no write". */
   private @Nullable Write set(Key key, @Nullable Write next) {
     Write before = next == null ? writes.remove(key) : writes.put(key, next);
+    if (sorted != null) {
+      sorted.compute(key, (_, _) -> next);
+    }
     if (before != null) {
       attachments.leave(key, before);
       keyBytes -= key.length();
