@@ -19,10 +19,6 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-experiment</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-local-cluster</artifactId>
     </dependency>
     <dependency>

@@ -220,7 +220,8 @@ public final class LocalCluster implements AutoCloseable {
     return start(launcher, layout, false, proxy);
   }
 
-  private static LocalCluster start(
+  /** As {@link #start(Launcher, Layout, boolean)}, behind {@code proxy} unless that is null. */
+  public static LocalCluster start(
       Launcher launcher, Layout layout, boolean temporary, @Nullable ReplicaProxy proxy)
       throws InterruptedException {
     layout.requireUnused();

@@ -2,11 +2,18 @@ package dev.ordinal.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.bench.etcd.EtcdSystem;
+import dev.ordinal.bench.load.CompetingPlacements;
+import dev.ordinal.bench.load.RandomRows;
+import dev.ordinal.bench.load.RowLoad;
+import dev.ordinal.bench.load.Tuning;
+import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.Driver.Known;
+import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.ProgramMissing;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemSetup;
@@ -14,12 +21,14 @@ import dev.ordinal.bench.system.TestedSystem;
 import dev.ordinal.bench.zookeeper.ZooKeeperSystem;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +56,8 @@ class DriversIT {
   }
 
   private static void check(TestedSystem system) throws InterruptedException {
-    try (RunningSystem running = system.start(new SystemSetup(3, null, null, 2, 1));
+    try (PeerDelay delay = new PeerDelay(Duration.ofMillis(2));
+        RunningSystem running = system.start(new SystemSetup(3, null, null, 2, 1, delay));
         Driver driver = running.connect(BenchRow.TXN);
         Driver other = running.connect(BenchRow.SUBSCRIBERS)) {
       assertThat(running.pids())
@@ -81,6 +91,35 @@ class DriversIT {
       }
       driver.delete(THREE).join();
       assertThatThrownBy(() -> driver.read(THREE).join()).isInstanceOf(CompletionException.class);
+      compete(running);
+    }
+  }
+
+  /**
+   * Each cache checks every commit for overbooking, and the end compares the store with the
+   * answers.
+   */
+  private static void compete(RunningSystem system) {
+    ClusterTrace trace = ClusterTrace.builtIn();
+    ClusterTrace small = new ClusterTrace(trace.nodes().subList(0, 30), trace.requests());
+    // The second load continues on the tasks and versions of the first.
+    for (int run = 0; run < 2; run++) {
+      RowLoad load =
+          new CompetingPlacements(
+              () -> system.connectScheduler(BenchRow.PLACEMENTS, small),
+              small,
+              new RandomRows(1, 8, 1),
+              new Tuning(3, 8));
+      AtomicLong placed = new AtomicLong();
+      try {
+        await()
+            .atMost(Duration.ofMinutes(3))
+            .until(() ->
+                placed.addAndGet(load.take().operations()) > 200 || !load.failures().isEmpty());
+      } finally {
+        load.stop();
+      }
+      assertThat(load.failures()).isEmpty();
     }
   }
 }

@@ -168,7 +168,8 @@ class PackagesIT {
     // The rows with millions of keys run the same code as those with 100,000.
     List<String> rows =
         Arrays.stream(BenchRow.values()).map(BenchRow::id).filter(id -> !id.endsWith("m")).toList();
-    JsonNode alone = compare("--systems ordinal --connections 1 --rows " + String.join(",", rows));
+    JsonNode alone =
+        compare("--systems ordinal --connections 1 --batches 8 --rows " + String.join(",", rows));
     assertThat(alone.path("results").values())
         .allMatch(result -> result.at("/rate/median").asDouble() > 0)
         .extracting(result -> result.path("row").asString())

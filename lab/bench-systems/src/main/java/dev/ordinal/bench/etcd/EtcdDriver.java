@@ -10,7 +10,6 @@ import dev.ordinal.client.Value;
 import dev.ordinal.proto.etcd.Compare;
 import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.DeleteRangeResponse;
-import dev.ordinal.proto.etcd.Event;
 import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.PutRequest;
 import dev.ordinal.proto.etcd.PutResponse;
@@ -19,12 +18,7 @@ import dev.ordinal.proto.etcd.RangeResponse;
 import dev.ordinal.proto.etcd.RequestOp;
 import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.proto.etcd.TxnResponse;
-import dev.ordinal.proto.etcd.WatchCreateRequest;
-import dev.ordinal.proto.etcd.WatchGrpc;
-import dev.ordinal.proto.etcd.WatchRequest;
-import dev.ordinal.proto.etcd.WatchResponse;
 import io.grpc.ManagedChannel;
-import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -130,43 +124,13 @@ final class EtcdDriver implements Driver {
 
   @Override
   public void watch(Key prefix, Consumer<Value> changed) {
-    CompletableFuture<Void> created = new CompletableFuture<>();
-    StreamObserver<WatchRequest> requests =
-        WatchGrpc.newStub(channel).watch(new Watcher(created, changed));
-    byte[] end = prefix.toBytes();
-    end[end.length - 1]++;
-    requests.onNext(
-        WatchRequest.newBuilder()
-            .setCreateRequest(
-                WatchCreateRequest.newBuilder()
-                    .setKey(bytes(prefix))
-                    .setRangeEnd(UnsafeByteOperations.unsafeWrap(end)))
-            .build());
-    created.join();
-  }
-
-  /** What etcd says to one watcher. */
-  private record Watcher(CompletableFuture<Void> created, Consumer<Value> changed)
-      implements StreamObserver<WatchResponse> {
-    @Override
-    public void onNext(WatchResponse response) {
-      if (response.getCreated()) {
-        created.complete(null);
-      }
-      for (Event event : response.getEventsList()) {
-        changed.accept(Value.of(event.getKv().getValue().toByteArray()));
-      }
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-      created.completeExceptionally(failure);
-    }
-
-    @Override
-    public void onCompleted() {
-      onError(new SystemFailure("etcd ended a watch"));
-    }
+    EtcdWatch.start(
+        channel,
+        bytes(prefix),
+        events ->
+            events.forEach(
+                event -> changed.accept(Value.of(event.getKv().getValue().toByteArray()))),
+        _ -> {});
   }
 
   private static Compare unchanged(Known row) {

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.etcd;
 
+import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.process.NodeTarget;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
@@ -48,6 +49,10 @@ final class EtcdEndpoints {
 
   Driver connect(BenchRow workload) {
     return new EtcdDriver(channel(choice.next(workload, this::leader)));
+  }
+
+  PlacementStore connectScheduler(BenchRow row) {
+    return new EtcdPlacements(channel(choice.next(row, this::leader)));
   }
 
   private ManagedChannel channel(int node) {

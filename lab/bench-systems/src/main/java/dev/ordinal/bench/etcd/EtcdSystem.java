@@ -1,9 +1,12 @@
 package dev.ordinal.bench.etcd;
 
 import dev.ordinal.bench.load.Filling;
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.process.ReplicaProcesses;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
+import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
@@ -38,7 +41,7 @@ public final class EtcdSystem implements TestedSystem {
     EtcdEndpoints endpoints = new EtcdEndpoints(processes.ports().clientPorts());
     try {
       for (int node = 1; node <= setup.replicas(); node++) {
-        processes.start(command(program, processes, node), Map.of());
+        processes.start(command(program, processes, node, setup.delay()), Map.of());
       }
       processes.awaitReady(() -> endpoints.leader() > 0);
       return new Running(program, processes, endpoints);
@@ -48,22 +51,23 @@ public final class EtcdSystem implements TestedSystem {
     }
   }
 
-  private static List<String> command(EtcdProgram program, ReplicaProcesses processes, int node) {
+  private static List<String> command(
+      EtcdProgram program, ReplicaProcesses processes, int node, PeerDelay delay) {
     List<Integer> peers = processes.ports().peerPorts();
     String members =
         IntStream.rangeClosed(1, peers.size())
-            .mapToObj(each -> "node-%d=%s".formatted(each, url(peers.get(each - 1))))
+            .mapToObj(each -> "node-%d=%s".formatted(each, url(delay.before(peers.get(each - 1)))))
             .collect(Collectors.joining(","));
     String clients = url(processes.clientPort(node));
-    String peer = url(peers.get(node - 1));
+    int peer = peers.get(node - 1);
     return List.of(
         program.path().toString(),
         "--name=node-" + node,
         "--data-dir=" + processes.folder(node),
         "--listen-client-urls=" + clients,
         "--advertise-client-urls=" + clients,
-        "--listen-peer-urls=" + peer,
-        "--initial-advertise-peer-urls=" + peer,
+        "--listen-peer-urls=" + url(peer),
+        "--initial-advertise-peer-urls=" + url(delay.before(peer)),
         "--initial-cluster=" + members,
         "--quota-backend-bytes=" + STORED_BYTES_MAX,
         "--max-txn-ops=" + Filling.ROWS_MAX,
@@ -86,6 +90,11 @@ public final class EtcdSystem implements TestedSystem {
     @Override
     public List<Long> pids() {
       return processes.pids(Math.max(1, endpoints.leader()));
+    }
+
+    @Override
+    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+      return endpoints.connectScheduler(row);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.ordinal.bench.etcd;
 
 import dev.ordinal.bench.load.Filling;
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalSystem;
@@ -47,6 +49,11 @@ public final class OrdinalAsEtcd implements TestedSystem {
           new ArrayList<>(cluster.replicas().stream().map(ReplicaProcess::pid).toList());
       pids.addFirst(pids.remove(Math.max(1, endpoints.leader()) - 1));
       return pids;
+    }
+
+    @Override
+    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+      return endpoints.connectScheduler(row);
     }
 
     @Override

@@ -147,7 +147,7 @@ final class ZooKeeperDriver implements Driver {
         });
   }
 
-  private CompletableFuture<List<OpResult>> commit(List<Op> operations) {
+  CompletableFuture<List<OpResult>> commit(List<Op> operations) {
     CompletableFuture<List<OpResult>> committed = new CompletableFuture<>();
     session.multi(
         operations, (code, _, _, results) -> complete(committed, code, () -> results), null);
@@ -190,12 +190,17 @@ final class ZooKeeperDriver implements Driver {
   /** ZooKeeper tells which row was changed; whoever wants the value has to read it. */
   @Override
   public void watch(Key prefix, Consumer<Value> changed) {
+    watchTree(ROOT, event -> fetch(event, changed));
+  }
+
+  /** Returns when {@code watcher} gets every change under {@code root}. */
+  void watchTree(String root, Watcher watcher) {
     CompletableFuture<String> watching = new CompletableFuture<>();
     session.addWatch(
-        ROOT,
-        event -> fetch(event, changed),
+        root,
+        watcher,
         AddWatchMode.PERSISTENT_RECURSIVE,
-        (code, _, _) -> complete(watching, code, () -> ROOT),
+        (code, _, _) -> complete(watching, code, () -> root),
         null);
     watching.join();
   }

@@ -2,10 +2,12 @@ package dev.ordinal.bench.zookeeper;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.process.NodeTarget;
 import dev.ordinal.bench.process.ReplicaProcesses;
 import dev.ordinal.bench.system.BenchRow;
-import dev.ordinal.bench.system.Driver;
+import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
@@ -88,7 +90,7 @@ public final class ZooKeeperSystem implements TestedSystem {
     Path configuration = folder.resolve("zoo.cfg");
     try {
       Files.writeString(folder.resolve("myid"), Integer.toString(node));
-      Files.write(configuration, configuration(processes.ports(), node, folder));
+      Files.write(configuration, configuration(processes.ports(), node, folder, setup.delay()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + configuration, e);
     }
@@ -106,7 +108,8 @@ public final class ZooKeeperSystem implements TestedSystem {
     return Math.max(HEAP_MIB_MIN, (HEAP_FACTOR * data) >> 20);
   }
 
-  static List<String> configuration(LocalCluster.Layout ports, int node, Path folder) {
+  static List<String> configuration(
+      LocalCluster.Layout ports, int node, Path folder, PeerDelay delay) {
     List<String> lines = new ArrayList<>();
     lines.add("dataDir=" + folder);
     lines.add("clientPortAddress=127.0.0.1");
@@ -118,10 +121,13 @@ public final class ZooKeeperSystem implements TestedSystem {
     lines.add("admin.enableServer=false");
     int replicas = ports.peerPorts().size();
     for (int each = 1; replicas > 1 && each <= replicas; each++) {
+      int peer = ports.peerPorts().get(each - 1);
       lines.add(
           "server.%d=127.0.0.1:%d:%d"
               .formatted(
-                  each, ports.peerPorts().get(each - 1), ports.metricsPorts().get(each - 1)));
+                  each,
+                  each == node ? peer : delay.before(peer),
+                  ports.metricsPorts().get(each - 1)));
     }
     return lines;
   }
@@ -175,7 +181,12 @@ public final class ZooKeeperSystem implements TestedSystem {
     }
 
     @Override
-    public Driver connect(BenchRow workload) {
+    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+      return new ZooKeeperPlacements(connect(row), trace.nodes().size());
+    }
+
+    @Override
+    public ZooKeeperDriver connect(BenchRow workload) {
       return new ZooKeeperDriver(address(choice.next(workload, this::leader)));
     }
 

@@ -67,6 +67,7 @@ public final class CompareCommand implements Callable<Integer> {
               ? JsonMapper.builder().build().writeValueAsString(report)
               : ComparisonTable.of(report));
       out.flush();
+      options.plot().ifPresent(file -> PlacementPlot.write(report, file));
       return report.hasFailures() ? FAILED : OK;
     }
   }

@@ -1,13 +1,17 @@
 package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.load.RandomRows;
+import dev.ordinal.bench.load.Tuning;
+import dev.ordinal.bench.placement.CompetingScheduler;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.OrdinalSystem;
+import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -16,6 +20,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -88,13 +93,40 @@ final class CompareOptions {
               + " is measured with its best (default: ${DEFAULT-VALUE}).")
   private List<Integer> connections = List.of();
 
+  @Within(min = 1, max = CompetingScheduler.BATCH_MAX)
+  @Option(
+      names = "--batches",
+      split = ",",
+      paramLabel = "N",
+      defaultValue = "2,8,32,128",
+      description =
+          "Numbers of tasks that a scheduler places at a time. Each system is measured with"
+              + " its best (default: ${DEFAULT-VALUE}).")
+  private List<Integer> batches = List.of();
+
+  @Within(min = 0, max = 100)
+  @Option(
+      names = "--round-trip",
+      paramLabel = "MILLIS",
+      converter = Grammar.Millis.class,
+      defaultValue = "0",
+      description = "Round trip to add between the replicas, such as 2ms (default: none).")
+  private int roundTripMillis;
+
+  @Option(
+      names = "--plot",
+      paramLabel = "FILE",
+      description = "Draw the rates of the rows of schedulers into this SVG file.")
+  private @Nullable Path plot;
+
   @Within(min = 1, max = 3_600)
   @Option(
       names = "--trial-seconds",
       paramLabel = "SECONDS",
       converter = Grammar.Seconds.class,
       defaultValue = "2",
-      description = "Length of the trial of each of --connections (default: ${DEFAULT-VALUE}).")
+      description =
+          "Length of each trial of --connections and --batches (default: ${DEFAULT-VALUE}).")
   private int trialSeconds;
 
   @Within(min = 1)
@@ -173,6 +205,15 @@ final class CompareOptions {
     if (etcd != null && !Files.isExecutable(etcd)) {
       problems.add("--etcd must name a program, but '%s' cannot be executed".formatted(etcd));
     }
+    if (roundTripMillis > 0 && replicas == 1) {
+      problems.add("--round-trip needs more than one replica");
+    }
+    if (plot != null && rows().stream().noneMatch(BenchRow::places)) {
+      problems.add("--plot needs a row of schedulers: add placements to --rows");
+    }
+    if (plot != null && (Files.isDirectory(plot) || !Files.isDirectory(plot.resolveSibling(".")))) {
+      problems.add("--plot must name a file in a folder that exists, was '%s'".formatted(plot));
+    }
     return problems;
   }
 
@@ -203,12 +244,12 @@ final class CompareOptions {
     return Set.copyOf(systems).equals(Set.of(OrdinalSystem.NAME));
   }
 
-  /** In the order of the table: by their keys, which only grow. Placements add countless keys. */
+  /** In the order of the table: by their keys, which only grow. Schedulers add keys too. */
   List<BenchRow> rows() {
     return Arrays.stream(BenchRow.values())
         .filter(row -> rows.isEmpty() ? row != BenchRow.PUT_10M : rows.contains(row.id()))
         .sorted(
-            Comparator.comparing((BenchRow row) -> row == BenchRow.PLACEMENTS)
+            Comparator.comparing(BenchRow::places)
                 .thenComparingInt(row -> row.isSteady() ? 0 : row.keys(keys)))
         .toList();
   }
@@ -225,10 +266,10 @@ final class CompareOptions {
   }
 
   /** For a system that can do the rows {@code possible}. */
-  SystemSetup setup(Set<BenchRow> possible) {
+  SystemSetup setup(Set<BenchRow> possible, PeerDelay delay) {
     int most =
         rows().stream().filter(possible::contains).mapToInt(row -> row.keys(keys)).max().orElse(0);
-    return new SystemSetup(replicas, etcd, memoryText(), most, valueBytes);
+    return new SystemSetup(replicas, etcd, memoryText(), most, valueBytes, delay);
   }
 
   /** What a store holds during {@code row}. */
@@ -244,26 +285,42 @@ final class CompareOptions {
     return RandomRows.large(SEED);
   }
 
-  /** The numbers of connections to choose from; empty if {@code row} has no choice. */
-  List<Integer> trials(BenchRow row) {
-    List<Integer> candidates = candidates(row);
+  /** The settings to choose from; empty if {@code row} has no choice. */
+  List<Tuning> trials(BenchRow row) {
+    List<Tuning> candidates = candidates(row);
     return candidates.size() > 1 ? candidates : List.of();
   }
 
-  /** The connections of {@code row} until trials have chosen: the middle candidate. */
-  int connections(BenchRow row) {
-    List<Integer> candidates = candidates(row);
+  /** The settings of {@code row} until trials have chosen: the middle candidate. */
+  Tuning tuning(BenchRow row) {
+    List<Tuning> candidates = candidates(row);
     return candidates.get(candidates.size() / 2);
   }
 
-  private List<Integer> candidates(BenchRow row) {
+  private List<Tuning> candidates(BenchRow row) {
+    if (row.places()) {
+      return batches.stream()
+          .distinct()
+          .sorted()
+          .map(batch -> new Tuning(row.clients(), batch))
+          .toList();
+    }
     return row.spreadsOverConnections()
         ? connections.stream()
             .map(each -> Math.min(each, row.inFlight()))
             .distinct()
             .sorted()
+            .map(each -> new Tuning(each, 1))
             .toList()
-        : List.of(row.clients());
+        : List.of(new Tuning(row.clients(), 1));
+  }
+
+  Duration roundTrip() {
+    return Duration.ofMillis(roundTripMillis);
+  }
+
+  Optional<Path> plot() {
+    return Optional.ofNullable(plot);
   }
 
   int trialSeconds() {
@@ -301,7 +358,8 @@ final class CompareOptions {
         windows,
         seconds,
         rowWarmUpSeconds(),
-        memoryText());
+        memoryText(),
+        roundTripMillis);
   }
 
   private @Nullable String memoryText() {

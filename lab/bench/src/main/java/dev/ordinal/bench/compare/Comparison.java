@@ -3,7 +3,7 @@ package dev.ordinal.bench.compare;
 import dev.ordinal.bench.load.Lanes;
 import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.system.BenchRow;
-import dev.ordinal.bench.system.OrdinalSystem;
+import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.ProgramMissing;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemFailure;
@@ -30,6 +30,7 @@ final class Comparison implements AutoCloseable {
 
   private final CompareOptions options;
   private final PrintWriter progress;
+  private final PeerDelay delay;
   private final List<Contender> contenders = new ArrayList<>();
   private final Map<String, ComparisonReport.Ending> endings = new LinkedHashMap<>();
   private final List<String> notes = new ArrayList<>();
@@ -37,6 +38,7 @@ final class Comparison implements AutoCloseable {
   Comparison(CompareOptions options, PrintWriter progress) {
     this.options = options;
     this.progress = progress;
+    this.delay = new PeerDelay(options.roundTrip());
   }
 
   /**
@@ -48,7 +50,7 @@ final class Comparison implements AutoCloseable {
     for (TestedSystem system : systems) {
       say("%s: starting".formatted(system.name()));
       try {
-        RunningSystem running = system.start(options.setup(system.workloads()));
+        RunningSystem running = system.start(options.setup(system.workloads(), delay));
         contenders.add(new Contender(system, running, progress));
       } catch (ProgramMissing missing) {
         notes.add("%s is not measured: %s".formatted(system.name(), missing.getMessage()));
@@ -109,9 +111,6 @@ final class Comparison implements AutoCloseable {
       versions.put(contender.name(), contender.system().version());
       examine(contender.name(), contender.system());
     }
-    if (endings.containsKey(OrdinalSystem.NAME) && options.rows().contains(BenchRow.PLACEMENTS)) {
-      notes.add("ordinal: after the last row it also held a key for each placed task");
-    }
     List<Ratio> ratios =
         options.rows().stream().flatMap(row -> Ratio.of(row, results).stream()).toList();
     return new ComparisonReport(versions, options.conditions(), results, ratios, endings, notes);
@@ -121,7 +120,7 @@ final class Comparison implements AutoCloseable {
     for (Contender contender : contenders) {
       contender.growTo(rows);
       contender.warmUp(
-          rows, options.connections(BenchRow.PUT), options.warmUpSeconds(), options.priorCommits());
+          rows, options.tuning(BenchRow.PUT), options.warmUpSeconds(), options.priorCommits());
     }
   }
 
@@ -131,7 +130,7 @@ final class Comparison implements AutoCloseable {
     List<Course> courses = new ArrayList<>();
     for (Contender contender : contenders(BenchRow.STEADY)) {
       contender.add(rows);
-      courses.add(new Course(contender, BenchRow.STEADY, rows, 1));
+      courses.add(new Course(contender, BenchRow.STEADY, rows, options.tuning(BenchRow.STEADY)));
       say(
           "steady, %s: warming up for %d s"
               .formatted(contender.name(), options.rowWarmUpSeconds()));
@@ -153,10 +152,11 @@ final class Comparison implements AutoCloseable {
 
   private RowResult measureCold(Contender warm, RandomRows rows) throws InterruptedException {
     say("%s: starting new replicas".formatted(warm.name()));
-    Contender cold = warm.startAnother(options);
+    Contender cold = warm.startAnother(options, delay);
     try (RunningSystem _ = cold.system()) {
       cold.add(rows);
-      Course course = new Course(cold, BenchRow.STEADY_COLD, rows, 1);
+      Course course =
+          new Course(cold, BenchRow.STEADY_COLD, rows, options.tuning(BenchRow.STEADY_COLD));
       say(course.measure(1, 1, COLD_SECONDS));
       return course.result(rows.keys());
     }
@@ -168,7 +168,7 @@ final class Comparison implements AutoCloseable {
     List<Course> courses = new ArrayList<>();
     List<RowResult> unfilled = new ArrayList<>();
     for (Contender contender : contenders(row)) {
-      Course course = new Course(contender, row, written, options.connections(row));
+      Course course = new Course(contender, row, written, options.tuning(row));
       try {
         contender.growTo(stored);
         if (row == BenchRow.PUT_4K) {
@@ -191,7 +191,7 @@ final class Comparison implements AutoCloseable {
       awaitRest();
       course.warmUp(options.rowWarmUpSeconds());
       if (!options.trials(row).isEmpty()) {
-        say(course.chooseConnections(options.trials(row), options.trialSeconds()));
+        say(course.tune(options.trials(row), options.trialSeconds()));
       }
     }
     measureInTurn(courses);
@@ -252,5 +252,6 @@ final class Comparison implements AutoCloseable {
   @Override
   public void close() {
     contenders.forEach(contender -> contender.system().close());
+    delay.close();
   }
 }

@@ -36,7 +36,8 @@ record ComparisonReport(
       int windows,
       int seconds,
       int rowWarmUpSeconds,
-      @Nullable String memory) {}
+      @Nullable String memory,
+      int roundTripMillis) {}
 
   /** What a system showed after all rows. */
   record Ending(long residentBytesMax, RunningSystem.@Nullable Findings findings) {}

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.compare;
 
+import dev.ordinal.bench.placement.PlacementTally.Contention;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.RunningSystem;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class ComparisonTable {
       last = result.row();
     }
     lines.add("");
+    lines.addAll(contention(report));
     report.endings().forEach((system, ending) -> lines.addAll(ending(system, ending)));
     lines.addAll(report.notes());
     report.results().forEach(result -> lines.addAll(failures(result)));
@@ -50,11 +52,39 @@ final class ComparisonTable {
         .strip();
   }
 
+  /** A second table, for the rows of schedulers. */
+  private static List<String> contention(ComparisonReport report) {
+    String layout = "%-13s  %-12s  %5s  %9s  %9s  %11s";
+    List<String> lines = new ArrayList<>();
+    for (RowResult result : report.results()) {
+      Contention shares = result.contention();
+      if (shares != null) {
+        lines.add(
+            layout.formatted(
+                result.row(),
+                result.system(),
+                result.load().batch(),
+                figure(100 * shares.refused()),
+                figure(100 * shares.skipped()),
+                figure(100 * shares.allocation())));
+      }
+    }
+    if (!lines.isEmpty()) {
+      lines.addFirst(
+          layout.formatted("ROW", "SYSTEM", "BATCH", "REFUSED %", "SKIPPED %", "ALLOCATED %"));
+      lines.add("");
+    }
+    return lines;
+  }
+
   private static String conditions(ComparisonReport.Conditions on) {
     return "replicas: %d; processors: %d; %,d keys, values of %,d bytes; "
             .formatted(on.replicas(), on.processors(), on.keys(), on.valueBytes())
         + (on.priorCommits() > 0 ? "%,d prior commits; ".formatted(on.priorCommits()) : "")
         + (on.memory() == null ? "" : "memory of Ordinal: %s; ".formatted(on.memory()))
+        + (on.roundTripMillis() > 0
+            ? "round trip between replicas: %d ms; ".formatted(on.roundTripMillis())
+            : "")
         + "warm-up: %d s; windows: %d, %d s each"
             .formatted(on.warmUpSeconds(), on.windows(), on.seconds());
   }

@@ -4,7 +4,9 @@ import dev.ordinal.bench.load.Filling;
 import dev.ordinal.bench.load.Lanes;
 import dev.ordinal.bench.load.LoadClients;
 import dev.ordinal.bench.load.RandomRows;
+import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemFailure;
 import dev.ordinal.bench.system.TestedSystem;
@@ -38,8 +40,8 @@ final class Contender {
   }
 
   /** Starts new replicas of the same system. The caller closes them. */
-  Contender startAnother(CompareOptions options) throws InterruptedException {
-    return new Contender(tested, tested.start(options.setup(tested.workloads())), progress);
+  Contender startAnother(CompareOptions options, PeerDelay delay) throws InterruptedException {
+    return new Contender(tested, tested.start(options.setup(tested.workloads(), delay)), progress);
   }
 
   boolean does(BenchRow row) {
@@ -85,10 +87,10 @@ final class Contender {
   }
 
   /** Puts for at least {@code seconds}, and until it has made {@code commitsMin} commits. */
-  void warmUp(RandomRows rows, int connections, int seconds, long commitsMin)
+  void warmUp(RandomRows rows, Tuning tuning, int seconds, long commitsMin)
       throws InterruptedException {
     long commits = 0;
-    try (LoadClients clients = LoadClients.start(system, BenchRow.PUT, rows, connections)) {
+    try (LoadClients clients = LoadClients.start(system, BenchRow.PUT, rows, tuning)) {
       for (int second = 1; second <= seconds || commits < commitsMin; second++) {
         TimeUnit.SECONDS.sleep(1);
         commits += clients.load().take().operations();

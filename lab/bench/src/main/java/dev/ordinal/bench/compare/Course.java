@@ -4,6 +4,7 @@ import dev.ordinal.bench.load.Lanes;
 import dev.ordinal.bench.load.LoadClients;
 import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.load.RowLoad;
+import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.system.BenchRow;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ final class Course {
   /** The start of each stretch of load, which is not measured. */
   static final Duration RAMP = Duration.ofSeconds(1);
 
-  /** A trial only ranks the numbers of connections, so a shorter start will do. */
+  /** A trial only ranks the settings, so a shorter start will do. */
   static final Duration TRIAL_RAMP = Duration.ofMillis(500);
 
   private final Contender contender;
@@ -26,33 +27,43 @@ final class Course {
   private final List<RowResult.Trial> trials = new ArrayList<>();
   private final List<Window> windows = new ArrayList<>();
   private final Map<String, Long> failures = new TreeMap<>();
-  private int connections;
+  private Tuning tuning;
 
-  /** {@code connections} are used unless trials choose others. */
-  Course(Contender contender, BenchRow row, RandomRows rows, int connections) {
+  /** {@code tuning} is used unless trials choose another. */
+  Course(Contender contender, BenchRow row, RandomRows rows, Tuning tuning) {
     this.contender = contender;
     this.row = row;
     this.rows = rows;
-    this.connections = connections;
+    this.tuning = tuning;
   }
 
   void warmUp(int seconds) throws InterruptedException {
-    run(connections, Duration.ZERO, seconds);
+    run(tuning, Duration.ZERO, seconds);
   }
 
   /** Tries each of {@code candidates}, and keeps the fastest. Returns a line of progress. */
-  String chooseConnections(List<Integer> candidates, int seconds) throws InterruptedException {
-    for (int candidate : candidates) {
+  String tune(List<Tuning> candidates, int seconds) throws InterruptedException {
+    for (Tuning candidate : candidates) {
       double rate = run(candidate, TRIAL_RAMP, seconds).map(Window::rate).orElse(0.0);
-      trials.add(new RowResult.Trial(candidate, rate));
+      trials.add(new RowResult.Trial(candidate.connections(), candidate.batch(), rate));
     }
-    connections = RowResult.Trial.best(trials);
-    return "%s, %s, by connections: %s".formatted(row, contender.name(), trials);
+    tuning = RowResult.Trial.best(trials);
+    return "%s, %s, by %s: %s"
+        .formatted(
+            row,
+            contender.name(),
+            row.places() ? "batch" : "connections",
+            trials.stream()
+                .map(trial ->
+                    "%d: %,.0f/s"
+                        .formatted(
+                            row.places() ? trial.batch() : trial.connections(), trial.rate()))
+                .toList());
   }
 
   /** Measures one more window. Returns a line of progress. */
   String measure(int window, int of, int seconds) throws InterruptedException {
-    Optional<Window> measured = run(connections, RAMP, seconds);
+    Optional<Window> measured = run(tuning, RAMP, seconds);
     measured.ifPresent(windows::add);
     return "%s, %s, %d of %d: %s"
         .formatted(
@@ -67,28 +78,39 @@ final class Course {
 
   RowResult result(int keys) {
     return RowResult.of(
-        row, contender.name(), new RowResult.Load(keys, connections, trials), windows, failures);
+        row,
+        contender.name(),
+        new RowResult.Load(keys, tuning.connections(), tuning.batch(), trials),
+        windows,
+        failures);
   }
 
   /** One stretch of load, and what it showed after {@code ramp}; empty if it broke off. */
-  private Optional<Window> run(int clients, Duration ramp, int seconds)
+  private Optional<Window> run(Tuning clients, Duration ramp, int seconds)
       throws InterruptedException {
     contender.system().deleteObsoleteFiles();
-    try (LoadClients started = LoadClients.start(contender.system(), row, rows, clients)) {
-      RowLoad load = started.load();
-      Thread.sleep(ramp);
-      List<Long> pids = contender.system().pids();
-      load.take();
-      Window.Usage before = Window.Usage.now(pids);
-      Thread.sleep(Duration.ofSeconds(seconds));
-      RowLoad.Interval done = load.take();
-      Window.Usage after = Window.Usage.now(pids);
-      load.failures().forEach(this::failed);
-      return Optional.of(Window.between(before, after, done));
+    try {
+      LoadClients started = LoadClients.start(contender.system(), row, rows, clients);
+      try (started) {
+        Thread.sleep(ramp);
+        return Optional.of(window(started.load(), seconds));
+      } finally {
+        // A load checks its result when it stops.
+        started.load().failures().forEach(this::failed);
+      }
     } catch (RuntimeException failure) {
       failed(Lanes.reason(failure), 1);
       return Optional.empty();
     }
+  }
+
+  private Window window(RowLoad load, int seconds) throws InterruptedException {
+    List<Long> pids = contender.system().pids();
+    load.take();
+    Window.Usage before = Window.Usage.now(pids);
+    Thread.sleep(Duration.ofSeconds(seconds));
+    RowLoad.Interval done = load.take();
+    return Window.between(before, Window.Usage.now(pids), done);
   }
 
   void failed(String reason, long times) {

@@ -1,18 +1,23 @@
 package dev.ordinal.bench.compare;
 
+import dev.ordinal.bench.load.Tuning;
+import dev.ordinal.bench.placement.PlacementTally.Contention;
 import dev.ordinal.bench.system.BenchRow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all windows of a workload on a system showed: medians, as {@link Window} has the figures.
  *
- * @param p50 milliseconds, as {@code p99}
+ * @param p50 milliseconds, as {@code p99} and {@code slowest}
+ * @param contention only in the rows of schedulers
  * @param failures operations that did not take effect, by their reason
  */
 record RowResult(
@@ -21,6 +26,8 @@ record RowResult(
     Spread rate,
     Spread p50,
     Spread p99,
+    Spread slowest,
+    @Nullable Contention contention,
     Costs costs,
     Load load,
     Map<String, Long> failures) {
@@ -45,24 +52,20 @@ record RowResult(
    * What the windows ran with.
    *
    * @param keys in the store
-   * @param trials how {@code connections} was chosen; empty if there was no choice
+   * @param trials how {@code connections} or {@code batch} was chosen; empty if there was no choice
    */
-  record Load(int keys, int connections, List<Trial> trials) {
+  record Load(int keys, int connections, int batch, List<Trial> trials) {
     Load {
       trials = List.copyOf(trials);
     }
   }
 
-  /** The operations a second in a short run with so many connections. */
-  record Trial(int connections, double rate) {
-    /** The connections of the fastest of {@code trials}. */
-    static int best(List<Trial> trials) {
-      return Collections.max(trials, Comparator.comparingDouble(Trial::rate)).connections();
-    }
-
-    @Override
-    public String toString() {
-      return "%d: %,.0f/s".formatted(connections, rate);
+  /** The operations a second in a short run with these settings. */
+  record Trial(int connections, int batch, double rate) {
+    /** The settings of the fastest of {@code trials}. */
+    static Tuning best(List<Trial> trials) {
+      Trial best = Collections.max(trials, Comparator.comparingDouble(Trial::rate));
+      return new Tuning(best.connections, best.batch);
     }
   }
 
@@ -82,6 +85,8 @@ record RowResult(
         spread(windows, Window::rate),
         spread(windows, window -> window.latency().p50()),
         spread(windows, window -> window.latency().p99()),
+        spread(windows, window -> window.latency().max()),
+        contention(windows),
         new Costs(
             median(windows, Window::clientCpuMicros),
             median(
@@ -94,6 +99,17 @@ record RowResult(
         failures);
   }
 
+  private static @Nullable Contention contention(List<Window> windows) {
+    List<Contention> all =
+        windows.stream().map(Window::contention).filter(Objects::nonNull).toList();
+    return all.isEmpty()
+        ? null
+        : new Contention(
+            median(all, Contention::refused),
+            median(all, Contention::skipped),
+            median(all, Contention::allocation));
+  }
+
   /** The figure by which this row compares systems. */
   double compared() {
     return switch (row.figure()) {
@@ -102,11 +118,11 @@ record RowResult(
     };
   }
 
-  private static Spread spread(List<Window> windows, ToDoubleFunction<Window> figure) {
+  private static <T> Spread spread(List<T> windows, ToDoubleFunction<T> figure) {
     return Spread.of(windows.stream().mapToDouble(figure).boxed().toList());
   }
 
-  private static double median(List<Window> windows, ToDoubleFunction<Window> figure) {
+  private static <T> double median(List<T> windows, ToDoubleFunction<T> figure) {
     return spread(windows, figure).median();
   }
 }

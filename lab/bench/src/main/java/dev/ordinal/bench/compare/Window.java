@@ -1,10 +1,12 @@
 package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.load.RowLoad;
+import dev.ordinal.bench.placement.PlacementTally.Contention;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The figures of one measured stretch of a workload on a system.
@@ -21,17 +23,19 @@ record Window(
     double clientCpuMicros,
     List<Double> serverCpuMicros,
     double writtenBytes,
-    List<Long> residentBytes) {
+    List<Long> residentBytes,
+    @Nullable Contention contention) {
   Window {
     serverCpuMicros = List.copyOf(serverCpuMicros);
     residentBytes = List.copyOf(residentBytes);
   }
 
   /** Of a workload that could not be done at all. */
-  static final Window NOTHING = new Window(0, new Latency(0, 0), 0, List.of(), 0, List.of());
+  static final Window NOTHING =
+      new Window(0, new Latency(0, 0, 0), 0, List.of(), 0, List.of(), null);
 
   /** Milliseconds. */
-  record Latency(double p50, double p99) {}
+  record Latency(double p50, double p99, double max) {}
 
   /** What client and servers had used at one moment. */
   record Usage(long nanoTime, ProcessUsage client, List<ProcessUsage> servers, long writtenBytes) {
@@ -59,16 +63,22 @@ record Window(
         done.operations() * 1e9 / (after.nanoTime - before.nanoTime),
         new Latency(
             done.latencies().getValueAtPercentile(50) / 1e6,
-            done.latencies().getValueAtPercentile(99) / 1e6),
+            done.latencies().getValueAtPercentile(99) / 1e6,
+            done.latencies().getMaxValue() / 1e6),
         (after.client.cpuMicros() - before.client.cpuMicros()) / operations,
         cpu,
         written / operations,
-        after.servers.stream().map(ProcessUsage::residentBytes).toList());
+        after.servers.stream().map(ProcessUsage::residentBytes).toList(),
+        done.contention());
   }
 
   @Override
   public String toString() {
-    return "%,.0f/s, p50 %s ms, p99 %s ms"
-        .formatted(rate, ComparisonTable.figure(latency.p50), ComparisonTable.figure(latency.p99));
+    return "%,.0f/s, p50 %s ms, p99 %s ms, slowest %s ms"
+        .formatted(
+            rate,
+            ComparisonTable.figure(latency.p50),
+            ComparisonTable.figure(latency.p99),
+            ComparisonTable.figure(latency.max));
   }
 }

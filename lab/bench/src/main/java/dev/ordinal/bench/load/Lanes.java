@@ -79,7 +79,7 @@ public final class Lanes implements RowLoad {
   private void run(Lane lane) {
     long started = System.nanoTime();
     var _ =
-        lane.next()
+        next(lane)
             .whenComplete((_, failure) -> {
               long took = System.nanoTime() - started;
               if (failure == null) {
@@ -93,6 +93,15 @@ public final class Lanes implements RowLoad {
                 run(lane);
               }
             });
+  }
+
+  /** An exception in a callback would end the lane unnoticed. */
+  private static CompletableFuture<?> next(Lane lane) {
+    try {
+      return lane.next();
+    } catch (RuntimeException failure) {
+      return CompletableFuture.failedFuture(failure);
+    }
   }
 
   /** Why an operation did not take effect, in one line. */

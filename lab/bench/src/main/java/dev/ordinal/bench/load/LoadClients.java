@@ -1,5 +1,6 @@
 package dev.ordinal.bench.load;
 
+import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.RunningSystem;
@@ -22,34 +23,35 @@ public final class LoadClients implements AutoCloseable {
   private final List<Driver> drivers = new ArrayList<>();
   private final RowLoad load;
 
-  private LoadClients(RunningSystem system, BenchRow workload, RandomRows rows, int connections)
-      throws InterruptedException {
+  private LoadClients(RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning) {
     this.system = system;
     this.workload = workload;
     this.rows = rows;
     try {
-      this.load = started(connections);
+      this.load = started(tuning);
     } catch (RuntimeException | Error failed) {
       drivers.forEach(Driver::close);
       throw failed;
     }
   }
 
-  /** Connects the clients and starts the load, which is spread evenly over {@code connections}. */
+  /** Connects the clients and starts the load, which is spread evenly over the connections. */
   public static LoadClients start(
-      RunningSystem system, BenchRow workload, RandomRows rows, int connections)
-      throws InterruptedException {
-    return new LoadClients(system, workload, rows, connections);
+      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning) {
+    return new LoadClients(system, workload, rows, tuning);
   }
 
   public RowLoad load() {
     return load;
   }
 
-  private RowLoad started(int connections) throws InterruptedException {
-    if (workload == BenchRow.PLACEMENTS) {
-      return Schedulers.start(system.addresses(), connections, workload.inFlight());
+  private RowLoad started(Tuning tuning) {
+    if (workload.places()) {
+      ClusterTrace trace = ClusterTrace.builtIn();
+      return new CompetingPlacements(
+          () -> system.connectScheduler(workload, trace), trace, rows, tuning);
     }
+    int connections = tuning.connections();
     List<Driver> clients =
         IntStream.range(0, connections).mapToObj(_ -> connect(workload)).toList();
     if (workload.isSteady()) {
@@ -92,7 +94,14 @@ public final class LoadClients implements AutoCloseable {
       case TXN_100K, TXN_1M -> OwnRows.scattered(driver, rows, lane, lanes);
       case PAGES -> () -> PagesUnderWrites.read(driver, rows);
       case CREATE_DELETE -> new ShortLivedRows(driver, rows);
-      case SUBSCRIBERS, DELIVERIES, PLACEMENTS ->
+      case SUBSCRIBERS,
+          DELIVERIES,
+          PLACEMENTS_1,
+          PLACEMENTS,
+          PLACEMENTS_16,
+          READ_SETS_1,
+          READ_SETS,
+          READ_SETS_16 ->
           throw new IllegalArgumentException(workload + " have no lanes");
     };
   }

@@ -1,7 +1,9 @@
 package dev.ordinal.bench.load;
 
+import dev.ordinal.bench.placement.PlacementTally.Contention;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /** Operations on a system, from its start until it is stopped. */
 public interface RowLoad {
@@ -9,8 +11,13 @@ public interface RowLoad {
    * What happened since the last call.
    *
    * @param latencies in nanoseconds
+   * @param contention only of schedulers
    */
-  record Interval(long operations, Histogram latencies) {}
+  record Interval(long operations, Histogram latencies, @Nullable Contention contention) {
+    Interval(long operations, Histogram latencies) {
+      this(operations, latencies, null);
+    }
+  }
 
   Interval take();
 

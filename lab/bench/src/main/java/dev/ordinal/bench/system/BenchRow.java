@@ -45,8 +45,18 @@ public enum BenchRow {
   TXN_1M("txn-1m", 64, 1_000_000),
   /** As {@link #PUT}, over ten million keys. It runs only if it is named. */
   PUT_10M("put-10m", 256, 10_000_000),
-  /** Schedulers that decide on a mirror, and place one task in each transaction. */
-  PLACEMENTS("placements", 4, 64, Figure.RATE);
+  /** One scheduler places and ends tasks. Ordinal uses counters and alternatives. */
+  PLACEMENTS_1("placements-1", 1, 1, Figure.RATE),
+  /** The same on Ordinal with plain read sets. */
+  READ_SETS_1("read-sets-1", 1, 1, Figure.RATE),
+  /** As {@link #PLACEMENTS_1}, with 4 competing schedulers. */
+  PLACEMENTS("placements", 4, 1, Figure.RATE),
+  /** The same on Ordinal with plain read sets. */
+  READ_SETS("read-sets", 4, 1, Figure.RATE),
+  /** As {@link #PLACEMENTS_1}, with 16 competing schedulers. */
+  PLACEMENTS_16("placements-16", 16, 1, Figure.RATE),
+  /** The same on Ordinal with plain read sets. */
+  READ_SETS_16("read-sets-16", 16, 1, Figure.RATE);
 
   /** By which figure systems are compared. */
   public enum Figure {
@@ -92,12 +102,29 @@ public enum BenchRow {
 
   /** The rows that other stores than Ordinal are measured in. */
   public static Set<BenchRow> common() {
-    return EnumSet.complementOf(EnumSet.of(PUT_UNARY, COUNTER, PUT_10M, PLACEMENTS));
+    return EnumSet.complementOf(
+        EnumSet.of(PUT_UNARY, COUNTER, PUT_10M, READ_SETS_1, READ_SETS, READ_SETS_16));
   }
 
-  /** The row of the other systems that this one is compared with: their puts are a call each. */
+  /** The row of the other systems that this one is compared with. */
   public BenchRow ofOthers() {
-    return this == PUT_UNARY ? PUT : this;
+    return switch (this) {
+      case PUT_UNARY -> PUT;
+      case READ_SETS_1 -> PLACEMENTS_1;
+      case READ_SETS -> PLACEMENTS;
+      case READ_SETS_16 -> PLACEMENTS_16;
+      default -> this;
+    };
+  }
+
+  /** Whether its clients are schedulers. */
+  public boolean places() {
+    return EnumSet.of(PLACEMENTS_1, PLACEMENTS, PLACEMENTS_16).contains(ofOthers());
+  }
+
+  /** Whether its clients are schedulers that do without Ordinal's counters and alternatives. */
+  public boolean placesByReadSets() {
+    return places() && this != ofOthers();
   }
 
   public int clients() {

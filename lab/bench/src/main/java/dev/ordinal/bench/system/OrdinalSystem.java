@@ -1,5 +1,7 @@
 package dev.ordinal.bench.system;
 
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -7,6 +9,7 @@ import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
+import dev.ordinal.local.ReplicaProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,10 +58,33 @@ public final class OrdinalSystem implements TestedSystem {
     if (setup.memory() != null) {
       options.addAll(List.of("--memory", setup.memory()));
     }
+    LocalCluster.Layout layout =
+        ports.apply(LocalCluster.Layout.onFreePorts(temporaryFolder(), setup.replicas()));
     return LocalCluster.start(
         Launcher.ofThisProgram().serving(options.toArray(String[]::new)),
-        ports.apply(LocalCluster.Layout.onFreePorts(temporaryFolder(), setup.replicas())),
-        true);
+        layout,
+        true,
+        new DelayedPeers(layout.peerPorts(), setup.delay()));
+  }
+
+  /** Delays the ports for peers, and leaves those for clients. */
+  private record DelayedPeers(List<Integer> peerPorts, PeerDelay delay) implements ReplicaProxy {
+    @Override
+    public int before(int node, int port) {
+      return peerPorts.contains(port) ? delay.before(port) : port;
+    }
+
+    @Override
+    public String origin(int node) {
+      return "127.0.0.1";
+    }
+  }
+
+  /** The connection of a scheduler in {@code row}. It closes {@code client}. */
+  public static PlacementStore scheduler(OrdinalClient client, BenchRow row, ClusterTrace trace) {
+    return row.placesByReadSets()
+        ? new ReadSetPlacements(client)
+        : new CounterPlacements(client, trace);
   }
 
   private static Path temporaryFolder() {
@@ -97,8 +123,9 @@ public final class OrdinalSystem implements TestedSystem {
     }
 
     @Override
-    public List<String> addresses() {
-      return cluster.addresses();
+    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+      return scheduler(
+          OrdinalClient.builder(cluster.addresses()).name("bench-scheduler").build(), row, trace);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.ordinal.bench.system;
 
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.PlacementStore;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,10 +19,8 @@ public interface RunningSystem extends AutoCloseable {
   /** Deletes files that the system would remove only after hours. Called while no load runs. */
   default void deleteObsoleteFiles() {}
 
-  /** Where Ordinal's clients find the replicas. Only where {@code PLACEMENTS} is done. */
-  default List<String> addresses() {
-    throw new UnsupportedOperationException(this + " has no schedulers");
-  }
+  /** A new connection for a scheduler, in a row of placements. */
+  PlacementStore connectScheduler(BenchRow row, ClusterTrace trace);
 
   /**
    * What only Ordinal is asked after all rows.

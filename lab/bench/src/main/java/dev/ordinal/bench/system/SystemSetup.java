@@ -10,6 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param memory the option {@code --memory} of Ordinal's replicas; null: their default
  * @param keys the most keys that the system will hold
  * @param valueBytes the size of their values
+ * @param delay stands between the replicas
  */
 public record SystemSetup(
-    int replicas, @Nullable Path etcd, @Nullable String memory, int keys, int valueBytes) {}
+    int replicas,
+    @Nullable Path etcd,
+    @Nullable String memory,
+    int keys,
+    int valueBytes,
+    PeerDelay delay) {}

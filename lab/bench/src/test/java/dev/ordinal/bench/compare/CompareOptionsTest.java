@@ -2,7 +2,9 @@ package dev.ordinal.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.PeerDelay;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -20,14 +22,26 @@ class CompareOptionsTest {
     "--rows, 'put,get', '--rows must be one of steady, steady-cold,"
         + " put, put-unary, put-one, txn, hot-key,"
         + " hot-key-plain, counter, read, subscribers, deliveries, put-100k, txn-100k, pages,"
-        + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements, was ''get'''",
+        + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements-1, read-sets-1,"
+        + " placements, read-sets, placements-16, read-sets-16, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
+    "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
     "--replicas, 2, '--replicas must be 1, 3 or 5, was 2'",
     "--etcd, /no/etcd, '--etcd must name a program, but ''/no/etcd'' cannot be executed'",
   })
   void aWrongValueIsNamedWithWhatIsAllowed(String option, String value, String problem) {
     assertThat(options(option, value).problems(SYSTEMS)).containsExactly(problem);
+  }
+
+  @Test
+  void anOptionThatWouldHaveNoEffectIsRefused() {
+    assertThat(
+            options("--rows=put", "--plot=a.svg", "--replicas=1", "--round-trip=2ms")
+                .problems(SYSTEMS))
+        .containsExactly(
+            "--round-trip needs more than one replica",
+            "--plot needs a row of schedulers: add placements to --rows");
   }
 
   @Test
@@ -66,18 +80,24 @@ class CompareOptionsTest {
   void aSystemIsSizedForTheRowsThatItDoes() {
     CompareOptions options = options("--rows", "put,put-1m,put-10m");
 
-    assertThat(options.setup(BenchRow.common()).keys()).isEqualTo(1_000_000);
+    assertThat(options.setup(BenchRow.common(), PeerDelay.NONE).keys()).isEqualTo(1_000_000);
   }
 
   @Test
   void connectionsAreTriedOnlyWhereOneClientHasSeveralOperationsUnderWay() {
     CompareOptions options = options();
 
-    assertThat(options.trials(BenchRow.PUT_1M)).containsExactly(1, 6, 16);
+    assertThat(options.trials(BenchRow.PUT_1M))
+        .extracting(Tuning::connections)
+        .containsExactly(1, 6, 16);
+    assertThat(options.trials(BenchRow.READ_SETS_16))
+        .allMatch(each -> each.connections() == 16)
+        .extracting(Tuning::batch)
+        .containsExactly(2, 8, 32, 128);
     assertThat(options.trials(BenchRow.PUT_ONE)).isEmpty();
-    assertThat(options.connections(BenchRow.PUT_ONE)).isOne();
+    assertThat(options.tuning(BenchRow.PUT_ONE).connections()).isOne();
     assertThat(options.trials(BenchRow.HOT_KEY_PLAIN)).isEmpty();
-    assertThat(options.connections(BenchRow.HOT_KEY_PLAIN)).isEqualTo(16);
+    assertThat(options.tuning(BenchRow.HOT_KEY_PLAIN).connections()).isEqualTo(16);
   }
 
   @Test
@@ -85,7 +105,7 @@ class CompareOptionsTest {
     CompareOptions options = options("--connections", "3");
 
     assertThat(options.trials(BenchRow.PUT)).isEmpty();
-    assertThat(options.connections(BenchRow.PUT)).isEqualTo(3);
+    assertThat(options.tuning(BenchRow.PUT).connections()).isEqualTo(3);
   }
 
   @Test

@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ComparisonTableTest {
   private static final ComparisonReport.Conditions CONDITIONS =
-      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5, 20, null);
+      new ComparisonReport.Conditions(2, 3, 10_000, 256, 0, 20, 3, 5, 20, null, 0);
 
   @Test
   void aRowNamesEachSystemWithWhatItsServersAndClientsCost() {
@@ -66,11 +66,12 @@ class ComparisonTableTest {
     Window window =
         new Window(
             900,
-            new Window.Latency(1, 10),
+            new Window.Latency(1, 10, 20),
             8,
             Collections.nCopies(5, 1_200.0),
             1_500,
-            Collections.nCopies(5, 100L << 20));
+            Collections.nCopies(5, 100L << 20),
+            null);
     RowResult five = RowResult.of(BenchRow.PUT, "etcd", Results.LOAD, List.of(window), Map.of());
 
     List<String> table =

@@ -71,9 +71,12 @@ class RatioTest {
   @Test
   void theFastestTrialChoosesTheConnections() {
     List<RowResult.Trial> trials =
-        List.of(new RowResult.Trial(1, 7), new RowResult.Trial(6, 21), new RowResult.Trial(16, 19));
+        List.of(
+            new RowResult.Trial(1, 1, 7),
+            new RowResult.Trial(6, 1, 21),
+            new RowResult.Trial(16, 1, 19));
 
-    assertThat(RowResult.Trial.best(trials)).isEqualTo(6);
+    assertThat(RowResult.Trial.best(trials).connections()).isEqualTo(6);
   }
 
   @Test

@@ -7,7 +7,8 @@ import java.util.Map;
 /** Results to compare, of one window each. */
 final class Results {
   static final RowResult.Load LOAD =
-      new RowResult.Load(10_000, 6, List.of(new RowResult.Trial(1, 7), new RowResult.Trial(6, 21)));
+      new RowResult.Load(
+          10_000, 6, 1, List.of(new RowResult.Trial(1, 1, 7), new RowResult.Trial(6, 1, 21)));
 
   private Results() {}
 
@@ -23,10 +24,11 @@ final class Results {
   static Window window(double rate, double p50) {
     return new Window(
         rate,
-        new Window.Latency(p50, 10 * p50),
+        new Window.Latency(p50, 10 * p50, 20 * p50),
         8,
         List.of(40.0, 25.0, 30.0),
         1_500,
-        List.of(100L << 20, 90L << 20, 110L << 20));
+        List.of(100L << 20, 90L << 20, 110L << 20),
+        null);
   }
 }

@@ -2,9 +2,12 @@ package dev.ordinal.bench.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalDriver;
+import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -20,7 +23,7 @@ class LoadClientsIT {
   private static final RandomRows ROWS = new RandomRows(2_500, 8, 1);
 
   @Test
-  @Timeout(120)
+  @Timeout(400)
   void aStoreThatWasFilledInStepsServesTheRowsWithoutFailures(@TempDir Path folder)
       throws InterruptedException {
     try (InProcess system = new InProcess(EmbeddedStore.start(folder, 1));
@@ -35,6 +38,8 @@ class LoadClientsIT {
       run(system, BenchRow.PAGES, 20);
       run(system, BenchRow.DELIVERIES, 3_000);
       run(system, BenchRow.CREATE_DELETE, 4_000);
+      run(system, BenchRow.PLACEMENTS, 500);
+      run(system, BenchRow.READ_SETS, 500);
 
       assertThat(client.snapshot().scan(KeyRange.prefix(RandomRows.PREFIX)).count())
           .as("each lane leaves at most nine of its keys")
@@ -44,12 +49,14 @@ class LoadClientsIT {
 
   private static void run(RunningSystem system, BenchRow row, int operations)
       throws InterruptedException {
-    try (LoadClients clients = LoadClients.start(system, row, ROWS, 3)) {
+    LoadClients clients = LoadClients.start(system, row, ROWS, new Tuning(3, 32));
+    try (clients) {
       for (long done = 0; done < operations; done += clients.load().take().operations()) {
         assertThat(clients.load().failures()).as(row.id()).isEmpty();
         LockSupport.parkNanos(5_000_000);
       }
     }
+    assertThat(clients.load().failures()).as(row.id()).isEmpty();
   }
 
   private record InProcess(EmbeddedStore store) implements RunningSystem {
@@ -65,6 +72,11 @@ class LoadClientsIT {
     @Override
     public List<Long> pids() {
       return List.of(ProcessHandle.current().pid());
+    }
+
+    @Override
+    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+      return OrdinalSystem.scheduler(client(), row, trace);
     }
 
     @Override

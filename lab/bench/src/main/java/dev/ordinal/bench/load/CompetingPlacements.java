@@ -1,0 +1,128 @@
+package dev.ordinal.bench.load;
+
+import dev.ordinal.bench.placement.Binding;
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.CompetingScheduler;
+import dev.ordinal.bench.placement.PlacementStore;
+import dev.ordinal.bench.placement.PlacementTally;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/** The load of competing schedulers. It continues on the tasks that an earlier load has left. */
+public final class CompetingPlacements implements RowLoad {
+  private static final int FILLING_ROUNDS_MAX = 1_000;
+  private static final int ROUND_MINUTES_MAX = 2;
+
+  private final List<PlacementStore> stores = new ArrayList<>();
+  private final PlacementTally tally = new PlacementTally();
+  private final Map<String, Long> findings = new TreeMap<>();
+  private final ClusterTrace trace;
+  private final RandomRows rows;
+  private final List<CompetingScheduler> schedulers;
+  private final Lanes lanes;
+
+  /** Fills the cluster if it is empty, and starts a scheduler on each connection. */
+  public CompetingPlacements(
+      Supplier<PlacementStore> connect, ClusterTrace trace, RandomRows rows, Tuning tuning) {
+    this.trace = trace;
+    this.rows = rows;
+    List<Binding> present;
+    try (PlacementStore store = connect.get()) {
+      present = store.list();
+      if (present.isEmpty()) {
+        present = fill(store);
+      }
+    }
+    try {
+      while (stores.size() < tuning.connections()) {
+        stores.add(connect.get());
+      }
+      this.schedulers = follow(stores, present, tuning.batch());
+      this.lanes = Lanes.start(schedulers.stream().<Lanes.Lane>map(each -> each::round).toList());
+    } catch (RuntimeException | Error failed) {
+      disconnect();
+      throw failed;
+    }
+  }
+
+  private List<Binding> fill(PlacementStore store) {
+    store.createNodes();
+    CompetingScheduler alone =
+        follow(List.of(store), List.of(), CompetingScheduler.BATCH_MAX).getFirst();
+    for (int round = 0; round < FILLING_ROUNDS_MAX && !alone.isFull(); round++) {
+      alone.round().orTimeout(ROUND_MINUTES_MAX, TimeUnit.MINUTES).join();
+    }
+    tally.take();
+    return alone.running();
+  }
+
+  private List<CompetingScheduler> follow(
+      List<PlacementStore> connections, List<Binding> present, int batch) {
+    List<Binding> byAge = present.stream().sorted(Comparator.comparingLong(Binding::task)).toList();
+    AtomicLong tasks = new AtomicLong(byAge.isEmpty() ? 0 : byAge.getLast().task());
+    var run =
+        new CompetingScheduler.Run(
+            trace, byAge, connections.size(), batch, tasks::incrementAndGet, rows::value, tally);
+    List<CompetingScheduler> following = new ArrayList<>();
+    for (PlacementStore store : connections) {
+      following.add(new CompetingScheduler(run, following.size(), store));
+      store.follow(following.getLast());
+    }
+    return following;
+  }
+
+  @Override
+  public Interval take() {
+    PlacementTally.Taken taken = tally.take();
+    return new Interval(taken.latencies().getTotalCount(), taken.latencies(), taken.contention());
+  }
+
+  @Override
+  public Map<String, Long> failures() {
+    Map<String, Long> all = new TreeMap<>(findings);
+    all.putAll(lanes.failures());
+    return all;
+  }
+
+  @Override
+  public void stop() {
+    try {
+      lanes.stop();
+      if (lanes.failures().isEmpty()) {
+        compareWithStore();
+      }
+    } finally {
+      disconnect();
+    }
+  }
+
+  private void compareWithStore() {
+    Set<Binding> stored = new HashSet<>(stores.getFirst().list());
+    for (CompetingScheduler scheduler : schedulers) {
+      for (Binding binding : scheduler.running()) {
+        if (!stored.remove(binding)) {
+          findings.merge("the store lacks an acknowledged task", 1L, Long::sum);
+        }
+      }
+    }
+    if (!stored.isEmpty()) {
+      findings.put("the store has a task that was refused or has ended", (long) stored.size());
+    }
+  }
+
+  private void disconnect() {
+    try (ExecutorService closing = Executors.newVirtualThreadPerTaskExecutor()) {
+      stores.forEach(store -> closing.execute(store::close));
+    }
+  }
+}

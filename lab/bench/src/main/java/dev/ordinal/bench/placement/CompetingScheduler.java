@@ -1,0 +1,172 @@
+package dev.ordinal.bench.placement;
+
+import dev.ordinal.client.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scheduler with its own connection and cache. In each round it ends its oldest tasks and places
+ * new ones on any node, so that it keeps its part of a cluster that is 90 % full.
+ */
+public final class CompetingScheduler implements PlacementStore.Listener {
+  /** The largest batch. With its ends, it stays within every system's limit of operations. */
+  public static final int BATCH_MAX = 128;
+
+  private static final int ENDS_MAX = 2 * BATCH_MAX;
+  private static final double ALLOCATION = 0.9;
+
+  private final Run run;
+  private final PlacementStore store;
+  private final ClusterCache cache;
+  private final SplittableRandom random;
+  private final long shareGpuMilli;
+  private final Queue<Binding> running = new ArrayDeque<>();
+
+  /** The tasks that are not placed yet, with the time of their first attempt. */
+  private final Map<Long, Long> waiting = new LinkedHashMap<>();
+
+  private long heldGpuMilli;
+  private long lastPlacedGpuMilli;
+  private long position;
+  private long awaitedPosition;
+  private CompletableFuture<Long> caughtUp = CompletableFuture.completedFuture(0L);
+  private @Nullable Throwable failure;
+
+  /**
+   * What the schedulers of a run share.
+   *
+   * @param present the bindings at the start
+   * @param batch the most tasks that a round places
+   * @param tasks gives the number of each new task
+   * @param rows gives the value of each new row
+   */
+  public record Run(
+      ClusterTrace trace,
+      List<Binding> present,
+      int schedulers,
+      int batch,
+      LongSupplier tasks,
+      Supplier<Value> rows,
+      PlacementTally tally) {}
+
+  /** The scheduler {@code index}, from 0. It takes over its part of the present tasks. */
+  public CompetingScheduler(Run run, int index, PlacementStore store) {
+    this.run = run;
+    this.store = store;
+    this.cache = new ClusterCache(run.trace, run.present);
+    this.random = new SplittableRandom(index);
+    this.shareGpuMilli = (long) (ALLOCATION * run.trace.gpuMilli() / run.schedulers);
+    for (int i = index; i < run.present.size(); i += run.schedulers) {
+      hold(run.present.get(i));
+    }
+  }
+
+  /** Decides and commits. The future completes when the cache knows the result. */
+  public CompletableFuture<?> round() {
+    return store.commit(decide()).thenCompose(this::answered);
+  }
+
+  /** The tasks that the store has acknowledged, and that this scheduler has not ended. */
+  public synchronized List<Binding> running() {
+    return List.copyOf(running);
+  }
+
+  /** Whether the next round must end tasks to stay within this scheduler's part. */
+  public synchronized boolean isFull() {
+    return heldGpuMilli + lastPlacedGpuMilli > shareGpuMilli;
+  }
+
+  private synchronized Decision decide() {
+    run.tally.decided(cache.allocation());
+    List<Binding> ends = new ArrayList<>();
+    while (isFull() && ends.size() < ENDS_MAX && !running.isEmpty()) {
+      ends.add(running.remove());
+      heldGpuMilli -= run.trace.need(ends.getLast().task()).gpuMilli();
+    }
+    Resources[] free = cache.freeAfter(ends);
+    List<Decision.Choice> choices = new ArrayList<>();
+    List.copyOf(waiting.keySet()).forEach(task -> choose(task, free, choices));
+    long now = System.nanoTime();
+    for (int drawn = 0;
+        choices.size() < run.batch && drawn < run.trace.requests().size();
+        drawn++) {
+      long task = run.tasks.getAsLong();
+      waiting.put(task, now);
+      choose(task, free, choices);
+    }
+    return new Decision(position, ends, choices);
+  }
+
+  private void choose(long task, Resources[] free, List<Decision.Choice> choices) {
+    Resources need = run.trace.need(task);
+    List<Integer> nodes = NodeChoice.of(need, free, random);
+    if (nodes.isEmpty()) {
+      waiting.remove(task);
+      run.tally.skipped();
+      return;
+    }
+    int best = nodes.getFirst();
+    free[best] = free[best].minus(need);
+    choices.add(new Decision.Choice(task, nodes, cache.placementsSeen(best), run.rows.get()));
+  }
+
+  private synchronized CompletableFuture<Long> answered(PlacementStore.Answer answer) {
+    long now = System.nanoTime();
+    long before = heldGpuMilli;
+    for (Binding binding : answer.placed()) {
+      run.tally.placed(now - Objects.requireNonNull(waiting.remove(binding.task())));
+      hold(binding);
+    }
+    lastPlacedGpuMilli = heldGpuMilli - before;
+    run.tally.refused(waiting.size());
+    if (failure != null) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    awaitedPosition = answer.position();
+    caughtUp =
+        position >= awaitedPosition
+            ? CompletableFuture.completedFuture(position)
+            : new CompletableFuture<>();
+    return caughtUp;
+  }
+
+  private void hold(Binding binding) {
+    running.add(binding);
+    heldGpuMilli += run.trace.need(binding.task()).gpuMilli();
+  }
+
+  @Override
+  public synchronized void committed(long reached, List<Binding> ended, List<Binding> placed) {
+    try {
+      cache.apply(ended, placed);
+      position = reached;
+    } catch (IllegalStateException overbooked) {
+      failed(overbooked);
+    }
+  }
+
+  @Override
+  public synchronized void delivered() {
+    if (position >= awaitedPosition) {
+      caughtUp.complete(position);
+    }
+  }
+
+  @Override
+  public synchronized void failed(Throwable cause) {
+    if (failure == null) {
+      failure = cause;
+    }
+    caughtUp.completeExceptionally(cause);
+  }
+}

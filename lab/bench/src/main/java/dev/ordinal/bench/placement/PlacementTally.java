@@ -1,0 +1,62 @@
+package dev.ordinal.bench.placement;
+
+import java.util.concurrent.atomic.DoubleAdder;
+import java.util.concurrent.atomic.LongAdder;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+
+/** What the schedulers of one run have done. Thread-safe. */
+public final class PlacementTally {
+  private static final int DIGITS = 3;
+
+  private final Recorder nanos = new Recorder(DIGITS);
+  private final LongAdder refused = new LongAdder();
+  private final LongAdder skipped = new LongAdder();
+  private final LongAdder decisions = new LongAdder();
+  private final DoubleAdder allocations = new DoubleAdder();
+
+  /**
+   * How hard schedulers competed, in shares from 0 to 1.
+   *
+   * @param refused of all attempts to place a task
+   * @param skipped of all tasks: those that fitted on no node
+   * @param allocation of all GPUs, as the mean over all decisions
+   */
+  public record Contention(double refused, double skipped, double allocation) {}
+
+  /** The time of each placement in nanoseconds, including its refused attempts. */
+  public record Taken(Histogram latencies, Contention contention) {}
+
+  void decided(double allocation) {
+    decisions.increment();
+    allocations.add(allocation);
+  }
+
+  void placed(long latencyNanos) {
+    nanos.recordValue(latencyNanos);
+  }
+
+  void refused(int attempts) {
+    refused.add(attempts);
+  }
+
+  void skipped() {
+    skipped.increment();
+  }
+
+  /** What has happened since the last call. */
+  public Taken take() {
+    Histogram latencies = nanos.getIntervalHistogram();
+    long placed = latencies.getTotalCount();
+    return new Taken(
+        latencies,
+        new Contention(
+            share(refused.sumThenReset(), placed),
+            share(skipped.sumThenReset(), placed),
+            allocations.sumThenReset() / Math.max(1, decisions.sumThenReset())));
+  }
+
+  private static double share(long part, long rest) {
+    return (double) part / Math.max(1, part + rest);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.ordinal.bench.system;
+
+import dev.ordinal.bench.placement.Binding;
+import dev.ordinal.bench.placement.PlacementStore;
+import dev.ordinal.client.Change;
+import dev.ordinal.client.Group;
+import dev.ordinal.client.GroupOutcome;
+import dev.ordinal.client.JournalRecord;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Policy;
+import dev.ordinal.client.Subscription;
+import dev.ordinal.client.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+
+/** Bindings in Ordinal. A decision is one transaction, whose groups commit or are refused alone. */
+abstract class OrdinalPlacements implements PlacementStore {
+  protected final OrdinalClient client;
+  private final String prefix;
+
+  /** This closes {@code client}. The bindings are under {@code prefix}. */
+  OrdinalPlacements(OrdinalClient client, String prefix) {
+    this.client = client;
+    this.prefix = prefix;
+  }
+
+  /** A group, and the bindings that each of its alternatives makes. */
+  record Part(Group group, IntFunction<List<Binding>> placed) {}
+
+  final Key key(Binding binding) {
+    return Key.of(binding.key(prefix));
+  }
+
+  @Override
+  public final List<Binding> list() {
+    return client
+        .snapshot()
+        .scan(KeyRange.prefix(prefix))
+        .map(row -> Binding.parse(prefix, row.key().text()))
+        .toList();
+  }
+
+  @Override
+  public final void follow(Listener listener) {
+    OrderId now = client.snapshot().order();
+    listener.committed(now.value(), List.of(), List.of());
+    client.subscribe(now, List.of(Key.of(prefix)), new Follower(prefix, listener));
+  }
+
+  private record Follower(String prefix, Listener listener) implements Subscription.Handler {
+    @Override
+    public void accept(JournalRecord record) {
+      List<Binding> ended = new ArrayList<>();
+      List<Binding> placed = new ArrayList<>();
+      for (Change change : record.changes()) {
+        (change.isDeletion() ? ended : placed).add(Binding.parse(prefix, change.key().text()));
+      }
+      listener.committed(record.order().value(), ended, placed);
+      listener.delivered();
+    }
+
+    @Override
+    public void onEnd(OrdinalException cause) {
+      listener.failed(cause);
+    }
+  }
+
+  /** Commits {@code parts} after the ends, which {@code transaction} has as its first group. */
+  final CompletableFuture<Answer> send(Transaction.Builder transaction, List<Part> parts) {
+    parts.forEach(part -> transaction.group(part.group));
+    return client
+        .commitAsync(transaction.policy(Policy.incremental()).build())
+        .thenApply(outcome ->
+            outcome instanceof Outcome.Refused
+                ? new Answer(List.of(), 0)
+                : answer(outcome.orThrow(), parts));
+  }
+
+  private static Answer answer(Outcome.Committed committed, List<Part> parts) {
+    int first = committed.groups().size() - parts.size();
+    List<Binding> placed = new ArrayList<>();
+    for (int i = 0; i < parts.size(); i++) {
+      if (committed.groups().get(first + i) instanceof GroupOutcome.Accepted(int alternative)) {
+        placed.addAll(parts.get(i).placed.apply(alternative));
+      }
+    }
+    return new Answer(placed, committed.order().value());
+  }
+
+  @Override
+  public final void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,35 @@
+package dev.ordinal.bench.compare;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.bench.system.BenchRow;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PlacementPlotTest {
+  @Test
+  void barsHaveOneScaleAndAFailedResultHasNone() {
+    String plot =
+        PlacementPlot.of(
+            List.of(
+                Results.result(BenchRow.PUT, "ordinal", 90_000, 1),
+                Results.result(BenchRow.PLACEMENTS_16, "ordinal", 4_000, 1),
+                Results.result(BenchRow.PLACEMENTS_16, "etcd", 1_000, 1),
+                Results.result(
+                    BenchRow.PLACEMENTS_16, "zookeeper", 9_000, 1, Map.of("overbooked", 1L)),
+                Results.result(BenchRow.READ_SETS_16, "ordinal", 2_000, 1)));
+
+    assertThat(plot)
+        .containsSubsequence(
+            "16 schedulers",
+            "counters",
+            "350.0",
+            "4,000",
+            "plain read sets",
+            "175.0",
+            "etcd",
+            "87.5")
+        .doesNotContain("zookeeper", "90,000");
+  }
+}
