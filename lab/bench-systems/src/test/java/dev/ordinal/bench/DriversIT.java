@@ -108,7 +108,7 @@ class DriversIT {
           new CompetingPlacements(
               () -> system.connectScheduler(BenchRow.PLACEMENTS, small),
               small,
-              new RandomRows(1, 8, 1),
+              
               new Tuning(3, 8));
       AtomicLong placed = new AtomicLong();
       try {

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.etcd;
 
+import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.bench.placement.Binding;
@@ -21,9 +22,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Bindings in etcd. A decision is one transaction, with a nested one for each node. That checks
- * that no binding of the node is newer than the cache. So nodes are refused alone, an end causes no
- * conflict, and a task costs one put and one delete.
+ * Bindings in etcd. A decision is one transaction, with a nested one for each node. That writes an
+ * empty row of the node, unless the row is newer than the cache. So nodes are refused alone, and an
+ * end causes no conflict. A comparison of the node's range would need no such row, but would pass
+ * all deleted keys until a compaction.
  */
 final class EtcdPlacements implements PlacementStore {
   private static final String PREFIX = "task/";
@@ -40,7 +42,7 @@ final class EtcdPlacements implements PlacementStore {
 
   @Override
   public void createNodes() {
-    // A node is a range of keys.
+    // The first placement on a node creates its row.
   }
 
   @Override
@@ -53,7 +55,7 @@ final class EtcdPlacements implements PlacementStore {
             .setKeysOnly(true)
             .build(),
         answer);
-    return answer.join().getKvsList().stream().map(row -> binding(row.getKey())).toList();
+    return answer.orTimeout(2, TimeUnit.MINUTES).join().getKvsList().stream().map(row -> binding(row.getKey())).toList();
   }
 
   @Override
@@ -107,17 +109,10 @@ final class EtcdPlacements implements PlacementStore {
   }
 
   private static TxnRequest place(List<Decision.Choice> choices, long revision) {
-    ByteString node =
-        ByteString.copyFromUtf8(Binding.prefixOf(PREFIX, choices.getFirst().nodes().getFirst()));
-    TxnRequest.Builder request =
-        TxnRequest.newBuilder()
-            .addCompare(
-                Compare.newBuilder()
-                    .setKey(node)
-                    .setRangeEnd(EtcdWatch.end(node))
-                    .setTarget(Compare.CompareTarget.MOD)
-                    .setResult(Compare.CompareResult.LESS)
-                    .setModRevision(revision + 1));
+    ByteString node = ByteString.copyFromUtf8("node/" + choices.getFirst().nodes().getFirst());
+    TxnRequest.Builder request = TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(node)
+        .setTarget(Compare.CompareTarget.MOD).setResult(Compare.CompareResult.LESS).setModRevision(revision + 1))
+        .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(node)));
     for (Decision.Choice choice : choices) {
       request.addSuccess(
           RequestOp.newBuilder()

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.etcd;
 
+import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.bench.system.SystemFailure;
@@ -32,7 +33,7 @@ record EtcdWatch(
                 .setCreateRequest(
                     WatchCreateRequest.newBuilder().setKey(prefix).setRangeEnd(end(prefix)))
                 .build());
-    return created.join();
+    return created.orTimeout(2, TimeUnit.MINUTES).join();
   }
 
   /** The first key after those that begin with {@code prefix}, which is text. */
@@ -44,7 +45,7 @@ record EtcdWatch(
 
   @Override
   public void onNext(WatchResponse response) {
-    if (response.getCreated()) {
+    if (response.getCanceled()) { onError(new SystemFailure("etcd cancelled a watch: " + response.getCancelReason())); } else if (response.getCreated()) {
       created.complete(response.getHeader().getRevision());
     }
     changed.accept(response.getEventsList());

@@ -1,5 +1,7 @@
 package dev.ordinal.bench.zookeeper;
 
+import dev.ordinal.bench.placement.CompetingScheduler;
+import com.google.common.collect.Lists;
 import dev.ordinal.bench.placement.Binding;
 import dev.ordinal.bench.placement.Decision;
 import dev.ordinal.bench.placement.PlacementStore;
@@ -20,7 +22,7 @@ import org.apache.zookeeper.ZooDefs;
 /**
  * Bindings in ZooKeeper. Each placement raises the version of its node's row. A cache counts the
  * new bindings, so it knows that version without a read or a watch of that row. A {@code multi}
- * fails as a whole, so a decision is a pipeline: one for all ends, and one for each node.
+ * fails as a whole, so a decision is a pipeline: one for all ends, and others for the nodes.
  */
 final class ZooKeeperPlacements implements PlacementStore {
   private static final String TASKS = "/task";
@@ -31,6 +33,9 @@ final class ZooKeeperPlacements implements PlacementStore {
 
   /** The version of each node when the cache began. */
   private final int[] firstVersions;
+
+  /** It doubles after a decision without refusals, and halves after any other. */
+  private volatile int nodesInMulti = 1;
 
   /** This closes {@code driver}. */
   ZooKeeperPlacements(ZooKeeperDriver driver, int nodes) {
@@ -84,25 +89,28 @@ final class ZooKeeperPlacements implements PlacementStore {
           decision.ends().stream().map(end -> Op.delete(end.key(PREFIX), ANY_VERSION)).toList();
       parts.add(driver.commit(ends).thenApply(_ -> List.of()));
     }
-    decision.byNode().forEach(choices -> parts.add(place(choices)));
-    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> new Answer(parts.stream().flatMap(part -> part.join().stream()).toList(), 0));
+    Lists.partition(decision.byNode(), nodesInMulti).forEach(nodes -> parts.add(place(nodes)));
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)).thenApply(_ -> {
+      List<Binding> placed = parts.stream().flatMap(part -> part.join().stream()).toList();
+      int next = placed.size() == decision.choices().size() ? 2 * nodesInMulti : nodesInMulti / 2;
+      nodesInMulti = Math.clamp(next, 1, CompetingScheduler.BATCH_MAX);
+      return new Answer(placed, 0);
+    });
   }
 
-  private CompletableFuture<List<Binding>> place(List<Decision.Choice> choices) {
-    int node = choices.getFirst().nodes().getFirst();
-    int version = firstVersions[node] + choices.getFirst().placementsSeen();
+  private CompletableFuture<List<Binding>> place(List<List<Decision.Choice>> nodes) {
     List<Op> operations = new ArrayList<>();
-    for (Decision.Choice choice : choices) {
-      operations.add(Op.setData(nodePath(node), new byte[0], version++));
-      operations.add(create(choice.binding(0).key(PREFIX), choice.row().toBytes()));
+    List<Binding> bindings = new ArrayList<>();
+    for (List<Decision.Choice> choices : nodes) {
+      int node = choices.getFirst().nodes().getFirst();
+      int version = firstVersions[node] + choices.getFirst().placementsSeen();
+      for (Decision.Choice choice : choices) {
+        bindings.add(choice.binding(0));
+        operations.add(Op.setData(nodePath(node), new byte[0], version++));
+        operations.add(create(bindings.getLast().key(PREFIX), choice.row().toBytes()));
+      }
     }
-    return unless(Code.BADVERSION, operations)
-        .thenApply(results ->
-            results.isEmpty()
-                ? List.of()
-                : choices.stream().map(choice -> choice.binding(0)).toList());
+    return unless(Code.BADVERSION, operations).thenApply(results -> results.isEmpty() ? List.of() : bindings);
   }
 
   /** The results of a {@code multi}; none if it fails with {@code expected}. */

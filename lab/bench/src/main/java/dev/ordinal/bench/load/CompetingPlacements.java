@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 
 /** The load of competing schedulers. It continues on the tasks that an earlier load has left. */
 public final class CompetingPlacements implements RowLoad {
+  private static final int ROW_BYTES = 256;
   private static final int FILLING_ROUNDS_MAX = 1_000;
   private static final int ROUND_MINUTES_MAX = 2;
 
@@ -27,15 +28,15 @@ public final class CompetingPlacements implements RowLoad {
   private final PlacementTally tally = new PlacementTally();
   private final Map<String, Long> findings = new TreeMap<>();
   private final ClusterTrace trace;
-  private final RandomRows rows;
+  private final RandomRows rows = new RandomRows(1, ROW_BYTES, 1);
   private final List<CompetingScheduler> schedulers;
   private final Lanes lanes;
 
   /** Fills the cluster if it is empty, and starts a scheduler on each connection. */
   public CompetingPlacements(
-      Supplier<PlacementStore> connect, ClusterTrace trace, RandomRows rows, Tuning tuning) {
+      Supplier<PlacementStore> connect, ClusterTrace trace, Tuning tuning) {
     this.trace = trace;
-    this.rows = rows;
+    
     List<Binding> present;
     try (PlacementStore store = connect.get()) {
       present = store.list();

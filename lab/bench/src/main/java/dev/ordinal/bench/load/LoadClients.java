@@ -49,7 +49,7 @@ public final class LoadClients implements AutoCloseable {
     if (workload.places()) {
       ClusterTrace trace = ClusterTrace.builtIn();
       return new CompetingPlacements(
-          () -> system.connectScheduler(workload, trace), trace, rows, tuning);
+          () -> system.connectScheduler(workload, trace), trace, tuning);
     }
     int connections = tuning.connections();
     List<Driver> clients =

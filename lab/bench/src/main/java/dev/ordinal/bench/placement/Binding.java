@@ -15,12 +15,7 @@ public record Binding(int node, long task) {
         Long.parseLong(key, separator + 1, key.length(), 10));
   }
 
-  /** What the keys of all bindings of {@code node} begin with. */
-  public static String prefixOf(String prefix, int node) {
-    return prefix + node + SEPARATOR;
-  }
-
   public String key(String prefix) {
-    return prefixOf(prefix, node) + task;
+    return prefix + node + SEPARATOR + task;
   }
 }

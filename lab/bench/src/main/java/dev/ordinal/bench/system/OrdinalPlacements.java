@@ -78,8 +78,7 @@ abstract class OrdinalPlacements implements PlacementStore {
     return client
         .commitAsync(transaction.policy(Policy.incremental()).build())
         .thenApply(outcome ->
-            outcome instanceof Outcome.Refused
-                ? new Answer(List.of(), 0)
+            outcome instanceof Outcome.Refused refused ? new Answer(List.of(), refused.beatenAt().value())
                 : answer(outcome.orThrow(), parts));
   }
 

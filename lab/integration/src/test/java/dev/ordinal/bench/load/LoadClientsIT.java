@@ -24,8 +24,7 @@ class LoadClientsIT {
 
   @Test
   @Timeout(400)
-  void aStoreThatWasFilledInStepsServesTheRowsWithoutFailures(@TempDir Path folder)
-      throws InterruptedException {
+  void aStoreThatWasFilledInStepsServesTheRowsWithoutFailures(@TempDir Path folder) {
     try (InProcess system = new InProcess(EmbeddedStore.start(folder, 1));
         OrdinalClient client = system.client()) {
       Filling.fill(system, new RandomRows(1_200, 8, 1), 0, _ -> {});
@@ -47,8 +46,7 @@ class LoadClientsIT {
     }
   }
 
-  private static void run(RunningSystem system, BenchRow row, int operations)
-      throws InterruptedException {
+  private static void run(RunningSystem system, BenchRow row, int operations) {
     LoadClients clients = LoadClients.start(system, row, ROWS, new Tuning(3, 32));
     try (clients) {
       for (long done = 0; done < operations; done += clients.load().take().operations()) {
