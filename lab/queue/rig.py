@@ -20,6 +20,8 @@ from typing import Any, NamedTuple, Protocol, TypeVar
 T = TypeVar("T")
 PORTS = 300
 COMMAND_SECONDS_MAX = 1800
+POLL_SECONDS = 0.1
+STALL_SECONDS_MAX = 120
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
@@ -146,6 +148,15 @@ def print_rounds(program: Path, measure: Callable[[Processes], Iterable[dict[str
             sys.exit(f"{Path(sys.argv[0]).name}: {failure}")
         finally:
             processes.stop()
+            unmount_below(folder)
+
+
+def unmount_below(folder: str) -> None:
+    """Docker leaves mounts in its folders."""
+    places = [line.split()[1] for line in Path("/proc/mounts").read_text().splitlines()]
+    for place in reversed(places):
+        if place.startswith(f"{folder}/"):
+            subprocess.run(["umount", "--lazy", place], check=True)
 
 
 def family(pid: int) -> list[int]:
@@ -166,6 +177,11 @@ def http(port: int, path: str, body: object = None, headers: dict[str, str] | No
         return json.loads(reply.read() or "null")
 
 
-def for_each(action: Callable[[T], object], items: Iterable[T]) -> None:
-    with ThreadPoolExecutor(8) as pool:
+def shares(count: int, clients: int) -> list[int]:
+    """Divides work as evenly as possible."""
+    return [len(range(client, count, clients)) for client in range(clients)]
+
+
+def for_each(action: Callable[[T], object], items: Iterable[T], threads: int = 8) -> None:
+    with ThreadPoolExecutor(threads) as pool:
         list(pool.map(action, items))
