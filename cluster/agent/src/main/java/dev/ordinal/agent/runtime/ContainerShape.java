@@ -63,13 +63,26 @@ record ContainerShape(
   }
 
   static boolean needsPause(PayloadMessage.OfTask task) {
-    return sharesNetwork(task)
-        || OF_TASK.equals(task.pidMode())
+    return (sharesNetwork(task) && !hasLoneUser(task)) || OF_TASK.equals(task.pidMode())
         || OF_TASK.equals(task.ipcMode())
         || !new DockerVolumes(task).bindsOfPause().isEmpty();
   }
 
-  static boolean sharesNetwork(PayloadMessage.OfTask task) {
+  /** Whether the task's network has one user that runs once, and nothing must precede that. */
+private static boolean hasLoneUser(PayloadMessage.OfTask task) {
+ return task.provisions().address() != null && task.containers().size() == 1 && task.containers().getFirst().restartPolicy() == null && !hasPorts(task);
+}
+
+static boolean hasPorts(PayloadMessage.OfTask task) {
+ return task.containers().stream().anyMatch(each -> !each.portMappings().isEmpty());
+}
+
+/** Whether a container that the engine describes is in the network of a pause container. */
+static boolean hasJoinedPause(JsonNode described) {
+ return described.at("/HostConfig/NetworkMode").asString("").startsWith("container:");
+}
+
+static boolean sharesNetwork(PayloadMessage.OfTask task) {
     return ContainerSettings.AWSVPC.equals(task.networkMode());
   }
 
@@ -107,7 +120,8 @@ record ContainerShape(
     switch (settings.networkMode()) {
       case ContainerSettings.AWSVPC -> {
         request.remove("Hostname");
-        host.remove(RESOLVER).put("NetworkMode", "container:" + name(task, PAUSE));
+        host.remove(RESOLVER);
+if (needsPause(task)) { host.put("NetworkMode", "container:" + name(task, PAUSE)); } else { giveNetwork(request); }
       }
       case ContainerSettings.BRIDGE -> {
         network.ifPresent(name -> host.put("NetworkMode", name));
@@ -201,22 +215,24 @@ record ContainerShape(
       host.put("IpcMode", "shareable").put("ShmSize", bytes);
     }
     if (sharesNetwork(task)) {
-      network.ifPresent(name -> host.put("NetworkMode", name));
-      ContainerSettings.of(task).forEach(each -> addNetworkOf(each, request));
-      new ContainerNames(task).resolveToLoopback(host);
-      resolve(host);
-      giveAddress(request);
+      giveNetwork(request);
     } else {
       host.put("NetworkMode", "none");
     }
     return request;
   }
 
-  private void giveAddress(ObjectNode pause) {
+  /** Makes a container the owner of the task's network namespace. */
+private void giveNetwork(ObjectNode owner) {
+ObjectNode host = owner.withObjectProperty("HostConfig");
+network.ifPresent(name -> host.put("NetworkMode", name)); ContainerSettings.of(task).forEach(each -> addNetworkOf(each, owner)); new ContainerNames(task).resolveToLoopback(host); resolve(host); giveAddress(owner);
+}
+
+private void giveAddress(ObjectNode owner) {
     String address = task.provisions().address();
     if (address != null) {
-      pause.put("Hostname", NameIndex.hostName(address));
-      pause
+      owner.put("Hostname", NameIndex.hostName(address));
+      owner
           .withObject("/NetworkingConfig/EndpointsConfig")
           .putObject(DockerNetworkHost.NETWORK)
           .putObject("IPAMConfig")
@@ -224,19 +240,19 @@ record ContainerShape(
     }
   }
 
-  private void addNetworkOf(ContainerSettings container, ObjectNode pause) {
+  private void addNetworkOf(ContainerSettings container, ObjectNode owner) {
     publish(
         container.ports().stream()
             .filter(port -> task.provisions().publishes(port.containerPort()))
             .toList(),
-        pause);
+        owner);
     JsonNode hostname = container.config().path("Hostname");
     if (hostname.isString()) {
-      pause.set("Hostname", hostname);
+      owner.set("Hostname", hostname);
     }
     for (String list : RESOLVER) {
       for (JsonNode entry : container.hostConfig().path(list)) {
-        pause.withObjectProperty("HostConfig").withArrayProperty(list).add(entry);
+        owner.withObjectProperty("HostConfig").withArrayProperty(list).add(entry);
       }
     }
   }

@@ -1,5 +1,8 @@
 package dev.ordinal.agent.runtime;
 
+import java.util.Queue;
+import com.google.common.collect.Queues;
+import com.google.common.collect.EvictingQueue;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.agent.network.DirectoryFile;
 import dev.ordinal.agent.network.MachineNetwork;
@@ -45,7 +48,13 @@ public final class DirectoryFollower implements AutoCloseable {
   /** Empty: it is not known yet, so the machine stays as it is. */
   private volatile Optional<Directory> directory = Optional.empty();
 
-  private volatile Optional<Thread> thread = Optional.empty();
+  /** The directory that the last pass has applied. */
+private volatile Optional<Directory> applied = Optional.empty();
+
+/** The IDs of the Docker networks that were there before an audit. Tasks use at most three. */
+private final Queue<String> auditedNetworks = Queues.synchronizedQueue(EvictingQueue.create(3));
+
+private volatile Optional<Thread> thread = Optional.empty();
   private Consumer<MachineReport> manager = _ -> {};
   private volatile Optional<MachineReport> report = Optional.empty();
   private long sentNanos;
@@ -88,7 +97,8 @@ public final class DirectoryFollower implements AutoCloseable {
           mounts.advance(known.settings().features().fileSystems());
           network.keep(known, instance.get().map(ContainerSettings::id).orElse(""), audits);
         }
-        note(network.report(mounts.passed(), mounts.failed()));
+        applied = Optional.ofNullable(known);
+note(network.report(mounts.passed(), mounts.failed()));
         waiting.forEach(CountDownLatch::countDown);
         Thread.sleep(GATHERING);
         Boolean _ = wakes.poll(Duration.ofNanos(Math.max(1, auditNanos - System.nanoTime())));
@@ -106,8 +116,22 @@ public final class DirectoryFollower implements AutoCloseable {
     }
   }
 
-  /** Waits until an audit has found the network ready for a task, if that uses it. */
-  void awaitNetwork(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
+  /**
+ * Waits until the network is ready for a task. The last audit will do, unless the directory or the task's Docker network is newer.
+ *
+ * @param dockerNetwork its ID; empty: the engine lacks it
+ * @return whether it took a new audit
+ */
+boolean awaitNetwork(Provisions task, Optional<String> dockerNetwork) throws ContainerRuntime.StartFailed, InterruptedException {
+ boolean isKnown = dockerNetwork.filter(auditedNetworks::contains).isPresent();
+ if (task.resolver() == null || (isKnown && applied.equals(directory) && network.serves(task))) { return false; }
+ awaitAudit(task);
+ dockerNetwork.filter(id -> !auditedNetworks.contains(id)).ifPresent(auditedNetworks::add);
+ return true;
+}
+
+/** Waits until a new audit has found the network ready for a task, if that uses it. */
+void awaitAudit(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
     long endNanos = System.nanoTime() + START_PATIENCE.toNanos();
     while (task.resolver() != null) {
       CountDownLatch audited = new CountDownLatch(1);

@@ -40,6 +40,7 @@ final class DockerContainer implements RunningContainer {
   private final ContainerStart start;
   private final Supplier<Thread> copier;
   private final DockerEnding ending;
+private final boolean hasPause;
   private volatile boolean isStopped;
   private volatile boolean hasEnded;
   private boolean hasLostNamespaces;
@@ -58,7 +59,9 @@ final class DockerContainer implements RunningContainer {
     DockerOutput output = new DockerOutput(engine, described);
     this.copier = () -> output.start(runtime.output(), settings);
     boolean isShared = ContainerShape.sharesNetwork(settings.task());
-    JsonNode network = (isShared ? pause() : described).path("NetworkSettings");
+    // The outline of a fenced task does not tell who owns its network.
+this.hasPause = isShared ? ContainerShape.hasJoinedPause(described) : ContainerShape.needsPause(settings.task());
+JsonNode network = (isShared && hasPause ? pause() : described).path("NetworkSettings");
     this.start =
         new ContainerStart(
             time(first, "StartedAt").toEpochMilli(),
@@ -74,11 +77,12 @@ final class DockerContainer implements RunningContainer {
                 isShared ? addresses(network) : List.of()));
   }
 
-  private static List<NetworkInterface> addresses(JsonNode network) {
+  /** The engine forgets the address of an exited container, but not the one that it asked for. */
+private static List<NetworkInterface> addresses(JsonNode network) {
     return network
         .path("Networks")
         .valueStream()
-        .map(each -> each.path("IPAddress").asString(""))
+        .map(each -> each.at("/IPAMConfig/IPv4Address").asString(each.path("IPAddress").asString("")))
         .filter(address -> !address.isEmpty())
         .map(NetworkInterface::new)
         .toList();
@@ -99,8 +103,7 @@ final class DockerContainer implements RunningContainer {
     Thread copying = copier.get();
     while (true) {
       try {
-        ContainerExit exit =
-            engine.send(events(), response -> follow(Engine.lines(response), health));
+        ContainerExit exit = hasExited() ? exit(first) : engine.send(events(), response -> follow(Engine.lines(response), health));
         hasEnded = true;
         DockerOutput.awaitEnd(copying);
         return exit;
@@ -167,7 +170,7 @@ final class DockerContainer implements RunningContainer {
 
   /** Whether the pause container has ended since this one joined it. */
   private boolean lacksPause() throws InterruptedException {
-    if (!ContainerShape.needsPause(settings.task())) {
+    if (!hasPause) {
       return false;
     }
     JsonNode state = pause().path("State");

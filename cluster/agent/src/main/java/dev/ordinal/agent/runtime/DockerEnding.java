@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import java.util.Map;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,7 +64,10 @@ final class DockerEnding {
    */
   Optional<String> interruption(int code, Instant finished, boolean maySignal)
       throws InterruptedException {
-    boolean hasAllEvents = hasDied || wasToldToEnd || readPast() < EVENTS_KEPT;
+    if (!hasDied && !wasToldToEnd) {
+ int _ = readPast(Map.of("container", List.of(id), "event", List.of("kill", "die")));
+}
+boolean hasAllEvents = hasDied || wasToldToEnd || readPast(Map.of()) < EVENTS_KEPT;
     if (wasToldToEnd || signaled.plus(ANSWER_MAX).isAfter(finished)) {
       return Optional.of("it was stopped through Docker, and not by its agent")
           .filter(_ -> !maySignal);
@@ -87,13 +91,13 @@ final class DockerEnding {
             .isPresent();
   }
 
-  /** Reads all events that the engine keeps, and returns their number. */
-  private int readPast() throws InterruptedException {
+  /** Reads the kept events that pass these filters, and returns their number. */
+  private int readPast(Map<String, List<String>> filters) throws InterruptedException {
     while (true) {
       Instant now = runtime.now();
       String path =
           String.format(
-              Locale.ROOT, "/events?since=1&until=%d.%09d", now.getEpochSecond(), now.getNano());
+              Locale.ROOT, "/events?since=1&until=%d.%09d&%s", now.getEpochSecond(), now.getNano(), Engine.filters(filters));
       try {
         List<String> events =
             runtime

@@ -31,6 +31,7 @@ final class DockerOutput {
   private final OutputBatch batch = new OutputBatch();
   private final Backlog backlog = new Backlog();
   private long lines;
+private boolean hasExited;
 
   /** The latest time that this copier has stored. The pieces of a long line share one. */
   private Instant newest = Instant.EPOCH;
@@ -44,7 +45,8 @@ final class DockerOutput {
     this.engine = engine;
     this.id = described.path("Id").asString();
     this.created = Instant.parse(described.path("Created").asString());
-    this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
+    this.hasExited = !described.at("/State/Running").asBoolean(true);
+this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
   }
 
   /** Starts to copy. Call it once. */
@@ -66,7 +68,7 @@ final class DockerOutput {
       // an exiting container. So the last request must begin after the exit.
       int failures = 0;
       while (true) {
-        boolean hasExited = !isRunning();
+        
         long linesBefore = lines;
         Optional<String> failure = fetch(log);
         failures = failure.isEmpty() || lines > linesBefore ? 0 : failures + 1;
@@ -75,7 +77,9 @@ final class DockerOutput {
         }
         if (hasExited && (failure.isEmpty() || failures >= ATTEMPTS_MAX)) {
           return;
-        } else if (isRunning()) {
+        }
+hasExited = !isRunning();
+if (!hasExited) {
           Thread.sleep(BACKOFF.delay(Math.max(1, failures - ATTEMPTS_MAX + 1)));
         }
       }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import java.util.concurrent.ConcurrentHashMap;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -37,6 +38,9 @@ public final class DockerRuntime implements ContainerRuntime {
   private final OutputStore output;
   private final Path folder;
   private final boolean hasGpus;
+
+/** The paths of all that an ended task has left, by its ARN, until it is forgotten. */
+private final Map<String, List<String>> remains = new ConcurrentHashMap<>();
 
   /** The engine's description of itself; null: not asked for yet. */
   private volatile @Nullable JsonNode info;
@@ -156,9 +160,18 @@ public final class DockerRuntime implements ContainerRuntime {
     return new DockerSandbox(task, this);
   }
 
-  /** Also removes the anonymous volumes of the task's images. */
+  /** Notes that an ended task has left only these containers, which spares a search. */
+void leaves(String task, List<String> paths) { remains.put(task, paths); }
+
+/** Also removes the anonymous volumes of the task's images. */
   @Override
   public void forget(String task) throws InterruptedException {
+List<String> known = remains.remove(task);
+if (known == null) { searchAndRemove(task); return; }
+for (String path : known) { engine.delete(path + "?force=true&v=true"); }
+}
+
+private void searchAndRemove(String task) throws InterruptedException {
     for (JsonNode container : containers(EcsLabels.TASK + "=" + task)) {
       engine.delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
     }

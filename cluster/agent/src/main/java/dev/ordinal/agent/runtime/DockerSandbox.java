@@ -20,7 +20,13 @@ final class DockerSandbox implements TaskSandbox {
   private final Engine engine;
   private final DockerVolumes volumes;
   private volatile boolean hasNetwork;
-  private boolean hasPort;
+  
+private boolean hasPort;
+private volatile boolean hasPause;
+
+/** Whether this agent has started a container, so that it knows the whole task. */
+private volatile boolean hasStarted;
+
   private volatile Optional<CgroupCounters> cgroup = Optional.empty();
 
   /** Whether a container is outside the task's cgroup, as older agents have left some. */
@@ -31,6 +37,7 @@ final class DockerSandbox implements TaskSandbox {
     this.runtime = runtime;
     this.engine = runtime.engine();
     this.volumes = new DockerVolumes(task);
+this.hasPause = ContainerShape.needsPause(task);
   }
 
   /** The path of a container of a task in the Docker API. */
@@ -65,7 +72,8 @@ final class DockerSandbox implements TaskSandbox {
       return Optional.empty();
     }
     String id = ContainerSettings.id(task.arn());
-    String parent = found.get().at("/HostConfig/CgroupParent").asString("");
+    if (ContainerShape.hasJoinedPause(found.get())) { hasPause = true; }
+String parent = found.get().at("/HostConfig/CgroupParent").asString("");
     cgroups()
         .filter(each -> each.parent(id).equals(parent))
         .ifPresentOrElse(
@@ -102,7 +110,8 @@ final class DockerSandbox implements TaskSandbox {
     } catch (Engine.Refused refused) {
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }
-    return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
+    hasStarted = true;
+return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
   }
 
   /** If this fails too, the container is removed with its task. */
@@ -126,8 +135,8 @@ final class DockerSandbox implements TaskSandbox {
       }
       cgroups = Optional.empty(); // Its containers are measured one by one.
     }
-    awaitNetwork();
-    volumes.provideFileSystems(runtime);
+    if (!hasNetwork) { var _ = awaitNetwork(); }
+volumes.provideFileSystems(runtime);
     ContainerShape shape =
         new ContainerShape(
             task, runtime.networks().provide(task), cgroups.map(each -> each.parent(id)));
@@ -135,33 +144,30 @@ final class DockerSandbox implements TaskSandbox {
       runtime.images().providePause(runtime.architecture());
       run(ContainerShape.PAUSE, shape.ofPause());
     }
-    if (!hasPort && task.provisions().address() != null) {
-      // A further audit sets up the port that the pause container has got on the bridge.
-      runtime.directory().orElseThrow().awaitNetwork(task.provisions());
+    if (!hasPort && task.provisions().address() != null && ContainerShape.hasPorts(task)) {
+      // An audit sets up the task's port on the bridge, so that it can reach itself by an alias.
+runtime.directory().orElseThrow().awaitAudit(task.provisions());
       hasPort = true;
     }
     return shape;
   }
 
-  /** The task's Docker network comes first, because the firewall names its device. */
-  private void awaitNetwork() throws StartFailed, InterruptedException {
-    if (!hasNetwork) {
-      Optional<String> _ = runtime.networks().provide(task);
-      runtime.directory().orElseThrow().awaitNetwork(task.provisions());
-      hasNetwork = true;
-    }
-  }
+/** Returns the task's Docker network. That comes first, because the firewall names its device. */
+private Optional<DockerNetworks.Found> awaitNetwork() throws StartFailed, InterruptedException {
+ Optional<DockerNetworks.Found> found = runtime.networks().find(task);
+ boolean mayBeNew = runtime.directory().orElseThrow().awaitNetwork(task.provisions(), found.map(DockerNetworks.Found::id));
+ hasNetwork = true;
+ return mayBeNew ? runtime.networks().find(task) : found;
+}
 
   /** Creates the container unless it exists, and starts it unless it runs. */
   private void run(String container, ObjectNode request) throws StartFailed, InterruptedException {
     String name = Engine.escape(ContainerShape.name(task, container));
     try {
-      if (engine.inspect(path(task, container) + "/json").isEmpty()) {
-        request.withObjectProperty("Labels").put(DockerRuntime.OWNER, runtime.owner());
-        JsonNode _ = engine.post("/containers/create?name=" + name, request);
-      }
+      request.withObjectProperty("Labels").put(DockerRuntime.OWNER, runtime.owner()); JsonNode _ = engine.post("/containers/create?name=" + name, request);
     } catch (Engine.Refused refused) {
-      if (!refused.is(Engine.CONFLICT)) { // Else the answer to an earlier attempt was lost.
+      // The engine may find another fault before it notices that the container exists.
+if (!refused.is(Engine.CONFLICT) && engine.inspect(path(task, container) + "/json").isEmpty()) {
         throw new StartFailed(
             "CannotCreateContainerError: " + LogErrors.ofCreate(refused, request, engine));
       }
@@ -194,12 +200,11 @@ final class DockerSandbox implements TaskSandbox {
       return Optional.empty();
     }
     // A task that is taken over has its network, and its stop must not wait.
-    if (task.lastStatus() == TaskStatus.PENDING && task.desiredStatus() == TaskStatus.RUNNING) {
-      awaitNetwork();
-    }
+    boolean isNew = task.lastStatus() == TaskStatus.PENDING && task.desiredStatus() == TaskStatus.RUNNING;
+Optional<DockerNetworks.Found> network = isNew && !hasNetwork ? awaitNetwork() : runtime.networks().find(task);
     return switch (ContainerSettings.of(task).getFirst().networkMode()) {
       case ContainerSettings.HOST -> Optional.of(InetAddress.getLoopbackAddress());
-      case ContainerSettings.BRIDGE, ContainerSettings.AWSVPC -> runtime.networks().gateway(task);
+      case ContainerSettings.BRIDGE, ContainerSettings.AWSVPC -> network.flatMap(DockerNetworks.Found::gateway);
       default -> Optional.empty();
     };
   }
@@ -209,8 +214,7 @@ final class DockerSandbox implements TaskSandbox {
       throws InterruptedException {
     Optional<JsonNode> own = engine.inspect(path(task, container.name()) + "/json");
     Optional<JsonNode> owner =
-        ContainerShape.sharesNetwork(task)
-            ? engine.inspect(path(task, ContainerShape.PAUSE) + "/json")
+        ContainerShape.sharesNetwork(task) && hasPause ? engine.inspect(path(task, ContainerShape.PAUSE) + "/json")
             : own;
     JsonNode network = owner.orElse(MissingNode.getInstance()).path("NetworkSettings");
     return own.map(
@@ -236,10 +240,12 @@ final class DockerSandbox implements TaskSandbox {
 
   @Override
   public void release() throws InterruptedException {
-    if (ContainerShape.needsPause(task)) {
-      engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
+    if (hasPause) { engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
     }
     DockerRuntime.removeCgroup(task.arn(), cgroups());
     runtime.images().release(task.arn());
+if (hasStarted && !hasPause && task.volumes().isEmpty()) {
+ runtime.leaves(task.arn(), task.containers().stream().map(each -> path(task, each.name())).toList());
+}
   }
 }

@@ -70,7 +70,7 @@ final class PulledImages {
   /** Keeps the image of this name until the task is released. */
   synchronized void hold(String task, String name) throws InterruptedException {
     held.put(task, name);
-    if (engine.imageId(name).map(unusedSince::remove).isPresent()) {
+    if (!unusedSince.isEmpty() && engine.imageId(name).map(unusedSince::remove).isPresent()) {
       save();
     }
   }
