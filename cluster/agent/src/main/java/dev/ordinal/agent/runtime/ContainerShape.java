@@ -63,26 +63,30 @@ record ContainerShape(
   }
 
   static boolean needsPause(PayloadMessage.OfTask task) {
-    return (sharesNetwork(task) && !hasLoneUser(task)) || OF_TASK.equals(task.pidMode())
+    return (sharesNetwork(task) && !hasLoneUser(task))
+        || OF_TASK.equals(task.pidMode())
         || OF_TASK.equals(task.ipcMode())
         || !new DockerVolumes(task).bindsOfPause().isEmpty();
   }
 
   /** Whether the task's network has one user that runs once, and nothing must precede that. */
-private static boolean hasLoneUser(PayloadMessage.OfTask task) {
- return task.provisions().address() != null && task.containers().size() == 1 && task.containers().getFirst().restartPolicy() == null && !hasPorts(task);
-}
+  private static boolean hasLoneUser(PayloadMessage.OfTask task) {
+    return task.provisions().address() != null
+        && task.containers().size() == 1
+        && task.containers().getFirst().restartPolicy() == null
+        && !hasPorts(task);
+  }
 
-static boolean hasPorts(PayloadMessage.OfTask task) {
- return task.containers().stream().anyMatch(each -> !each.portMappings().isEmpty());
-}
+  static boolean hasPorts(PayloadMessage.OfTask task) {
+    return task.containers().stream().anyMatch(each -> !each.portMappings().isEmpty());
+  }
 
-/** Whether a container that the engine describes is in the network of a pause container. */
-static boolean hasJoinedPause(JsonNode described) {
- return described.at("/HostConfig/NetworkMode").asString("").startsWith("container:");
-}
+  /** Whether a container that the engine describes is in the network of a pause container. */
+  static boolean hasJoinedPause(JsonNode described) {
+    return described.at("/HostConfig/NetworkMode").asString("").startsWith("container:");
+  }
 
-static boolean sharesNetwork(PayloadMessage.OfTask task) {
+  static boolean sharesNetwork(PayloadMessage.OfTask task) {
     return ContainerSettings.AWSVPC.equals(task.networkMode());
   }
 
@@ -121,7 +125,11 @@ static boolean sharesNetwork(PayloadMessage.OfTask task) {
       case ContainerSettings.AWSVPC -> {
         request.remove("Hostname");
         host.remove(RESOLVER);
-if (needsPause(task)) { host.put("NetworkMode", "container:" + name(task, PAUSE)); } else { giveNetwork(request); }
+        if (needsPause(task)) {
+          host.put("NetworkMode", "container:" + name(task, PAUSE));
+        } else {
+          giveNetwork(request);
+        }
       }
       case ContainerSettings.BRIDGE -> {
         network.ifPresent(name -> host.put("NetworkMode", name));
@@ -223,12 +231,16 @@ if (needsPause(task)) { host.put("NetworkMode", "container:" + name(task, PAUSE)
   }
 
   /** Makes a container the owner of the task's network namespace. */
-private void giveNetwork(ObjectNode owner) {
-ObjectNode host = owner.withObjectProperty("HostConfig");
-network.ifPresent(name -> host.put("NetworkMode", name)); ContainerSettings.of(task).forEach(each -> addNetworkOf(each, owner)); new ContainerNames(task).resolveToLoopback(host); resolve(host); giveAddress(owner);
-}
+  private void giveNetwork(ObjectNode owner) {
+    ObjectNode host = owner.withObjectProperty("HostConfig");
+    network.ifPresent(name -> host.put("NetworkMode", name));
+    ContainerSettings.of(task).forEach(each -> addNetworkOf(each, owner));
+    new ContainerNames(task).resolveToLoopback(host);
+    resolve(host);
+    giveAddress(owner);
+  }
 
-private void giveAddress(ObjectNode owner) {
+  private void giveAddress(ObjectNode owner) {
     String address = task.provisions().address();
     if (address != null) {
       owner.put("Hostname", NameIndex.hostName(address));

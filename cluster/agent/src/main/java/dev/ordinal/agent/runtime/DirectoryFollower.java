@@ -1,8 +1,5 @@
 package dev.ordinal.agent.runtime;
 
-import java.util.Queue;
-import com.google.common.collect.Queues;
-import com.google.common.collect.EvictingQueue;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.agent.network.DirectoryFile;
 import dev.ordinal.agent.network.MachineNetwork;
@@ -41,6 +38,7 @@ public final class DirectoryFollower implements AutoCloseable {
   private final Path folder;
   private final MachineNetwork network;
   private final MountChecks mounts;
+  private final AuditedNetworks checked = new AuditedNetworks();
 
   /** Starts of tasks, which wait for the end of the next audit. */
   private final Mailbox<CountDownLatch> starts = new Mailbox<>(Host.system(), Integer.MAX_VALUE);
@@ -48,13 +46,7 @@ public final class DirectoryFollower implements AutoCloseable {
   /** Empty: it is not known yet, so the machine stays as it is. */
   private volatile Optional<Directory> directory = Optional.empty();
 
-  /** The directory that the last pass has applied. */
-private volatile Optional<Directory> applied = Optional.empty();
-
-/** The IDs of the Docker networks that were there before an audit. Tasks use at most three. */
-private final Queue<String> auditedNetworks = Queues.synchronizedQueue(EvictingQueue.create(3));
-
-private volatile Optional<Thread> thread = Optional.empty();
+  private volatile Optional<Thread> thread = Optional.empty();
   private Consumer<MachineReport> manager = _ -> {};
   private volatile Optional<MachineReport> report = Optional.empty();
   private long sentNanos;
@@ -96,9 +88,9 @@ private volatile Optional<Thread> thread = Optional.empty();
         if (known != null) {
           mounts.advance(known.settings().features().fileSystems());
           network.keep(known, instance.get().map(ContainerSettings::id).orElse(""), audits);
+          checked.applied(known);
         }
-        applied = Optional.ofNullable(known);
-note(network.report(mounts.passed(), mounts.failed()));
+        note(network.report(mounts.passed(), mounts.failed()));
         waiting.forEach(CountDownLatch::countDown);
         Thread.sleep(GATHERING);
         Boolean _ = wakes.poll(Duration.ofNanos(Math.max(1, auditNanos - System.nanoTime())));
@@ -117,21 +109,26 @@ note(network.report(mounts.passed(), mounts.failed()));
   }
 
   /**
- * Waits until the network is ready for a task. The last audit will do, unless the directory or the task's Docker network is newer.
- *
- * @param dockerNetwork its ID; empty: the engine lacks it
- * @return whether it took a new audit
- */
-boolean awaitNetwork(Provisions task, Optional<String> dockerNetwork) throws ContainerRuntime.StartFailed, InterruptedException {
- boolean isKnown = dockerNetwork.filter(auditedNetworks::contains).isPresent();
- if (task.resolver() == null || (isKnown && applied.equals(directory) && network.serves(task))) { return false; }
- awaitAudit(task);
- dockerNetwork.filter(id -> !auditedNetworks.contains(id)).ifPresent(auditedNetworks::add);
- return true;
-}
+   * Waits until the network is ready for a task. The last audit will do, unless the directory or
+   * the task's Docker network is newer.
+   *
+   * @param dockerNetwork its ID; empty: the engine lacks it
+   * @return whether it took a new audit
+   */
+  boolean awaitNetwork(Provisions task, Optional<String> dockerNetwork)
+      throws ContainerRuntime.StartFailed, InterruptedException {
 
-/** Waits until a new audit has found the network ready for a task, if that uses it. */
-void awaitAudit(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
+    if (task.resolver() == null
+        || (checked.covers(dockerNetwork, directory) && network.serves(task))) {
+      return false;
+    }
+    awaitAudit(task);
+    dockerNetwork.ifPresent(checked::audited);
+    return true;
+  }
+
+  /** Waits until a new audit has found the network ready for a task, if that uses it. */
+  void awaitAudit(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
     long endNanos = System.nanoTime() + START_PATIENCE.toNanos();
     while (task.resolver() != null) {
       CountDownLatch audited = new CountDownLatch(1);

@@ -40,7 +40,7 @@ final class DockerContainer implements RunningContainer {
   private final ContainerStart start;
   private final Supplier<Thread> copier;
   private final DockerEnding ending;
-private final boolean hasPause;
+  private final boolean hasPause;
   private volatile boolean isStopped;
   private volatile boolean hasEnded;
   private boolean hasLostNamespaces;
@@ -60,8 +60,11 @@ private final boolean hasPause;
     this.copier = () -> output.start(runtime.output(), settings);
     boolean isShared = ContainerShape.sharesNetwork(settings.task());
     // The outline of a fenced task does not tell who owns its network.
-this.hasPause = isShared ? ContainerShape.hasJoinedPause(described) : ContainerShape.needsPause(settings.task());
-JsonNode network = (isShared && hasPause ? pause() : described).path("NetworkSettings");
+    this.hasPause =
+        isShared
+            ? ContainerShape.hasJoinedPause(described)
+            : ContainerShape.needsPause(settings.task());
+    JsonNode network = (isShared && hasPause ? pause() : described).path("NetworkSettings");
     this.start =
         new ContainerStart(
             time(first, "StartedAt").toEpochMilli(),
@@ -78,11 +81,12 @@ JsonNode network = (isShared && hasPause ? pause() : described).path("NetworkSet
   }
 
   /** The engine forgets the address of an exited container, but not the one that it asked for. */
-private static List<NetworkInterface> addresses(JsonNode network) {
+  private static List<NetworkInterface> addresses(JsonNode network) {
     return network
         .path("Networks")
         .valueStream()
-        .map(each -> each.at("/IPAMConfig/IPv4Address").asString(each.path("IPAddress").asString("")))
+        .map(each ->
+            each.at("/IPAMConfig/IPv4Address").asString(each.path("IPAddress").asString("")))
         .filter(address -> !address.isEmpty())
         .map(NetworkInterface::new)
         .toList();
@@ -103,7 +107,10 @@ private static List<NetworkInterface> addresses(JsonNode network) {
     Thread copying = copier.get();
     while (true) {
       try {
-        ContainerExit exit = hasExited() ? exit(first) : engine.send(events(), response -> follow(Engine.lines(response), health));
+        ContainerExit exit =
+            hasExited()
+                ? exit(first)
+                : engine.send(events(), response -> follow(Engine.lines(response), health));
         hasEnded = true;
         DockerOutput.awaitEnd(copying);
         return exit;

@@ -1,12 +1,12 @@
 package dev.ordinal.agent.runtime;
 
-import java.util.Map;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
@@ -65,9 +65,9 @@ final class DockerEnding {
   Optional<String> interruption(int code, Instant finished, boolean maySignal)
       throws InterruptedException {
     if (!hasDied && !wasToldToEnd) {
- int _ = readPast(Map.of("container", List.of(id), "event", List.of("kill", "die")));
-}
-boolean hasAllEvents = hasDied || wasToldToEnd || readPast(Map.of()) < EVENTS_KEPT;
+      int _ = readPast(Map.of("container", List.of(id), "event", List.of("kill", "die")));
+    }
+    boolean hasAllEvents = hasDied || wasToldToEnd || readPast(Map.of()) < EVENTS_KEPT;
     if (wasToldToEnd || signaled.plus(ANSWER_MAX).isAfter(finished)) {
       return Optional.of("it was stopped through Docker, and not by its agent")
           .filter(_ -> !maySignal);
@@ -97,7 +97,11 @@ boolean hasAllEvents = hasDied || wasToldToEnd || readPast(Map.of()) < EVENTS_KE
       Instant now = runtime.now();
       String path =
           String.format(
-              Locale.ROOT, "/events?since=1&until=%d.%09d&%s", now.getEpochSecond(), now.getNano(), Engine.filters(filters));
+              Locale.ROOT,
+              "/events?since=1&until=%d.%09d&%s",
+              now.getEpochSecond(),
+              now.getNano(),
+              Engine.filters(filters));
       try {
         List<String> events =
             runtime

@@ -61,14 +61,23 @@ final class DockerNetworks {
     }
   }
 
-/** A network in the engine. It gets another ID when it is made anew. */
-record Found(String id, Optional<InetAddress> gateway) {}
+  /** A network in the engine. It gets another ID when it is made anew. */
+  record Found(String id, Optional<InetAddress> gateway) {}
 
-/** Finds the task's network, with its IPv4 gateway. */
-Optional<Found> find(PayloadMessage.OfTask task) throws StartFailed, InterruptedException {
- return engine.inspect("/networks/" + Engine.escape(provide(task).orElse(DEFAULT)))
-  .map(network -> new Found(network.path("Id").asString(""), network.at("/IPAM/Config").valueStream().flatMap(subnet -> gateway(subnet).stream()).filter(Inet4Address.class::isInstance).findFirst()));
-}
+  /** Finds the task's network, with its IPv4 gateway. */
+  Optional<Found> find(PayloadMessage.OfTask task) throws StartFailed, InterruptedException {
+    return engine
+        .inspect("/networks/" + Engine.escape(provide(task).orElse(DEFAULT)))
+        .map(network ->
+            new Found(
+                network.path("Id").asString(""),
+                network
+                    .at("/IPAM/Config")
+                    .valueStream()
+                    .flatMap(subnet -> gateway(subnet).stream())
+                    .filter(Inet4Address.class::isInstance)
+                    .findFirst()));
+  }
 
   /** Docker may leave out a gateway that is the first address of its subnet. */
   private static Optional<InetAddress> gateway(JsonNode subnet) {

@@ -31,7 +31,7 @@ final class DockerOutput {
   private final OutputBatch batch = new OutputBatch();
   private final Backlog backlog = new Backlog();
   private long lines;
-private boolean hasExited;
+  private boolean hasExited;
 
   /** The latest time that this copier has stored. The pieces of a long line share one. */
   private Instant newest = Instant.EPOCH;
@@ -46,7 +46,7 @@ private boolean hasExited;
     this.id = described.path("Id").asString();
     this.created = Instant.parse(described.path("Created").asString());
     this.hasExited = !described.at("/State/Running").asBoolean(true);
-this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
+    this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
   }
 
   /** Starts to copy. Call it once. */
@@ -68,7 +68,7 @@ this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
       // an exiting container. So the last request must begin after the exit.
       int failures = 0;
       while (true) {
-        
+
         long linesBefore = lines;
         Optional<String> failure = fetch(log);
         failures = failure.isEmpty() || lines > linesBefore ? 0 : failures + 1;
@@ -78,8 +78,8 @@ this.hasTerminal = described.at("/Config/Tty").asBoolean(false);
         if (hasExited && (failure.isEmpty() || failures >= ATTEMPTS_MAX)) {
           return;
         }
-hasExited = !isRunning();
-if (!hasExited) {
+        hasExited = !isRunning();
+        if (!hasExited) {
           Thread.sleep(BACKOFF.delay(Math.max(1, failures - ATTEMPTS_MAX + 1)));
         }
       }

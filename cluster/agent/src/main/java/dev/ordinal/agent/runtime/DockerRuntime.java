@@ -1,6 +1,5 @@
 package dev.ordinal.agent.runtime;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +39,8 @@ public final class DockerRuntime implements ContainerRuntime {
   private final Path folder;
   private final boolean hasGpus;
 
-/** The paths of all that an ended task has left, by its ARN, until it is forgotten. */
-private final Map<String, List<String>> remains = new ConcurrentHashMap<>();
+  /** The paths of all that an ended task has left, by its ARN, until it is forgotten. */
+  private final Map<String, List<String>> remains = new ConcurrentHashMap<>();
 
   /** The engine's description of itself; null: not asked for yet. */
   private volatile @Nullable JsonNode info;
@@ -161,17 +161,24 @@ private final Map<String, List<String>> remains = new ConcurrentHashMap<>();
   }
 
   /** Notes that an ended task has left only these containers, which spares a search. */
-void leaves(String task, List<String> paths) { remains.put(task, paths); }
+  void leaves(String task, List<String> paths) {
+    remains.put(task, paths);
+  }
 
-/** Also removes the anonymous volumes of the task's images. */
+  /** Also removes the anonymous volumes of the task's images. */
   @Override
   public void forget(String task) throws InterruptedException {
-List<String> known = remains.remove(task);
-if (known == null) { searchAndRemove(task); return; }
-for (String path : known) { engine.delete(path + "?force=true&v=true"); }
-}
+    List<String> known = remains.remove(task);
+    if (known == null) {
+      searchAndRemove(task);
+      return;
+    }
+    for (String path : known) {
+      engine.delete(path + "?force=true&v=true");
+    }
+  }
 
-private void searchAndRemove(String task) throws InterruptedException {
+  private void searchAndRemove(String task) throws InterruptedException {
     for (JsonNode container : containers(EcsLabels.TASK + "=" + task)) {
       engine.delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
     }

@@ -20,12 +20,12 @@ final class DockerSandbox implements TaskSandbox {
   private final Engine engine;
   private final DockerVolumes volumes;
   private volatile boolean hasNetwork;
-  
-private boolean hasPort;
-private volatile boolean hasPause;
 
-/** Whether this agent has started a container, so that it knows the whole task. */
-private volatile boolean hasStarted;
+  private boolean hasPort;
+  private volatile boolean hasPause;
+
+  /** Whether this agent has started a container, so that it knows the whole task. */
+  private volatile boolean hasStarted;
 
   private volatile Optional<CgroupCounters> cgroup = Optional.empty();
 
@@ -37,7 +37,7 @@ private volatile boolean hasStarted;
     this.runtime = runtime;
     this.engine = runtime.engine();
     this.volumes = new DockerVolumes(task);
-this.hasPause = ContainerShape.needsPause(task);
+    this.hasPause = ContainerShape.needsPause(task);
   }
 
   /** The path of a container of a task in the Docker API. */
@@ -72,8 +72,10 @@ this.hasPause = ContainerShape.needsPause(task);
       return Optional.empty();
     }
     String id = ContainerSettings.id(task.arn());
-    if (ContainerShape.hasJoinedPause(found.get())) { hasPause = true; }
-String parent = found.get().at("/HostConfig/CgroupParent").asString("");
+    if (ContainerShape.hasJoinedPause(found.get())) {
+      hasPause = true;
+    }
+    String parent = found.get().at("/HostConfig/CgroupParent").asString("");
     cgroups()
         .filter(each -> each.parent(id).equals(parent))
         .ifPresentOrElse(
@@ -111,7 +113,7 @@ String parent = found.get().at("/HostConfig/CgroupParent").asString("");
       throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
     }
     hasStarted = true;
-return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
+    return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
   }
 
   /** If this fails too, the container is removed with its task. */
@@ -135,8 +137,10 @@ return started(container).orElseThrow(() -> StartFailed.here("it was removed as 
       }
       cgroups = Optional.empty(); // Its containers are measured one by one.
     }
-    if (!hasNetwork) { var _ = awaitNetwork(); }
-volumes.provideFileSystems(runtime);
+    if (!hasNetwork) {
+      var _ = awaitNetwork();
+    }
+    volumes.provideFileSystems(runtime);
     ContainerShape shape =
         new ContainerShape(
             task, runtime.networks().provide(task), cgroups.map(each -> each.parent(id)));
@@ -146,28 +150,34 @@ volumes.provideFileSystems(runtime);
     }
     if (!hasPort && task.provisions().address() != null && ContainerShape.hasPorts(task)) {
       // An audit sets up the task's port on the bridge, so that it can reach itself by an alias.
-runtime.directory().orElseThrow().awaitAudit(task.provisions());
+      runtime.directory().orElseThrow().awaitAudit(task.provisions());
       hasPort = true;
     }
     return shape;
   }
 
-/** Returns the task's Docker network. That comes first, because the firewall names its device. */
-private Optional<DockerNetworks.Found> awaitNetwork() throws StartFailed, InterruptedException {
- Optional<DockerNetworks.Found> found = runtime.networks().find(task);
- boolean mayBeNew = runtime.directory().orElseThrow().awaitNetwork(task.provisions(), found.map(DockerNetworks.Found::id));
- hasNetwork = true;
- return mayBeNew ? runtime.networks().find(task) : found;
-}
+  /** Returns the task's Docker network. That comes first, because the firewall names its device. */
+  private Optional<DockerNetworks.Found> awaitNetwork() throws StartFailed, InterruptedException {
+    Optional<DockerNetworks.Found> found = runtime.networks().find(task);
+    boolean mayBeNew =
+        runtime
+            .directory()
+            .orElseThrow()
+            .awaitNetwork(task.provisions(), found.map(DockerNetworks.Found::id));
+    hasNetwork = true;
+    return mayBeNew ? runtime.networks().find(task) : found;
+  }
 
   /** Creates the container unless it exists, and starts it unless it runs. */
   private void run(String container, ObjectNode request) throws StartFailed, InterruptedException {
     String name = Engine.escape(ContainerShape.name(task, container));
     try {
-      request.withObjectProperty("Labels").put(DockerRuntime.OWNER, runtime.owner()); JsonNode _ = engine.post("/containers/create?name=" + name, request);
+      request.withObjectProperty("Labels").put(DockerRuntime.OWNER, runtime.owner());
+      JsonNode _ = engine.post("/containers/create?name=" + name, request);
     } catch (Engine.Refused refused) {
       // The engine may find another fault before it notices that the container exists.
-if (!refused.is(Engine.CONFLICT) && engine.inspect(path(task, container) + "/json").isEmpty()) {
+      if (!refused.is(Engine.CONFLICT)
+          && engine.inspect(path(task, container) + "/json").isEmpty()) {
         throw new StartFailed(
             "CannotCreateContainerError: " + LogErrors.ofCreate(refused, request, engine));
       }
@@ -200,11 +210,14 @@ if (!refused.is(Engine.CONFLICT) && engine.inspect(path(task, container) + "/jso
       return Optional.empty();
     }
     // A task that is taken over has its network, and its stop must not wait.
-    boolean isNew = task.lastStatus() == TaskStatus.PENDING && task.desiredStatus() == TaskStatus.RUNNING;
-Optional<DockerNetworks.Found> network = isNew && !hasNetwork ? awaitNetwork() : runtime.networks().find(task);
+    boolean isNew =
+        task.lastStatus() == TaskStatus.PENDING && task.desiredStatus() == TaskStatus.RUNNING;
+    Optional<DockerNetworks.Found> network =
+        isNew && !hasNetwork ? awaitNetwork() : runtime.networks().find(task);
     return switch (ContainerSettings.of(task).getFirst().networkMode()) {
       case ContainerSettings.HOST -> Optional.of(InetAddress.getLoopbackAddress());
-      case ContainerSettings.BRIDGE, ContainerSettings.AWSVPC -> network.flatMap(DockerNetworks.Found::gateway);
+      case ContainerSettings.BRIDGE, ContainerSettings.AWSVPC ->
+          network.flatMap(DockerNetworks.Found::gateway);
       default -> Optional.empty();
     };
   }
@@ -214,7 +227,8 @@ Optional<DockerNetworks.Found> network = isNew && !hasNetwork ? awaitNetwork() :
       throws InterruptedException {
     Optional<JsonNode> own = engine.inspect(path(task, container.name()) + "/json");
     Optional<JsonNode> owner =
-        ContainerShape.sharesNetwork(task) && hasPause ? engine.inspect(path(task, ContainerShape.PAUSE) + "/json")
+        ContainerShape.sharesNetwork(task) && hasPause
+            ? engine.inspect(path(task, ContainerShape.PAUSE) + "/json")
             : own;
     JsonNode network = owner.orElse(MissingNode.getInstance()).path("NetworkSettings");
     return own.map(
@@ -240,12 +254,14 @@ Optional<DockerNetworks.Found> network = isNew && !hasNetwork ? awaitNetwork() :
 
   @Override
   public void release() throws InterruptedException {
-    if (hasPause) { engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
+    if (hasPause) {
+      engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
     }
     DockerRuntime.removeCgroup(task.arn(), cgroups());
     runtime.images().release(task.arn());
-if (hasStarted && !hasPause && task.volumes().isEmpty()) {
- runtime.leaves(task.arn(), task.containers().stream().map(each -> path(task, each.name())).toList());
-}
+    if (hasStarted && !hasPause && task.volumes().isEmpty()) {
+      runtime.leaves(
+          task.arn(), task.containers().stream().map(each -> path(task, each.name())).toList());
+    }
   }
 }
