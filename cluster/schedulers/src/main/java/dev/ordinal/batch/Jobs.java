@@ -12,15 +12,20 @@ import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.EndReview;
 import dev.ordinal.batch.plan.ResolvedJob;
+import dev.ordinal.client.Guard;
+import dev.ordinal.client.Key;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.ArchiveKeys;
 import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.SharedCommits;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
@@ -34,6 +39,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
@@ -77,6 +83,29 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
     admission.registerImages(store);
     submitAll(List.of(job), Progress.NONE);
     return job;
+  }
+
+  /**
+   * Adds a job that has a stored definition and no dependencies. With a mirror it asks the store
+   * only once, because the commit validates what the checks have read.
+   *
+   * @param name a generated one. If the archive has it, the error only says that the store has
+   *     refused
+   */
+  @Internal
+  public Job submitIndependent(String cluster, String name, Function<Catalog, JobRequest> request) {
+    Key row = Job.SHELF.key(name);
+    Function<Draft, Job> addition =
+        draft -> {
+          Job asked = Job.submitted(name, request.apply(draft), now(), 0);
+          Job job = new JobAdmission(draft, rights).check(asked).job();
+          requireRoom(1);
+          requireAbsent(draft, name);
+          draft.writes().require(Guard.absent(ArchiveKeys.of(row)));
+          draft.put(Job.SHELF, name, job);
+          return job;
+        };
+    return SharedCommits.create(store, cluster, row, addition);
   }
 
   /**
@@ -142,8 +171,8 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
    */
   void requireRoom(int more) {
     long stored =
-        store instanceof ClusterStore
-            ? JobRows.count(store.latest())
+        store instanceof ClusterStore mirrored
+            ? mirrored.jobCount()
             : store.client().snapshot().count(Job.SHELF.range());
     if (more > 0 && stored + more > JOBS_MAX) {
       throw EcsException.client(
@@ -154,7 +183,11 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   }
 
   static void requireNew(Catalog seen, String name) {
-    if (JobRows.head(Archive.including(seen), name).isPresent()) {
+    requireAbsent(Archive.including(seen), name);
+  }
+
+  private static void requireAbsent(Catalog seen, String name) {
+    if (JobRows.head(seen, name).isPresent()) {
       throw EcsException.client("There is a job %s already.", name);
     }
   }

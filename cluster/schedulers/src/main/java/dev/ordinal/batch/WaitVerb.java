@@ -7,15 +7,19 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import com.google.common.collect.Queues;
+import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Clusters;
+import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.model.EcsException;
@@ -29,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -98,12 +103,19 @@ final class WaitVerb extends JobVerb {
   private Collection<JobState.Status> await(Jobs jobs, VerbContext context) {
     Clusters store = jobs.store();
     Stopwatch waited = Stopwatch.createStarted();
-    Catalog first = store.current();
+
     Multiset<JobState.Status> states = EnumMultiset.create(JobState.Status.class);
     Map<String, Job.Id> open = new HashMap<>();
-    read(jobs, Set.copyOf(names)).forEach(each -> open.put(each.job().name(), each.job().id()));
+    for (JobState each : read(jobs, Set.copyOf(names))) {
+      if (each.job().isOver()) {
+        states.add(each.status());
+      } else {
+        open.put(each.job().name(), each.job().id());
+      }
+    }
     boolean isFiltered = filter.isGiven();
     if (names.isEmpty()) {
+      Catalog first = store.current();
       filter.defaultToOwn(caller(jobs.rights()));
       isIncomplete = EarlyDeletion.hasLostOutcomes(first) && filter.selectsEnded();
       states.addAll(
@@ -147,7 +159,9 @@ final class WaitVerb extends JobVerb {
   /** Follows only the rows of jobs, and passes on the names of those that may have changed. */
   private Mirror.Registration follow(
       Clusters store, Set<String> jobs, BlockingQueue<String> changed) {
-    if (store instanceof ClusterStore ofManager) {
+    if (jobs.isEmpty()) {
+      return () -> {};
+    } else if (store instanceof ClusterStore ofManager) {
       ClusterStore own = ofManager.share();
       own.watch(change ->
           changed.addAll(
@@ -157,17 +171,33 @@ final class WaitVerb extends JobVerb {
       return own::close;
     }
     Stream<String> prefixes =
-        jobs.isEmpty() || jobs.size() > FOLLOWED_MAX
+        jobs.size() > FOLLOWED_MAX
             ? Stream.of(filter.prefix())
             : jobs.stream().map(JobRequest::checkedName);
+    Documents documents = store.latest().documents();
     Mirror mirror = store.client().mirror(prefixes.map(Job.SHELF::key).toList());
     mirror.listen(event ->
         changed.addAll(
             event instanceof MirrorEvent.Changed(_, _, List<Change> changes)
-                ? changes.stream().map(change -> Keys.last(change.key())).toList()
+                ? changes.stream()
+                    .filter(change -> mayEnd(change, documents))
+                    .map(change -> Keys.last(change.key()))
+                    .toList()
                 : jobs));
     return mirror::close;
   }
+
+  /** The row of a small job changes with each of its tasks, which is not worth a request. */
+  private static boolean mayEnd(Change change, Documents documents) {
+    return Optional.ofNullable(change.content())
+        .flatMap(content ->
+            documents.tryReadPart(new Row(change.key(), content, OrderId.NONE), Ending.class))
+        .map(job -> job.end() != null)
+        .orElse(true);
+  }
+
+  /** The field of a {@link Job} that tells its end. */
+  private record Ending(@Nullable End end) {}
 
   private static JobState requireSame(JobState found, Map<String, Job.Id> awaited) {
     if (!found.job().id().equals(awaited.get(found.job().name()))) {

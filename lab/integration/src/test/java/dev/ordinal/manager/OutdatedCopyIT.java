@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -16,6 +19,7 @@ import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.testing.DirectApi;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -114,6 +118,22 @@ class OutdatedCopyIT {
     other.define(name, 20);
     String id = afterRefusal(() -> run(behind, 1)).getFirst();
     assertThat(task(id).taskDefinitionArn()).endsWith(name + ":2");
+  }
+
+  @Test
+  void aJobUsesARevisionThatItsCopyLacks() {
+    thaw = behind.freezeMirror();
+    other.define(name, 20);
+    Job job =
+        new Jobs(behind.store(), InstantSource.system())
+            .submitIndependent(
+                name,
+                "job",
+                _ -> {
+                  thaw.complete(null); // The first attempt has its view by now.
+                  return JobRequest.builder(name, name).build();
+                });
+    assertThat(job.request().taskDefinition()).endsWith(name + ":2");
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.Row;
@@ -21,6 +22,8 @@ import org.slf4j.LoggerFactory;
 final class CatalogIndex implements Consumer<MirrorEvent> {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogIndex.class);
 
+  private static final KeyRange JOBS = KeyRange.prefix(Keys.ROOT.text() + "jobs/");
+
   private final Documents documents;
   private final RecentRankings rankings = new RecentRankings();
   private volatile Known known;
@@ -30,12 +33,12 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
    */
   CatalogIndex(Documents documents, Mirror.View empty) {
     this.documents = documents;
-    this.known = new Known(empty, TreePMap.empty(), Touched.all(0));
+    this.known = new Known(empty, TreePMap.empty(), Touched.all(0), 0);
   }
 
   /** A view, its indexes, and what the event that led to it changed. */
   private record Known(
-      Mirror.View view, TreePMap<String, ClusterIndex> clusters, Touched touched) {}
+      Mirror.View view, TreePMap<String, ClusterIndex> clusters, Touched touched, long jobs) {}
 
   /** The state up to the last event. */
   IndexedCatalog catalog() {
@@ -50,6 +53,10 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     Known now = known;
     boolean isNewer = now.view().order().isBefore(heard.order());
     return new IndexedCatalog(isNewer ? heard : now.view(), documents, now.clusters());
+  }
+
+  long jobs() {
+    return known.jobs();
   }
 
   /** What the last event changed. */
@@ -72,7 +79,8 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
     for (Keys kind : List.of(Keys.INSTANCES, Keys.TASKS, Keys.RESERVATIONS)) {
       view.scan(kind.under()).forEach(row -> update.changed(row.key(), row));
     }
-    return new Known(view, update.finish(), Touched.all(view.order().value()));
+    return new Known(
+        view, update.finish(), Touched.all(view.order().value()), view.scan(JOBS).count());
   }
 
   /** Later changes build on this one, so it must never be skipped. */
@@ -87,12 +95,16 @@ final class CatalogIndex implements Consumer<MirrorEvent> {
 
   private Known changed(Mirror.View view, List<Change> changes) {
     IndexUpdate update = update(known.clusters(), known.view()::get, view);
+    long jobs = known.jobs();
     for (Change change : changes) {
+      if (JOBS.contains(change.key())) {
+        jobs += (change.isDeletion() ? 0 : 1) - (known.view().get(change.key()).isEmpty() ? 0 : 1);
+      }
       Content content = change.content();
       update.changed(
           change.key(), content == null ? null : new Row(change.key(), content, view.order()));
     }
-    Known next = new Known(view, update.finish(), update.touched());
+    Known next = new Known(view, update.finish(), update.touched(), jobs);
     changes.stream().filter(Change::isDeletion).map(Change::key).forEach(documents::forget);
     return next;
   }

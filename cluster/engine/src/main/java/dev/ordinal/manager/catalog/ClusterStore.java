@@ -248,6 +248,12 @@ public final class ClusterStore implements Clusters, AutoCloseable {
     return index.catalog();
   }
 
+  /** The number of jobs in the local copy. */
+  @Internal
+  public long jobCount() {
+    return index.jobs();
+  }
+
   /** For programs that wait for their own commits, see {@link Mirror#preferLeader}. */
   public void preferLeader() {
     mirror.preferLeader();

@@ -1,9 +1,11 @@
 package dev.ordinal.batch.aws;
 
+import com.google.common.collect.Multimaps;
 import dev.ordinal.batch.JobChanges;
 import dev.ordinal.batch.JobRows;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.Page;
@@ -13,7 +15,8 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,18 +26,30 @@ final class JobCalls {
   private static final int ID_DIGITS = 12;
   private static final int REASON_MAX = 1_024;
 
+  /** A request may name anything, also what is too long for a key. */
+  private static final int PREFETCHED_NAME_MAX = 128;
+
   private JobCalls() {}
 
   /** A repeated request has the same ID, and finds its job. */
   static ObjectNode submit(BatchCall call) {
-    String cluster = queue(call, name -> call.rights().in(name).requireWork());
-    String name = call.asked(JobTranslation.Submit.class).name();
+    String cluster = queue(call);
+    call.rights().in(cluster).requireWork();
+    JobTranslation.Submit asked = call.asked(JobTranslation.Submit.class);
+    String name = asked.name();
     String id =
         JobId.stem(name) + "-" + call.request().newId(0).replace("-", "").substring(0, ID_DIGITS);
+    Function<Catalog, JobRequest> request =
+        seen -> {
+          requireQueue(seen, cluster);
+          return new JobTranslation(call, asked, seen).request(cluster);
+        };
     try {
+      // A transaction that read the dependencies would conflict with their progress.
       Job _ =
-          call.jobs()
-              .submit(id, new JobTranslation(call, call.site().store().latest()).request(cluster));
+          ApiRequest.orEmpty(asked.dependsOn()).isEmpty()
+              ? call.jobs().submitIndependent(cluster, id, request)
+              : call.jobs().submit(id, request.apply(call.read()));
     } catch (EcsException refusal) {
       if (JobRows.find(Archive.including(call.read()), id).isEmpty()) {
         throw refusal;
@@ -47,13 +62,14 @@ final class JobCalls {
   }
 
   /** Returns the cluster that the request names as its queue. */
-  static String queue(BatchCall call, Consumer<String> guard) {
-    String cluster = call.name(BatchArn.JOB_QUEUE, "jobQueue");
-    guard.accept(Attribution.inCluster(cluster));
-    if (call.read().cluster(cluster).filter(Cluster::isActive).isEmpty()) {
+  static String queue(BatchCall call) {
+    return Attribution.inCluster(call.name(BatchArn.JOB_QUEUE, "jobQueue"));
+  }
+
+  static void requireQueue(Catalog seen, String cluster) {
+    if (seen.cluster(cluster).filter(Cluster::isActive).isEmpty()) {
       throw EcsException.client("There is no job queue %s. Name a cluster.", cluster);
     }
-    return cluster;
   }
 
   record Describe(@Nullable List<String> jobs) {}
@@ -64,17 +80,37 @@ final class JobCalls {
     Catalog seen = Archive.including(call.read());
     ObjectNode answer = BatchCall.object();
     ArrayNode jobs = answer.putArray("jobs");
-    for (String text : ApiRequest.given(call.asked(Describe.class).jobs, "jobs", Page.SIZE_MAX)) {
-      JobId id = JobId.parse(call.realm(), text);
-      JobRows.find(seen, id.job())
-          .ifPresent(state -> {
-            call.rights().require(ClusterRight.READ_CLUSTER, state.job().request().cluster());
-            if (id.number() == null || id.number() < state.job().request().count()) {
-              jobs.add(JobDescription.of(new BatchJob(seen, state, id.number()), call));
-            }
-          });
-    }
+    List<JobId> ids =
+        ApiRequest.given(call.asked(Describe.class).jobs, "jobs", Page.SIZE_MAX).stream()
+            .map(text -> JobId.parse(call.realm(), text))
+            .toList();
+    // The archive gets one request for the jobs, and one for their tasks in each cluster.
+    var _ =
+        seen.view()
+            .getAll(
+                ids.stream()
+                    .map(JobId::job)
+                    .filter(name -> name.length() <= PREFETCHED_NAME_MAX)
+                    .map(Job.SHELF::key)
+                    .toList());
+    List<BatchJob> found = ids.stream().flatMap(id -> find(call, seen, id).stream()).toList();
+    Multimaps.index(found, job -> job.request().cluster())
+        .asMap()
+        .forEach((cluster, some) ->
+            Archive.prefetch(
+                seen,
+                cluster,
+                some.stream().flatMap(job -> job.taskIds(JobDescription.ATTEMPTS_MAX))));
+    found.forEach(job -> jobs.add(JobDescription.of(job, call)));
     return answer;
+  }
+
+  private static Optional<BatchJob> find(BatchCall call, Catalog seen, JobId id) {
+    Optional<BatchJob> found =
+        JobRows.find(seen, id.job()).map(state -> new BatchJob(seen, state, id.number()));
+    found.ifPresent(
+        job -> call.rights().require(ClusterRight.READ_CLUSTER, job.request().cluster()));
+    return found.filter(job -> job.index() < job.request().count());
   }
 
   /** Ends a job. It spares what has an instance unless it {@code stops}. */

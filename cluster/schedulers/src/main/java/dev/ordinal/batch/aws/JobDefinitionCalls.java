@@ -13,6 +13,7 @@ import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.TaskDefinition;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -61,9 +62,21 @@ final class JobDefinitionCalls {
 
   /** Returns the job definitions with a name, or the one with a name and a revision. */
   static Stream<TaskDefinition> revisions(Catalog seen, String name) {
-    Stream<TaskDefinition> all =
-        name.contains(":") ? seen.definition(name).stream() : seen.definitions(name).stream();
-    return all.filter(each -> seen.on(JobDefinition.SHELF, JobDefinition.row(each)).isPresent());
+    return candidates(seen, name).stream().filter(each -> isOfJobs(seen, each));
+  }
+
+  static Optional<TaskDefinition> newestActive(Catalog seen, String name) {
+    return candidates(seen, name).reversed().stream()
+        .filter(each -> each.isActive() && isOfJobs(seen, each))
+        .findFirst();
+  }
+
+  private static List<TaskDefinition> candidates(Catalog seen, String name) {
+    return name.contains(":") ? seen.definition(name).stream().toList() : seen.definitions(name);
+  }
+
+  private static boolean isOfJobs(Catalog seen, TaskDefinition definition) {
+    return seen.on(JobDefinition.SHELF, JobDefinition.row(definition)).isPresent();
   }
 
   static ObjectNode sent(Catalog seen, TaskDefinition definition) {

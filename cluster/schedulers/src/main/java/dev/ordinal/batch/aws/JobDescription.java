@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Writes the answer of DescribeJobs for one job. */
 final class JobDescription {
-  private static final int ATTEMPTS_MAX = 10;
+  static final int ATTEMPTS_MAX = 10;
 
   private JobDescription() {}
 

@@ -139,9 +139,10 @@ final class JobListing {
   }
 
   private static Page<BatchJob> ofQueue(BatchCall call, Asked asked) {
-    String cluster =
-        JobCalls.queue(call, queue -> call.rights().require(ClusterRight.READ_CLUSTER, queue));
+    String cluster = JobCalls.queue(call);
+    call.rights().require(ClusterRight.READ_CLUSTER, cluster);
     Catalog live = call.read();
+    JobCalls.requireQueue(live, cluster);
     Catalog all = Archive.including(live);
     BatchJob.Status status = asked.status();
     boolean mayHaveEnded = status == null || status.compareTo(BatchJob.Status.RUNNING) > 0;

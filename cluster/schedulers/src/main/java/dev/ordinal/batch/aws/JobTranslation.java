@@ -1,6 +1,5 @@
 package dev.ordinal.batch.aws;
 
-import com.google.common.collect.Streams;
 import dev.ordinal.batch.model.BatchDetails;
 import dev.ordinal.batch.model.BatchDetailsBuilder;
 import dev.ordinal.batch.model.Dependency;
@@ -62,13 +61,13 @@ final class JobTranslation {
     static final DependsOn OWN_TASKS = new DependsOn(null, "SEQUENTIAL");
   }
 
-  JobTranslation(BatchCall call, Catalog seen) {
+  JobTranslation(BatchCall call, Submit asked, Catalog seen) {
     this.call = call;
-    this.asked = call.asked(Submit.class);
+    this.asked = asked;
     String name = call.name(BatchArn.JOB_DEFINITION, "jobDefinition");
     call.rights().require(ClusterRight.READ_FAMILY, DefinitionRights.family(name));
     this.definition =
-        Streams.findLast(JobDefinitionCalls.revisions(seen, name).filter(TaskDefinition::isActive))
+        JobDefinitionCalls.newestActive(seen, name)
             .orElseThrow(() -> EcsException.client("There is no active job definition %s.", name));
     ObjectNode sent = JobDefinitionCalls.sent(seen, definition);
     this.defined = BatchCall.bind(sent, DefinitionTranslation.Defined.class);
