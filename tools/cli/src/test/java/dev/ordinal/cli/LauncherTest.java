@@ -62,6 +62,14 @@ class LauncherTest {
   }
 
   @Test
+  void aSubmissionStartsAsACommandAndTheSchedulerAsAServer() throws Exception {
+    Files.writeString(java.resolve("bin/java"), "#!/bin/sh\necho \"$*\"\n");
+
+    assertThat(run("batch submit", "")).contains("TieredStopAtLevel=1", "BatchMain submit");
+    assertThat(run("batch run", "")).doesNotContain("TieredStopAtLevel", "slf4j");
+  }
+
+  @Test
   void optionsMayStandBeforeTheVerbThatChoosesTheProgram() throws Exception {
     assertThat(run("--json --addresses h:1 cluster explain d", "")).isEqualTo("d in C.UTF-8\n0");
     assertThat(run("--addresses h:1 get", "")).isEqualTo("h:1 in C.UTF-8\n0");
