@@ -14,7 +14,11 @@ from rig import POLL_SECONDS, STALL_SECONDS_MAX, Processes, for_each, shares
 MANAGER_PORT = 7500
 TASK_CPU = 256
 DESCRIBED_MAX = 100
-TRACER = ["strace", "-D", "-f", "--seccomp-bpf", "-qq", "--trace=execve", "--signal=none", "--output=programs"]
+PROCESS_LOGGING = """
+java.lang.ProcessBuilder.level=FINE
+java.lang.ProcessBuilder.handlers=java.util.logging.ConsoleHandler
+java.util.logging.ConsoleHandler.level=FINE
+"""
 
 
 class OrdinalCloud:
@@ -24,7 +28,10 @@ class OrdinalCloud:
         size = [f"--instance-cpu={slots * TASK_CPU}", f"--instance-memory={slots * MEMORY_MIB}"]
         agent = ["--docker", "--image-pull=never"] if network else ["--agents=1"]
         command = [str(processes.program), "cloud", "up", *agent, *size, "--no-console", "--data=data"]
-        processes.start_other("cloud", [*TRACER, *command] if logs_programs else command)
+        if logs_programs:
+            (file := processes.folder / "logging.properties").write_text(PROCESS_LOGGING)
+            command = ["env", f"ORDINAL_JAVA_OPTS=-Djava.util.logging.config.file={file}", *command]
+        processes.start_other("cloud", command)
         processes.until(lambda: "Ctrl-C" in (processes.folder / "cloud.log").read_text())
         program = {"image": IMAGE, "command": ["true"]}
         container = {"name": "t", "cpu": TASK_CPU, "memory": MEMORY_MIB, **program}
@@ -57,9 +64,8 @@ class OrdinalCloud:
         return max(map(int, re.findall(r'"order" ?: ?(\d+)', self._processes.run("status", "--json"))))
 
     def programs(self) -> Counter[str]:
-        """All processes that were started so far, by program. Java starts each through its helper."""
-        names = re.findall(r'execve\("[^"]*/([^"/]+)"', (self._processes.folder / "programs").read_text())
-        return Counter(name for name in names if name != "jspawnhelper")
+        """All processes that the agent has started so far, by program. Tasks do not count."""
+        return Counter(re.findall(r'cmd: "[^"]*/([^"/]+)"', (self._processes.folder / "cloud.log").read_text()))
 
 
 class Client(http.client.HTTPConnection):
