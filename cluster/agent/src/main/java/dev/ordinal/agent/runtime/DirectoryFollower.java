@@ -38,6 +38,7 @@ public final class DirectoryFollower implements AutoCloseable {
   private final Path folder;
   private final MachineNetwork network;
   private final MountChecks mounts;
+  private final AuditedNetworks checked = new AuditedNetworks();
 
   /** Starts of tasks, which wait for the end of the next audit. */
   private final Mailbox<CountDownLatch> starts = new Mailbox<>(Host.system(), Integer.MAX_VALUE);
@@ -87,6 +88,7 @@ public final class DirectoryFollower implements AutoCloseable {
         if (known != null) {
           mounts.advance(known.settings().features().fileSystems());
           network.keep(known, instance.get().map(ContainerSettings::id).orElse(""), audits);
+          checked.applied(known);
         }
         note(network.report(mounts.passed(), mounts.failed()));
         waiting.forEach(CountDownLatch::countDown);
@@ -106,8 +108,27 @@ public final class DirectoryFollower implements AutoCloseable {
     }
   }
 
-  /** Waits until an audit has found the network ready for a task, if that uses it. */
-  void awaitNetwork(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
+  /**
+   * Waits until the network is ready for a task. The last audit will do, unless the directory or
+   * the task's Docker network is newer.
+   *
+   * @param dockerNetwork its ID; empty: the engine lacks it
+   * @return whether it took a new audit
+   */
+  boolean awaitNetwork(Provisions task, Optional<String> dockerNetwork)
+      throws ContainerRuntime.StartFailed, InterruptedException {
+
+    if (task.resolver() == null
+        || (checked.covers(dockerNetwork, directory) && network.serves(task))) {
+      return false;
+    }
+    awaitAudit(task);
+    dockerNetwork.ifPresent(checked::audited);
+    return true;
+  }
+
+  /** Waits until a new audit has found the network ready for a task, if that uses it. */
+  void awaitAudit(Provisions task) throws ContainerRuntime.StartFailed, InterruptedException {
     long endNanos = System.nanoTime() + START_PATIENCE.toNanos();
     while (task.resolver() != null) {
       CountDownLatch audited = new CountDownLatch(1);
