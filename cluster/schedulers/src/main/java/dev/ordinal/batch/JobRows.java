@@ -171,7 +171,7 @@ public final class JobRows {
   static void put(Draft draft, Slice before, Slice after) {
     Job job = after.job();
     if (!job.equals(before.job())) {
-      draft.put(Job.SHELF, job.name(), job);
+      draft.putCached(Job.SHELF, job.name(), job);
     }
     if (!job.dependsOn().equals(before.job().dependsOn())) {
       Dependencies.pin(draft, job, _ -> false);

@@ -21,6 +21,7 @@ import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.workload.JobWorkloads;
 import dev.ordinal.workload.Workloads;
 import java.util.HashMap;
 import java.util.List;
@@ -47,12 +48,16 @@ final class CatalogSnapshot implements ClusterSnapshot {
 
   /** {@code seen} must not record its reads. */
   CatalogSnapshot(Catalog seen, String cluster, Moment now) {
+    this(seen, cluster, now, ReservationRows.in(seen, cluster));
+  }
+
+  CatalogSnapshot(Catalog seen, String cluster, Moment now, Reservations reservations) {
     this.cluster = cluster;
     this.seen = seen;
     this.now = now;
     this.workloads = new Workloads(seen, cluster);
     this.policy = Sharing.policy(seen, cluster);
-    this.reservations = ReservationRows.in(seen, cluster);
+    this.reservations = reservations;
   }
 
   @Override
@@ -112,7 +117,14 @@ final class CatalogSnapshot implements ClusterSnapshot {
                         .toList()));
   }
 
+  /** A job keeps its terms, whereas a service or daemon may leave its tasks behind. */
   private Allocation allocation(Task task) {
+    return task.group().startsWith(JobWorkloads.GROUP)
+        ? seen.documents().derived(task, Allocation.class, () -> read(task))
+        : read(task);
+  }
+
+  private Allocation read(Task task) {
 
     return new Allocation(
         task.id(),

@@ -39,6 +39,8 @@ public final class Documents {
   private static final int PLACED_MAX = 1 << 14;
 
   private static final int CLUSTERS_MAX = 1 << 10;
+  private static final int WRITTEN_MAX = 1 << 10;
+  private static final int WRITTEN_BYTES_MAX = 2 << 10;
 
   private final Cache<Row, Object> read =
       Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
@@ -50,16 +52,21 @@ public final class Documents {
   /** No deletion frees these, and a search of the archive must not displace the live tasks. */
   private final ParsedValues<Task> archivedTasks = new ParsedValues<>(TASKS_MIN);
 
+  /** Holds the small records that this program has written last, by the hash of their keys. */
+  private final ParsedValues<Record> written = new ParsedValues<>(WRITTEN_MAX);
+
   private final UnreadableRows unreadable = new UnreadableRows();
 
   private final Cache<List<Object>, Object> ofClusters =
       Caffeine.newBuilder().maximumSize(CLUSTERS_MAX).executor(Runnable::run).build();
 
-  /** Holds what readers have derived from each instance, by the type of the result. */
-  private final Map<Class<?>, Cache<InstanceState, Object>> derived = new ConcurrentHashMap<>();
+  /** Holds what readers have derived from instances and tasks, by the type of the result. */
+  private final Map<Class<?>, Cache<Record, Object>> derived = new ConcurrentHashMap<>();
 
-  /** Returns what {@code derive} computes for an instance, and keeps it until that changes. */
-  public <T> T derived(InstanceState state, Class<T> type, Supplier<T> derive) {
+  /**
+   * Returns what {@code derive} computes for an instance or task, and keeps it until that changes.
+   */
+  public <T> T derived(Record state, Class<T> type, Supplier<T> derive) {
     return type.cast(
         derived
             .computeIfAbsent(
@@ -109,6 +116,15 @@ public final class Documents {
     return value;
   }
 
+  /** The same for another record. It must be immutable, and equal to its parsed form. */
+  public Value writeCached(Key key, Record document) {
+    Value value = write(document);
+    if (value.size() <= WRITTEN_BYTES_MAX) {
+      written.put(key.hashCode(), value, document);
+    }
+    return value;
+  }
+
   /** Frees the task of a deleted row, so that the cache follows the live work. */
   void forget(Key key) {
     tasks.remove(key.hashCode());
@@ -121,9 +137,14 @@ public final class Documents {
     } else if (type == Placed.class) {
       return type.cast(placed.get(value.hashCode(), value, any -> parse(any, Placed.class)));
     }
-    Object known = read.get(row, _ -> whole(value, type));
+    Object known = read.get(row, _ -> writtenOrParsed(row, type));
     // Another reader may have taken the row for another type.
     return type.isInstance(known) ? type.cast(known) : whole(value, type);
+  }
+
+  private <T> T writtenOrParsed(Row row, Class<T> type) {
+    Record own = written.find(row.key().hashCode(), row.value());
+    return type.isInstance(own) ? type.cast(own) : whole(row.value(), type);
   }
 
   private Task task(Row row) {

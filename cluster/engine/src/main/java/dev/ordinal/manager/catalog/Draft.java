@@ -169,6 +169,13 @@ public final class Draft extends Catalog {
     view.put(shelf.key(name), Documents.write(record));
   }
 
+  /** The same for a record that this program reads back; see {@link Documents#writeCached}. */
+  @Internal
+  public <T extends Record> void putCached(Shelf<T> shelf, String name, T record) {
+    Key key = shelf.key(name);
+    view.put(key, documents().writeCached(key, record));
+  }
+
   public void delete(Shelf<?> shelf, String name) {
     view.delete(shelf.key(name));
   }

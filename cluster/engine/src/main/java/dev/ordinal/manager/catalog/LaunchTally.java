@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,6 +48,9 @@ public final class LaunchTally {
   private long ageSum;
   private long ageMax;
 
+  /** Null after a change. */
+  private @Nullable SchedulerFigures figures;
+
   LaunchTally(InstantSource clock) {
     this.since = new Moment(clock.millis());
   }
@@ -69,6 +73,7 @@ public final class LaunchTally {
   public record Refused(Task task, Conflict conflict) {}
 
   public synchronized void add(Attempt attempt) {
+    figures = null;
     attempts += attempt.attempted().size();
     placed += attempt.placed();
     for (Task task : attempt.attempted()) {
@@ -97,6 +102,15 @@ public final class LaunchTally {
   }
 
   synchronized SchedulerFigures figures(String scheduler, @Nullable String cluster) {
+    if (figures == null
+        || !figures.scheduler().equals(scheduler)
+        || !Objects.equals(figures.cluster(), cluster)) {
+      figures = sum(scheduler, cluster);
+    }
+    return figures;
+  }
+
+  private SchedulerFigures sum(String scheduler, @Nullable String cluster) {
     SortedMap<String, Long> worst = new TreeMap<>();
     instances.asMap().entrySet().stream()
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))

@@ -37,12 +37,9 @@ public final class ReservationWrites {
   }
 
   public static void put(Draft draft, String cluster, Reservation reservation) {
-    draft
-        .writes()
-        .operation(
-            Operation.put(
-                    ReservationRows.key(cluster, reservation), Documents.write(reservation), TENURE)
-                .asBlind());
+    Key key = ReservationRows.key(cluster, reservation);
+    Value value = draft.documents().writeCached(key, reservation);
+    draft.writes().operation(Operation.put(key, value, TENURE).asBlind());
     reservation
         .instances()
         .forEach(id -> stamp(draft, Keys.RESERVED.key(cluster, id), reservation));

@@ -94,7 +94,7 @@ public record Shelf<T>(String name, Class<T> type, List<String> folders) {
   /** Returns the key of a record. */
   @Internal
   public Key key(String record) {
-    return Key.of(in(record).path());
+    return Key.of(path() + "/" + Keys.checked(record));
   }
 
   /** Returns the keys of all records on the shelf and in its folders. */

@@ -46,13 +46,14 @@ public final class TaskEnds {
         ReservationRows.unreserved(seen, cluster, id).orElseThrow(),
         seen.tasksOn(cluster, id).stream()
             .map(Versioned::value)
-            .map(task ->
-                new Release(
-                    task.id(),
-                    Slot.of(id, Charges.taken(seen, task), task.gpuIds()),
-                    millis(seen, task)))
+            .map(task -> seen.documents().derived(task, Release.class, () -> release(seen, task)))
             .filter(end -> end.millis() != Overruns.NEVER)
             .sorted(Comparator.comparingLong(end -> -end.slot().cpu()))
             .toList());
+  }
+
+  private static Release release(Catalog seen, Task task) {
+    Slot slot = Slot.of(task.instanceId(), Charges.taken(seen, task), task.gpuIds());
+    return new Release(task.id(), slot, millis(seen, task));
   }
 }

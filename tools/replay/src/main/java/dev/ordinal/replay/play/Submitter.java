@@ -107,7 +107,7 @@ final class Submitter {
                 played.name(), request, new Moment(cluster.now().toEpochMilli()), byJob.size())
             .withCustomScheduler(scheduler);
     byJob.put(job.name(), played);
-    return draft -> draft.put(Job.SHELF, job.name(), job);
+    return draft -> draft.putCached(Job.SHELF, job.name(), job);
   }
 
   private Consumer<Draft> row(PlayedTask played, String scheduler) {
