@@ -2,6 +2,7 @@ package dev.ordinal.testkit.store;
 
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.RecordCodec;
 import dev.ordinal.journal.feed.FeedEvent;
@@ -41,7 +42,9 @@ final class SimulatedLog {
   static final long HISTORY = 1;
 
   private static final RetentionPolicy RETENTION = new RetentionPolicy(0, 64L << 20, 0);
-  private static final long RENEWED_WITHIN_MILLIS = Reservation.LIFETIME.toMillis() * 3 / 4;
+  private static final long RENEWED_WITHIN_NANOS = Reservation.LIFETIME.toNanos() * 3 / 4;
+  private static final KeyRange RESERVATIONS = Keys.RESERVATIONS.under();
+  private static final KeyRange STAMPS = Keys.RESERVED.under();
   private static final int SLOTS_A_COLLECTION = 4096;
 
   /** Rows that only describe programs. They are rewritten by timers, and cause no work. */
@@ -56,12 +59,14 @@ final class SimulatedLog {
   private final List<Consumer<JournalRecord>> listeners = new ArrayList<>();
   private final Supplier<List<Long>> keptAlive;
 
-  /** Holds when each reservation was written, by its lease. */
-  private final Map<Long, Long> reservations = new TreeMap<>();
+  /** Holds the last write of each reservation and stamp. */
+  private final Map<Key, Renewal> reservations = new TreeMap<>();
 
   private long tickedMillis;
   private int elections;
   private long lastWorkOrder;
+
+  private record Renewal(long lease, long nanos) {}
 
   /** {@code keptAlive} gives the leases that must outlast skipped time. */
   SimulatedLog(EventLoop loop, Supplier<List<Long>> keptAlive) {
@@ -124,9 +129,11 @@ final class SimulatedLog {
   private void publish(dev.ordinal.proto.store.v1.Record message) {
     JournalRecord committed = JournalRecord.of(message);
     for (Effect effect : message.getEffectsList()) {
-      if (effect.getLease() != 0
-          && Keys.RESERVATIONS.under().contains(Key.of(effect.getKey().toByteArray()))) {
-        reservations.put(effect.getLease(), loop.now().toEpochMilli());
+      Key key = Key.of(effect.getKey().toByteArray());
+      if (effect.getLease() == 0) {
+        reservations.remove(key);
+      } else if (RESERVATIONS.contains(key) || STAMPS.contains(key)) {
+        reservations.put(key, new Renewal(effect.getLease(), loop.world().nanoTime()));
       }
     }
     if (committed.changes().stream()
@@ -157,12 +164,17 @@ final class SimulatedLog {
     long now = loop.now().toEpochMilli();
     boolean hasSkipped = now - tickedMillis > Pace.DEFAULT.idle().toMillis();
     // An owner that has renewed its reservation so far would have done so in the skipped time.
-    reservations.values().removeIf(written -> tickedMillis - written > RENEWED_WITHIN_MILLIS);
+    reservations
+        .values()
+        .removeIf(last -> loop.world().nanoTime() - last.nanos > RENEWED_WITHIN_NANOS);
     do {
       if (hasSkipped) {
         apply(
             new Command.KeepAlive(
-                Stream.concat(keptAlive.get().stream(), reservations.keySet().stream()).toList(),
+                Stream.concat(
+                        keptAlive.get().stream(),
+                        reservations.values().stream().map(Renewal::lease).distinct())
+                    .toList(),
                 List.of()));
       }
       long elapsed = Math.min(now - tickedMillis, Command.Tick.ELAPSED_MILLIS_MAX);
