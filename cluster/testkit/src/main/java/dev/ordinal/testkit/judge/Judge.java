@@ -51,8 +51,8 @@ public final class Judge {
     order = record.order().value();
     timeline.add(record);
     stored.apply(record);
-    changes.forEach(evidence::apply);
     if (audit.isPresent()) {
+      changes.forEach(evidence::apply);
       audit.get().after(record).forEach(found -> fail(found.kind().name(), found.detail(), null));
       changes.forEach(change ->
           stored
@@ -64,6 +64,9 @@ public final class Judge {
 
   public void observe(ContainerEvent event) {
     timeline.add(event);
+    if (audit.isEmpty()) {
+      return;
+    }
     switch (event.kind()) {
       case STARTED -> {
         evidence.started(event.container());
@@ -80,10 +83,8 @@ public final class Judge {
   }
 
   private void check(Function<MachineRule, Optional<String>> verdict) {
-    if (audit.isPresent()) {
-      for (MachineRule rule : MachineRule.values()) {
-        verdict.apply(rule).ifPresent(detail -> fail(rule.name(), detail, null));
-      }
+    for (MachineRule rule : MachineRule.values()) {
+      verdict.apply(rule).ifPresent(detail -> fail(rule.name(), detail, null));
     }
   }
 

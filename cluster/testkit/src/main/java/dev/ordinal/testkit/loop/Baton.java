@@ -1,8 +1,11 @@
 package dev.ordinal.testkit.loop;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Baton {
 
-  private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
+  private static final Executor NEXT_LOOK =
+      CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
   /** A holder that is blocked at so many looks in a row waits for something that cannot happen. */
   private static final int BLOCKED_LOOKS_MAX = 200;
@@ -26,6 +30,11 @@ final class Baton {
   private volatile @Nullable Thread holder;
 
   private volatile boolean isClosed;
+
+  /** The test's thread while it is parked. */
+  private volatile @Nullable Thread watcher;
+
+  private final AtomicBoolean hasAlarm = new AtomicBoolean();
 
   /** Replaced at each pass, so that the test can see progress. */
   private volatile Object turn = new Object();
@@ -115,8 +124,23 @@ final class Baton {
             "simulated code waits for a thread, lock or future outside the simulation; it may wait"
                 + " only for calls and futures of the client and of the kit");
       }
-      LockSupport.parkNanos(this, LOOK_NANOS);
+      awaitLook();
     }
+  }
+
+  /**
+   * Many short waits share one alarm, because each timer of a virtual thread wakes another thread.
+   */
+  private void awaitLook() {
+    watcher = Thread.currentThread();
+    if (hasAlarm.compareAndSet(false, true)) {
+      NEXT_LOOK.execute(() -> {
+        hasAlarm.set(false);
+        LockSupport.unpark(watcher);
+      });
+    }
+    LockSupport.park(this);
+    watcher = null;
   }
 
   private IllegalStateException abandon(Thread running, String why) {
