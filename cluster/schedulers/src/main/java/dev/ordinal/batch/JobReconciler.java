@@ -1,7 +1,6 @@
 package dev.ordinal.batch;
 
 import com.google.common.collect.Streams;
-import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.batch.model.Slice;
@@ -16,6 +15,7 @@ import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +40,9 @@ public final class JobReconciler implements Reconciler {
 
   /** By cluster. */
   private final Map<String, QueueRunner> queues = new HashMap<>();
+
+  /** The last order ID that has changed more than the rows of jobs. */
+  private long othersChangedAt;
 
   /** Uses the store and the clock of {@code engine}, with a tolerance of five seconds. */
   public JobReconciler(Engine engine) {
@@ -80,10 +83,18 @@ public final class JobReconciler implements Reconciler {
 
   @Override
   public List<Name> affected(Catalog seen, Touched change) {
-    Set<String> clusters = new HashSet<>(change.on(Queue.SHELF));
     List<Slice.Id> slices = new ArrayList<>();
-    change.on(Job.SHELF).forEach(job -> slices.add(new Slice.Id(job, 0)));
-    change.on(Slice.SHELF).forEach(row -> JobRows.sliceIn(row).ifPresent(slices::add));
+    change.others().forEach(key -> JobRows.sliceAt(key).ifPresent(slices::add));
+    // A job's own row comes before those of its slices.
+    slices.sort(Comparator.comparing(slice -> slice.index() > 0));
+    boolean hasOtherRows = slices.size() < change.others().size();
+    if (hasOtherRows
+        || !change.tasks().isEmpty()
+        || !change.freed().isEmpty()
+        || !change.services().isEmpty()) {
+      othersChangedAt = change.order();
+    }
+    Set<String> clusters = new HashSet<>(hasOtherRows ? change.on(Queue.SHELF) : List.of());
     for (Slice.Id slice : slices) {
       for (String cluster : clustersOf(seen, slice.job())) {
         queue(cluster).changed(seen, slice);
@@ -101,7 +112,9 @@ public final class JobReconciler implements Reconciler {
     }
     return Stream.concat(
             clusters.stream().map(JobReconciler::item),
-            change.on(Schedule.SHELF).isEmpty() ? Stream.empty() : withSchedules(seen))
+            !hasOtherRows || change.on(Schedule.SHELF).isEmpty()
+                ? Stream.empty()
+                : withSchedules(seen))
         .toList();
   }
 
@@ -121,7 +134,7 @@ public final class JobReconciler implements Reconciler {
     } else if (item.name().equals(SCHEDULES)) {
       return runSchedules(seen, item.cluster());
     }
-    Revisit next = queue(item.cluster()).run(shares);
+    Revisit next = queue(item.cluster()).run(shares, othersChangedAt);
     if (next == Revisit.NEVER) {
       queues.remove(item.cluster());
     }

@@ -8,6 +8,7 @@ import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.Engine;
+import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.queue.Dispatcher;
 import dev.ordinal.engine.queue.EmptyCluster;
 import dev.ordinal.engine.queue.plan.QueueHead;
@@ -22,6 +23,7 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.history.Archiver;
 import dev.ordinal.manager.model.Moment;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,8 @@ final class QueueRunner {
   /** A pass reviews at most so many slices. Each start causes several reviews. */
   private static final int REVIEWS_MAX = 5 * Dispatcher.STARTS_MAX;
 
+  private static final long EXPIRY_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+
   private final Engine engine;
   private final StoreClock clock;
   private final ClusterStore store;
@@ -51,15 +55,25 @@ final class QueueRunner {
   private final Successors successors;
 
   private long archivedAtMillis;
+  private long expiredAtNanos;
+
+  /** Whether a job has changed since the last pass. A pass for any other cause always plans. */
+  private boolean hasChangedJobs;
+
+  /** A job that holds a reservation repeats its request in each pass. */
+  private @Nullable Request lastRequest;
 
   /** Null after a change of the instances. */
   private @Nullable EmptyCluster empty;
+
+  private record Request(ResolvedJob job, PreemptionRequest room) {}
 
   QueueRunner(Engine engine, StoreClock clock, String cluster) {
     this.clock = clock;
     this.engine = engine;
     this.store = engine.store();
     this.cluster = cluster;
+    this.expiredAtNanos = store.host().nanoTime() - EXPIRY_PAUSE_NANOS;
     this.index = new JobIndex(cluster);
     this.duty = new Duty(cluster);
     this.successors = new Successors(engine, clock, cluster);
@@ -75,6 +89,7 @@ final class QueueRunner {
    * scheduler starts its jobs itself, so there a recorded end is.
    */
   void changed(Catalog seen, Slice.Id slice) {
+    hasChangedJobs = true;
     int before = index.present(slice.job());
     index.refresh(seen, slice);
     int after = index.present(slice.job());
@@ -88,7 +103,8 @@ final class QueueRunner {
     empty = null;
   }
 
-  Revisit run(Shares shares) {
+  /** Makes a pass. {@code changedAt} is the last order ID that has changed more than jobs. */
+  Revisit run(Shares shares, long changedAt) {
     if (index.jobs().isEmpty()
         && Stream.of(Job.GROUP, JobUnit.OWNERS)
             .allMatch(
@@ -105,7 +121,10 @@ final class QueueRunner {
     boolean hasDeleted = expire() || archive(now);
     boolean hasStarted = false;
     if (!index.agenda().hasLate(now)) {
-      hasStarted = plan();
+      boolean standsStill =
+          hasChangedJobs && empty != null && dispatcher.standsStill(index.backlog(), changedAt);
+      hasChangedJobs = false;
+      hasStarted = !standsStill && plan();
       hasStarted |= successors.advance(now);
     }
     return hasReviewed || hasDeleted || hasStarted ? Revisit.NEXT : Revisit.SOON;
@@ -138,10 +157,22 @@ final class QueueRunner {
     return commit(changes);
   }
 
-  /** Returns whether there were old jobs to delete. */
+  /**
+   * Returns whether there were old jobs to delete. After a deletion they gather, to share a
+   * transaction.
+   */
   private boolean expire() {
-    Moment now = clock.now(time -> !expired(time).isEmpty());
-    return remove(expired(now), (jobs, old) -> jobs.forget(old, Jobs.Progress.NONE));
+    long nanos = store.host().nanoTime();
+    if (nanos - expiredAtNanos < EXPIRY_PAUSE_NANOS) {
+      return false;
+    }
+    List<Job> old = expired(clock.now(time -> !expired(time).isEmpty()));
+    if (old.isEmpty()) {
+      return false;
+    } else if (old.size() < REMOVALS_MAX) {
+      expiredAtNanos = nanos;
+    }
+    return remove(old, (jobs, states) -> jobs.forget(states, Jobs.Progress.NONE));
   }
 
   private List<Job> expired(Moment now) {
@@ -189,7 +220,14 @@ final class QueueRunner {
         index.backlog(),
         Suppliers.ofInstance(empty),
         this::start,
-        work -> waitingJob(work).map(JobItems::request));
+        work -> waitingJob(work).map(this::request));
+  }
+
+  private PreemptionRequest request(ResolvedJob job) {
+    if (lastRequest == null || !lastRequest.job.equals(job)) {
+      lastRequest = new Request(job, JobItems.request(job));
+    }
+    return lastRequest.room;
   }
 
   private Optional<ResolvedJob> waitingJob(WaitingWork work) {

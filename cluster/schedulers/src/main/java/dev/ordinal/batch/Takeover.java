@@ -47,7 +47,11 @@ final class Takeover {
 
   /** Returns the names of at most {@code most} jobs for the shipped scheduler. */
   List<String> due(Catalog seen, Moment now, int most) {
-    long seconds = waiting.isEmpty() ? 0 : Queue.of(seen, cluster).takeoverSeconds();
+    if (waiting.isEmpty()) {
+      absences.observe(Set.of(), now.millis());
+      return List.of();
+    }
+    long seconds = Queue.of(seen, cluster).takeoverSeconds();
     CustomSchedulers schedulers = new CustomSchedulers(seen, cluster);
     Set<String> absent =
         waiting.keySet().stream()

@@ -47,6 +47,7 @@ public final class CatalogView implements ClusterView {
   private final Supplier<List<Instance>> vacated;
   private final Supplier<PublishedHeads> heads;
   private final Supplier<Boolean> hasNoOldManager;
+  private final Supplier<Boolean> preempts;
 
   private CatalogView(
       Catalog seen, String cluster, Moment now, QueueMemory memory, Supplier<EmptyCluster> empty) {
@@ -65,6 +66,9 @@ public final class CatalogView implements ClusterView {
     this.vacated = Suppliers.memoize(() -> Preemption.vacated(seen, cluster, now));
     this.heads = Suppliers.memoize(() -> new CatalogHeads(seen, cluster, memory, now));
     this.hasNoOldManager = Suppliers.memoize(() -> Sharing.isSupported(seen));
+    this.preempts =
+        Suppliers.memoize(
+            () -> Sharing.policy(seen, cluster).preemption() && hasNoOldManager.get());
   }
 
   /** Returns the view of a scheduler. */
@@ -151,7 +155,7 @@ public final class CatalogView implements ClusterView {
 
   @Override
   public boolean preempts() {
-    return Sharing.policy(seen, cluster).preemption() && hasNoOldManager.get();
+    return preempts.get();
   }
 
   @Override

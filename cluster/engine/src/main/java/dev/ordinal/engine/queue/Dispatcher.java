@@ -12,6 +12,7 @@ import dev.ordinal.engine.queue.plan.QueueSpec;
 import dev.ordinal.engine.queue.plan.ReservationRule;
 import dev.ordinal.engine.queue.plan.Turn;
 import dev.ordinal.engine.queue.plan.WaitingWork;
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
@@ -19,7 +20,9 @@ import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +53,12 @@ public final class Dispatcher {
 
   /** The view of the last {@link #reserve}. Many services ask on the same catalog. */
   private @Nullable CatalogView lastView;
+
+  /** Whether the work that was last due to reserve has done so. */
+  private boolean expectsReservations;
+
+  /** Null if the last pass has acted, or had rivals. */
+  private @Nullable Standstill standstill;
 
   /** Gives the request for all tasks that some work still lacks, if it lacks any. */
   public interface Requests {
@@ -87,8 +96,15 @@ public final class Dispatcher {
       Supplier<EmptyCluster> empty,
       Starter starter,
       Requests requests) {
-    CatalogView view = CatalogView.of(store.latest(), cluster, new Moment(clock.millis()), empty);
-    QueuePlanner.Pass pass = new QueuePlanner(queue, backlog, view, chance).plan(STARTS_MAX);
+    standstill = null;
+    Catalog seen = store.latest();
+    CatalogView view = CatalogView.of(seen, cluster, new Moment(clock.millis()), empty);
+    QueuePlanner planner = new QueuePlanner(queue, backlog, view, chance);
+    boolean hasExpected = expectsReservations;
+    if (hasExpected) {
+      planner.expectReservations();
+    }
+    QueuePlanner.Pass pass = planner.plan(STARTS_MAX);
     Set<String> active =
         pass.turns().stream()
             .filter(turn -> turn.shortage() != Turn.Shortage.NONE || !turn.places().isEmpty())
@@ -103,15 +119,69 @@ public final class Dispatcher {
         carryOut(
             pass.turns(),
             new ReservationRule(view, queue),
-            turns ->
-                starter.start(
-                    turns.stream().filter(turn -> !turn.places().isEmpty()).toList(), hasRivals),
+            turns -> start(turns, starter, hasRivals),
             requests);
+    if (!planner.dueToReserve().isEmpty()) {
+      expectsReservations =
+          planner.dueToReserve().stream().noneMatch(work -> waiting(work).isEmpty());
+    }
+    if (hasExpected && !expectsReservations && !pass.isCutShort()) {
+      return serve(queue, backlog, empty, starter, requests) || hasActed; // Now all work asks.
+    }
     // A head that is certain to be held back is not worth its cost.
     if (!publisher.holdsBack() || !backlog.wantsRoomThroughout()) {
       publish(backlog.head(queue.backfill()));
     }
+    if (!hasActed && !hasRivals) {
+      standstill =
+          new Standstill(
+              seen.order(),
+              backlog.version(),
+              Standstill.until(queue, view, pass.turns()),
+              store.host().nanoTime());
+    }
     return hasActed;
+  }
+
+  /**
+   * Returns whether a pass would find nothing to do, as the last one did.
+   *
+   * @param changedAt the last order ID that has changed more than the rows of the queue's own work
+   */
+  public boolean standsStill(Backlog backlog, long changedAt) {
+    return standstill != null
+        && changedAt <= standstill.order()
+        && backlog.version() == standstill.backlogVersion()
+        && clock.millis() < standstill.untilMillis()
+        && store.host().nanoTime() - standstill.nanos() < Standstill.NANOS_MAX;
+  }
+
+  /**
+   * Other work leaves a reservation's room free until the catalog shows that it is used. On such an
+   * instance the store would refuse it, so it waits for the commit of the holders.
+   */
+  private void start(List<Turn> turns, Starter starter, boolean isFixed) {
+    if (turns.isEmpty()) {
+      return;
+    }
+    Reservations held = preemption.reservations();
+    List<Turn> starting = turns.stream().filter(turn -> !turn.places().isEmpty()).toList();
+    Set<String> reserved = new HashSet<>();
+    int first = 0;
+    for (Turn turn : starting) {
+      if (!held.of(turn.work().owner()).isEmpty()) {
+        reserved.addAll(turn.places());
+      } else if (!Collections.disjoint(reserved, turn.places())) {
+        break;
+      }
+      first++;
+    }
+    if (first > 0) {
+      starter.start(starting.subList(0, first), isFixed);
+    }
+    if (first < starting.size()) {
+      starter.start(starting.subList(first, starting.size()), isFixed);
+    }
   }
 
   /**
@@ -206,6 +276,7 @@ public final class Dispatcher {
   /** Tells other schedulers what waits. Repeat the call while anything does. */
   public void publish(QueueHead head) {
     publisher.publish(head);
+    standstill = null;
     lastView = head.work().isEmpty() ? null : lastView;
   }
 }

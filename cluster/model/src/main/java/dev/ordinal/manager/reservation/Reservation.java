@@ -57,6 +57,9 @@ public record Reservation(
   /** An owner in a custom scheduler is this text, followed by {@code SCHEDULER/JOB[:INDEX]}. */
   public static final String PLAN_OWNERS = "plan:";
 
+  /** A waiting reservation tries other instances at this age, and whenever its age has doubled. */
+  private static final long MOVE_MILLIS = 600_000;
+
   private static final Pattern OF_PLAN = Pattern.compile("^" + PLAN_OWNERS + "[^/]+/([^:]+).*");
 
   /** Says where the resources come from. */
@@ -122,11 +125,15 @@ public record Reservation(
 
   /** Returns the IDs of its instances. */
   public List<String> instances() {
-    return slots.stream().map(Slot::instance).distinct().toList();
+    return slots.size() == 1
+        ? List.of(slots.getFirst().instance())
+        : slots.stream().map(Slot::instance).distinct().toList();
   }
 
   public List<Slot> slotsOn(String instance) {
-    return slots.stream().filter(slot -> slot.instance().equals(instance)).toList();
+    return slots.size() == 1 && slots.getFirst().instance().equals(instance)
+        ? slots
+        : slots.stream().filter(slot -> slot.instance().equals(instance)).toList();
   }
 
   /** Returns this reservation without the victims that have these IDs. */
@@ -173,6 +180,15 @@ public record Reservation(
   public boolean yieldsAt(Moment now) {
     long period = Long.highestOneBit(Duration.ofMillis(now.millis() - since.millis()).toMinutes());
     return waits() && period > 1 && Duration.ofMillis(now.millis()).toMinutes() % period == 0;
+  }
+
+  /**
+   * Returns when it should next try other instances, because the tasks that it waits for may never
+   * end. The period between tries doubles, so one period outlasts any task that does end.
+   */
+  public long moveAfter(long millis) {
+    long periods = Math.max(0, millis - since.millis()) / MOVE_MILLIS;
+    return since.millis() + Math.max(1, 2 * Long.highestOneBit(periods)) * MOVE_MILLIS;
   }
 
   public long writtenMillis() {

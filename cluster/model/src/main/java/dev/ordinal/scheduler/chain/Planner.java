@@ -288,6 +288,9 @@ public final class Planner {
         return drawn;
       }
     }
+    if (fleet.indexed().first(Dimensions.of(need), _ -> true) == null) {
+      return Optional.empty(); // A full cluster needs no ranking.
+    }
     Ranking ranked = ranking(Ranking.Criteria.of(need.withoutAmounts(), rules));
     Optional<Instance> best = ranked.best(Dimensions.of(need), wanted, chance);
     if (best.isPresent() && last instanceof Strategy.Packing packing) {

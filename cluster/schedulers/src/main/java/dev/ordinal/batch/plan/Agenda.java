@@ -1,5 +1,7 @@
 package dev.ordinal.batch.plan;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterators;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Streams;
@@ -157,6 +159,9 @@ public final class Agenda {
 
   /** At most {@code most} slices to review. They stay due until they are {@link #reviewed}. */
   public List<Slice.Id> due(Moment now, int most) {
+    if (deadlines.isEmpty() && pauses.isEmpty()) {
+      return ImmutableList.copyOf(Iterators.limit(due.iterator(), most));
+    }
     Stream<Slice.Id> late =
         until(deadlines, now, most).stream().map(job -> new Slice.Id(job.name(), 0));
     Stream<Slice.Id> resumed =
@@ -170,7 +175,7 @@ public final class Agenda {
 
   /** Whether a job has missed its deadline, and has not been ended yet. */
   public boolean hasLate(Moment now) {
-    return !until(deadlines, now, 1).isEmpty();
+    return !deadlines.isEmpty() && dueMillis(deadlines.getFirst()) <= now.millis();
   }
 
   /** Returns at most {@code most} jobs that had ended by this time. */

@@ -13,7 +13,6 @@ import dev.ordinal.manager.share.Resources;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -38,9 +37,6 @@ public final class PreemptionPlanner {
    * go, it does nothing else.
    */
   private static final int DROPPED_MAX = 500;
-
-  /** A waiting reservation tries other instances at this age, and whenever its age has doubled. */
-  private static final long MOVE_MILLIS = 600_000;
 
   private final PendingTasks pending;
   private final ClusterSnapshot snapshot;
@@ -243,15 +239,9 @@ public final class PreemptionPlanner {
     }
   }
 
-  /**
-   * Returns whether a reservation should try other instances, because the tasks that it waits for
-   * may never end. The period between tries doubles, so one period outlasts any task that does end.
-   */
   private boolean shouldMove(Reservation waiting) {
-    long since = waiting.since().millis();
     return waiting.needsRenewal(snapshot.now())
-        && Long.highestOneBit((snapshot.now().millis() - since) / MOVE_MILLIS)
-            > Long.highestOneBit((waiting.writtenMillis() - since) / MOVE_MILLIS);
+        && snapshot.now().millis() >= waiting.moveAfter(waiting.writtenMillis());
   }
 
   private Optional<Result> search(PendingTasks wanted, Mode mode) {
@@ -267,8 +257,9 @@ public final class PreemptionPlanner {
   }
 
   private List<Reservation> unheld() {
-    Set<Reservation> kept = new HashSet<>(held);
-    return before.stream().filter(each -> !kept.contains(each)).toList();
+    Set<Reservation> rest = new TreeSet<>(before);
+    held.forEach(rest::remove);
+    return List.copyOf(rest);
   }
 
   /**

@@ -35,6 +35,7 @@ public final class Backlog {
   private final Set<String> holders = new TreeSet<>();
   private final Set<String> changedInstances = new TreeSet<>();
   private int stopping;
+  private long version;
 
   /** The instances as the last pass left them. */
   private @Nullable Fleet planned;
@@ -64,6 +65,14 @@ public final class Backlog {
     return !entries.isEmpty() && stopping == 0;
   }
 
+  /**
+   * Returns a number that grows with each change that can matter to a pass. New work behind equal
+   * work that does not fit cannot.
+   */
+  public long version() {
+    return version;
+  }
+
   public boolean has(String owner) {
     return entries.containsKey(owner);
   }
@@ -84,7 +93,10 @@ public final class Backlog {
     entries.put(work.owner(), entry);
     stopping += entry.stopping;
     sizes.merge(work.shape().need(), work.tasks(), Integer::sum);
-    shares.computeIfAbsent(work.share(), _ -> new ShareQueue()).add(key(entry), work);
+    Lane lane = shares.computeIfAbsent(work.share(), _ -> new ShareQueue()).add(key(entry), work);
+    if (lane.state() == Lane.State.READY || lane.first().owner().equals(work.owner())) {
+      version++;
+    }
   }
 
   public void remove(String owner) {
@@ -97,6 +109,7 @@ public final class Backlog {
     sizes.merge(work.shape().need(), -work.tasks(), Integer::sum);
     sizes.remove(work.shape().need(), 0);
     stopping -= entry.stopping;
+    version++;
     ShareQueue share = Objects.requireNonNull(shares.get(work.share()));
     share.remove(key(entry), work);
     if (share.isEmpty()) {
@@ -180,6 +193,7 @@ public final class Backlog {
    * without tasks.
    */
   public void reconsider(Supplier<List<Instance>> empty) {
+    version++;
     shares.values().stream()
         .filter(each -> each.lanes(Lane.State.INFEASIBLE).next(null) != null)
         .forEach(each -> each.reconsider(empty.get()));

@@ -7,6 +7,7 @@ import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,14 @@ public final class QueuePlanner {
   /** Holds the shares whose work waits with a reservation, and whose later work could pass none. */
   private final Set<ShareQueue> haveReserved = new HashSet<>();
 
+  /**
+   * Holds the first work of each share that is due to reserve, and whose later work could pass
+   * none.
+   */
+  private final Map<ShareQueue, WaitingWork> dueToReserve = new LinkedHashMap<>();
+
+  private boolean expectsReservations;
+
   /** Without backfill, holds the first owner of each share that cannot start. */
   private final Map<String, String> firstOfShare = new HashMap<>();
 
@@ -69,6 +78,18 @@ public final class QueuePlanner {
    * @param isCutShort whether more work may fit
    */
   public record Pass(List<Turn> turns, boolean isCutShort) {}
+
+  /**
+   * Assumes that the work which is {@link #dueToReserve} will, so the work behind it need not ask.
+   */
+  public void expectReservations() {
+    expectsReservations = true;
+  }
+
+  /** Returns the work whose reservations will make the later requests of its shares useless. */
+  public List<WaitingWork> dueToReserve() {
+    return List.copyOf(dueToReserve.values());
+  }
 
   /** Plans until no work fits, or about {@code tasksMax} tasks have a place. */
   public Pass plan(int tasksMax) {
@@ -127,7 +148,9 @@ public final class QueuePlanner {
   private boolean takesRequests(ShareQueue share) {
     boolean areFew = requesting.size() < REQUESTS_MAX;
     return queue.scope(view) == PreemptionOptions.Scope.NONE
-        ? areFew && !haveReserved.contains(share)
+        ? areFew
+            && !haveReserved.contains(share)
+            && !(expectsReservations && dueToReserve.containsKey(share))
         : areFew || roomRequests.count(share) < SHARE_REQUESTS_MAX;
   }
 
@@ -195,7 +218,7 @@ public final class QueuePlanner {
     share.mark(Lane.State.BLOCKED);
     if (holders.contains(work.owner())) {
       turn.lacks(Turn.Shortage.ROOM);
-      if (view.reservations().waitingBelow(work.entitlement()).findAny().isEmpty()) {
+      if (passesNone(work)) {
         haveReserved.add(share.queue());
       }
     } else if (takesRequests(share.queue()) && view.neverFits(work.shape()).isPresent()) {
@@ -203,6 +226,15 @@ public final class QueuePlanner {
     } else if (takesRequests(share.queue()) && requesting.add(share.lane())) {
       roomRequests.add(share.queue());
       turn.lacks(Turn.Shortage.ROOM);
+      if (queue.scope(view) == PreemptionOptions.Scope.NONE
+          && view.isOverdue(work)
+          && passesNone(work)) {
+        dueToReserve.putIfAbsent(share.queue(), work);
+      }
     }
+  }
+
+  private boolean passesNone(WaitingWork work) {
+    return view.reservations().waitingBelow(work.entitlement()).findAny().isEmpty();
   }
 }

@@ -27,8 +27,10 @@ final class ShareQueue {
     };
   }
 
-  void add(Lane.Key key, WaitingWork work) {
-    change(lanes.computeIfAbsent(key, Lane::new), work, lane -> lane.add(work));
+  Lane add(Lane.Key key, WaitingWork work) {
+    Lane joined = lanes.computeIfAbsent(key, Lane::new);
+    change(joined, work, lane -> lane.add(work));
+    return joined;
   }
 
   void remove(Lane.Key key, WaitingWork work) {

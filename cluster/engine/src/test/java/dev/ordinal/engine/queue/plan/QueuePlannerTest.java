@@ -172,4 +172,21 @@ class QueuePlannerTest {
     publish(false, rival(101, 2, true), rival(101, 1, false));
     assertThat(starts()).containsExactly("own 1");
   }
+
+  @Test
+  void theLanesBehindAnExpectedReservationGetNoTurn() {
+    cluster.addInstance(50);
+    submit("runs", 50, true, 0, "x");
+    plan().forEach(cluster::start);
+    for (int size = 1; size <= 50; size++) {
+      submit("gang" + size, size, true, 0, "x");
+    }
+    assertThat(plan()).hasSize(50);
+    QueuePlanner expecting = cluster.planner(cluster.backlog);
+    expecting.expectReservations();
+
+    assertThat(expecting.plan(1_000).turns()).hasSize(1);
+    assertThat(expecting.dueToReserve()).extracting(WaitingWork::owner).containsExactly("gang1");
+    assertThat(cluster.planner(cluster.backlog).plan(1_000).turns()).hasSize(50);
+  }
 }
