@@ -3,7 +3,6 @@
 
 # add_replica_flags VERB ARGUMENT...
 add_replica_flags() {
-  local huge_pages
   add_flags replica
   if is_java_25; then add_flags replica.java25; fi
   add_memory_flags "$@"
@@ -13,8 +12,6 @@ add_replica_flags() {
   fi
   # The malloc of glibc keeps the memory that RocksDB frees. This returns it to the system every 10 s.
   if [[ $OSTYPE == linux-gnu* ]]; then flags+=(-XX:TrimNativeHeapInterval=10000); fi
-  # Transparent huge pages save a seventh of the CPU time. Where they are off, the JVM warns.
-  { read -r huge_pages </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null || huge_pages='[never]'
-  if [[ $huge_pages != *'[never]'* ]]; then flags+=(-XX:+UseTransparentHugePages); fi
+  use_huge_pages
   add_aot_cache server "$1"
 }

@@ -39,6 +39,7 @@ final class Playback implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(1_100);
 
   private final SimulatedCluster cluster;
+  private final PlayedStore store;
   private final Trace trace;
   private final Conditions conditions;
   private final Consumer<String> progress;
@@ -63,11 +64,12 @@ final class Playback implements AutoCloseable {
   Playback(
       SimulatedCluster cluster, Trace trace, Conditions conditions, Consumer<String> progress) {
     this.cluster = cluster;
+    this.store = new PlayedStore(cluster);
     this.trace = trace;
     this.conditions = conditions;
     this.progress = progress;
     this.submitter = new Submitter(cluster, trace);
-    this.instances = new PlayedInstances(cluster, trace, this::evict);
+    this.instances = new PlayedInstances(cluster, store, trace, this::evict);
     this.clock = new TraceClock(cluster.loop());
     this.schedulers = new PlayedSchedulers(cluster, new StateTimes(clock, submitter::ofJob));
     this.placed = new PlacedTasks(cluster, clock, timetable, submitter::expectAttempt);
@@ -84,13 +86,17 @@ final class Playback implements AutoCloseable {
     needsStarts =
         contenders.stream()
                 .anyMatch(each -> !(each instanceof Contender.Batch batch) || batch.preempts())
-            || Sharing.policy(cluster.catalog(), cluster.name()).preemption()
+            || Sharing.policy(store.catalog(), cluster.name()).preemption()
             || trace.tasks().stream().anyMatch(task -> task.terms().limitSeconds() != null);
     cluster.onCommit(this::committed);
     instances.plan((time, change) -> timetable.at(time).changes().add(change));
     schedulers.startAll(contenders);
     List<PlayedTask> tasks = deal(contenders);
     planArrivals(tasks);
+    // The sessions of custom job schedulers follow the mirror of the test kit.
+    if (faults == null && !schedulers.hasPlanners()) {
+      schedulers.storeOfBatch().ifPresent(store::shareWith);
+    }
     clock.start();
     boolean goesOn = true;
     while (goesOn) {
@@ -208,7 +214,7 @@ final class Playback implements AutoCloseable {
     List<Consumer<Draft>> writes = new ArrayList<>(placed.reports(ends, needsStarts));
     arrivals.forEach(each -> writes.add(submitter.submission(each)));
     for (List<Consumer<Draft>> some : Lists.partition(writes, WRITES_IN_TRANSACTION)) {
-      cluster.store().update(draft -> some.forEach(write -> write.accept(draft)));
+      store.clusters().update(draft -> some.forEach(write -> write.accept(draft)));
     }
     placed.committed();
     schedulers.tasksChanged();
@@ -217,7 +223,7 @@ final class Playback implements AutoCloseable {
   private void evict(String instance) {
     observeChanges();
     List<String> tasks =
-        cluster.catalog().tasksOn(cluster.name(), instance).stream()
+        store.catalog().tasksOn(cluster.name(), instance).stream()
             .map(task -> task.value().id())
             .toList();
     placed.lose(tasks);
@@ -238,7 +244,7 @@ final class Playback implements AutoCloseable {
     List<String> ids = List.copyOf(changed);
     changed.clear();
     hasChanges = new CompletableFuture<>();
-    Catalog seen = cluster.catalog();
+    Catalog seen = store.catalog();
     seen.tasks(cluster.name(), ids.stream())
         .collect(Collectors.groupingBy(submitter::find, LinkedHashMap::new, Collectors.toList()))
         .forEach((played, tasks) -> placed.observe(played, tasks, instances::nameOf));

@@ -36,6 +36,7 @@ final class PlayedInstances {
   private static final int ID_DIGITS = String.valueOf(Trace.INSTANCES_MAX).length();
 
   private final SimulatedCluster cluster;
+  private final PlayedStore store;
   private final Map<String, String> idsByName = new HashMap<>();
   private final SortedMap<String, TraceInstance> byId = new TreeMap<>();
   private final Consumer<String> evict;
@@ -48,9 +49,11 @@ final class PlayedInstances {
    *
    * @param evict ends the tasks of the instance with this ID
    */
-  PlayedInstances(SimulatedCluster cluster, Trace trace, Consumer<String> evict) {
+  PlayedInstances(
+      SimulatedCluster cluster, PlayedStore store, Trace trace, Consumer<String> evict) {
     this.evict = evict;
     this.cluster = cluster;
+    this.store = store;
     for (TraceInstance instance : trace.instances()) {
       String id = "i" + Strings.padStart(String.valueOf(byId.size()), ID_DIGITS, '0');
       idsByName.put(instance.name(), id);
@@ -83,7 +86,7 @@ final class PlayedInstances {
 
   /** Lets an instance fail, if possible one with tasks. Returns the step that brings it back. */
   Runnable loseOne(RandomGenerator random) {
-    Catalog seen = cluster.catalog();
+    Catalog seen = store.catalog();
     List<String> ids = new ArrayList<>(byId.keySet());
     Collections.shuffle(ids, random);
     ids.stream()
@@ -116,9 +119,9 @@ final class PlayedInstances {
   }
 
   private void add(Map<String, TraceInstance> instances) {
-    ArnFormat arns = cluster.catalog().arnFormat(cluster.realm());
+    ArnFormat arns = store.catalog().arnFormat(cluster.realm());
     ClusterSetup.addInstances(
-        cluster.store(),
+        store.clusters(),
         instances.entrySet().stream()
             .map(each -> row(arns.instance(cluster.name(), each.getKey()), each.getValue()))
             .toList());
@@ -145,8 +148,8 @@ final class PlayedInstances {
       return;
     }
     String name = cluster.name();
-    cluster
-        .store()
+    store
+        .clusters()
         .update(draft -> {
           draft.put(name, id, draft.instance(name, id).orElseThrow().with(status));
           if (status == ContainerInstance.Status.INACTIVE) {

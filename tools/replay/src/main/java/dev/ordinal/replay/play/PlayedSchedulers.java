@@ -3,11 +3,14 @@ package dev.ordinal.replay.play;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.ordinal.batch.JobReconciler;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.engine.Engine;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.UnexplainedPolicy;
+import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The schedulers of one run. */
 final class PlayedSchedulers implements AutoCloseable {
@@ -30,6 +34,8 @@ final class PlayedSchedulers implements AutoCloseable {
 
   /** Holds the policy that the first copy of each such scheduler runs, by its name. */
   private final Map<String, TimedPolicy> timed = new LinkedHashMap<>();
+
+  private @Nullable ClusterStore storeOfBatch;
 
   PlayedSchedulers(SimulatedCluster cluster, StateTimes times) {
     this.cluster = cluster;
@@ -75,7 +81,17 @@ final class PlayedSchedulers implements AutoCloseable {
                 usual ->
                     new Queue(
                         usual.backfill(), usual.patienceSeconds(), preempts, usual.weights()));
-    return new ProgramCopy(cluster.batchScheduler());
+    return new ProgramCopy(cluster.reconcile(Job.SCHEDULER, this::jobReconciler));
+  }
+
+  private JobReconciler jobReconciler(ClusterStore own) {
+    storeOfBatch = own;
+    return new JobReconciler(new Engine(own, cluster.realm()));
+  }
+
+  /** Returns the store of the shipped job scheduler, once that has started. */
+  Optional<ClusterStore> storeOfBatch() {
+    return Optional.ofNullable(storeOfBatch);
   }
 
   private Policy watched(String name, Policy policy) {
