@@ -47,6 +47,11 @@ public final class Workloads {
     this.jobs = new JobWorkloads(seen);
   }
 
+  /** Returns whether the task's kind stays. A service or daemon may leave its tasks behind. */
+  public static boolean hasFixedKind(Task task) {
+    return task.group().startsWith(JobWorkloads.GROUP);
+  }
+
   public Kind kind(Task task) {
     if (EnvironmentWorkloads.owns(task)) {
       return Kind.DAEMON;

@@ -21,7 +21,6 @@ import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
-import dev.ordinal.workload.JobWorkloads;
 import dev.ordinal.workload.Workloads;
 import java.util.HashMap;
 import java.util.List;
@@ -117,9 +116,8 @@ final class CatalogSnapshot implements ClusterSnapshot {
                         .toList()));
   }
 
-  /** A job keeps its terms, whereas a service or daemon may leave its tasks behind. */
   private Allocation allocation(Task task) {
-    return task.group().startsWith(JobWorkloads.GROUP)
+    return Workloads.hasFixedKind(task)
         ? seen.documents().derived(task, Allocation.class, () -> read(task))
         : read(task);
   }
