@@ -47,12 +47,16 @@ final class CatalogSnapshot implements ClusterSnapshot {
 
   /** {@code seen} must not record its reads. */
   CatalogSnapshot(Catalog seen, String cluster, Moment now) {
+    this(seen, cluster, now, ReservationRows.in(seen, cluster));
+  }
+
+  CatalogSnapshot(Catalog seen, String cluster, Moment now, Reservations reservations) {
     this.cluster = cluster;
     this.seen = seen;
     this.now = now;
     this.workloads = new Workloads(seen, cluster);
     this.policy = Sharing.policy(seen, cluster);
-    this.reservations = ReservationRows.in(seen, cluster);
+    this.reservations = reservations;
   }
 
   @Override
@@ -113,6 +117,12 @@ final class CatalogSnapshot implements ClusterSnapshot {
   }
 
   private Allocation allocation(Task task) {
+    return Workloads.hasFixedKind(task)
+        ? seen.documents().derived(task, Allocation.class, () -> read(task))
+        : read(task);
+  }
+
+  private Allocation read(Task task) {
 
     return new Allocation(
         task.id(),
