@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.bench.etcd.EtcdSystem;
 import dev.ordinal.bench.load.CompetingPlacements;
-import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.load.RowLoad;
 import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.placement.ClusterTrace;
@@ -106,10 +105,8 @@ class DriversIT {
     for (int run = 0; run < 2; run++) {
       RowLoad load =
           new CompetingPlacements(
-              () -> system.connectScheduler(BenchRow.PLACEMENTS, small),
-              small,
-              
-              new Tuning(3, 8));
+              () -> system.connectScheduler(BenchRow.PLACEMENTS, small), small, new Tuning(3, 8));
+
       AtomicLong placed = new AtomicLong();
       try {
         await()

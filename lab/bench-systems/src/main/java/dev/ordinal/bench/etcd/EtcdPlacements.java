@@ -1,6 +1,5 @@
 package dev.ordinal.bench.etcd;
 
-import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.bench.placement.Binding;
@@ -20,6 +19,7 @@ import io.grpc.ManagedChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Bindings in etcd. A decision is one transaction, with a nested one for each node. That writes an
@@ -55,7 +55,9 @@ final class EtcdPlacements implements PlacementStore {
             .setKeysOnly(true)
             .build(),
         answer);
-    return answer.orTimeout(2, TimeUnit.MINUTES).join().getKvsList().stream().map(row -> binding(row.getKey())).toList();
+    return answer.orTimeout(2, TimeUnit.MINUTES).join().getKvsList().stream()
+        .map(row -> binding(row.getKey()))
+        .toList();
   }
 
   @Override
@@ -110,9 +112,15 @@ final class EtcdPlacements implements PlacementStore {
 
   private static TxnRequest place(List<Decision.Choice> choices, long revision) {
     ByteString node = ByteString.copyFromUtf8("node/" + choices.getFirst().nodes().getFirst());
-    TxnRequest.Builder request = TxnRequest.newBuilder().addCompare(Compare.newBuilder().setKey(node)
-        .setTarget(Compare.CompareTarget.MOD).setResult(Compare.CompareResult.LESS).setModRevision(revision + 1))
-        .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(node)));
+    TxnRequest.Builder request =
+        TxnRequest.newBuilder()
+            .addCompare(
+                Compare.newBuilder()
+                    .setKey(node)
+                    .setTarget(Compare.CompareTarget.MOD)
+                    .setResult(Compare.CompareResult.LESS)
+                    .setModRevision(revision + 1))
+            .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(node)));
     for (Decision.Choice choice : choices) {
       request.addSuccess(
           RequestOp.newBuilder()

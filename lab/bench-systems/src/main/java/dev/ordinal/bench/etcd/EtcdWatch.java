@@ -1,6 +1,5 @@
 package dev.ordinal.bench.etcd;
 
-import java.util.concurrent.TimeUnit;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.bench.system.SystemFailure;
@@ -13,6 +12,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** One watch of a prefix. */
@@ -45,7 +45,9 @@ record EtcdWatch(
 
   @Override
   public void onNext(WatchResponse response) {
-    if (response.getCanceled()) { onError(new SystemFailure("etcd cancelled a watch: " + response.getCancelReason())); } else if (response.getCreated()) {
+    if (response.getCanceled()) {
+      onError(new SystemFailure("etcd cancelled a watch: " + response.getCancelReason()));
+    } else if (response.getCreated()) {
       created.complete(response.getHeader().getRevision());
     }
     changed.accept(response.getEventsList());

@@ -1,8 +1,8 @@
 package dev.ordinal.bench.zookeeper;
 
-import dev.ordinal.bench.placement.CompetingScheduler;
 import com.google.common.collect.Lists;
 import dev.ordinal.bench.placement.Binding;
+import dev.ordinal.bench.placement.CompetingScheduler;
 import dev.ordinal.bench.placement.Decision;
 import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.system.SystemFailure;
@@ -90,12 +90,14 @@ final class ZooKeeperPlacements implements PlacementStore {
       parts.add(driver.commit(ends).thenApply(_ -> List.of()));
     }
     Lists.partition(decision.byNode(), nodesInMulti).forEach(nodes -> parts.add(place(nodes)));
-    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)).thenApply(_ -> {
-      List<Binding> placed = parts.stream().flatMap(part -> part.join().stream()).toList();
-      int next = placed.size() == decision.choices().size() ? 2 * nodesInMulti : nodesInMulti / 2;
-      nodesInMulti = Math.clamp(next, 1, CompetingScheduler.BATCH_MAX);
-      return new Answer(placed, 0);
-    });
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> {
+          List<Binding> placed = parts.stream().flatMap(part -> part.join().stream()).toList();
+          int next =
+              placed.size() == decision.choices().size() ? 2 * nodesInMulti : nodesInMulti / 2;
+          nodesInMulti = Math.clamp(next, 1, CompetingScheduler.BATCH_MAX);
+          return new Answer(placed, 0);
+        });
   }
 
   private CompletableFuture<List<Binding>> place(List<List<Decision.Choice>> nodes) {
@@ -110,7 +112,8 @@ final class ZooKeeperPlacements implements PlacementStore {
         operations.add(create(bindings.getLast().key(PREFIX), choice.row().toBytes()));
       }
     }
-    return unless(Code.BADVERSION, operations).thenApply(results -> results.isEmpty() ? List.of() : bindings);
+    return unless(Code.BADVERSION, operations)
+        .thenApply(results -> results.isEmpty() ? List.of() : bindings);
   }
 
   /** The results of a {@code multi}; none if it fails with {@code expected}. */

@@ -118,7 +118,7 @@ public final class ZooKeeperSystem implements TestedSystem {
     lines.add("initLimit=10");
     lines.add("syncLimit=5");
     lines.add("maxClientCnxns=0");
-lines.add("globalOutstandingLimit=10000");
+    lines.add("globalOutstandingLimit=10000");
     lines.add("admin.enableServer=false");
     int replicas = ports.peerPorts().size();
     for (int each = 1; replicas > 1 && each <= replicas; each++) {

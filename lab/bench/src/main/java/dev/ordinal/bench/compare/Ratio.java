@@ -19,7 +19,8 @@ record Ratio(BenchRow row, String system, BenchRow.Figure figure, double ratio, 
 
   /** Empty where nothing can be compared. */
   static List<Ratio> of(BenchRow row, List<RowResult> results) {
-    List<RowResult> measured = results.stream().filter(each -> each.compared() > 0 && each.failures().isEmpty()).toList();
+    List<RowResult> measured =
+        results.stream().filter(each -> each.compared() > 0 && each.failures().isEmpty()).toList();
     return measured.stream()
         .filter(each -> each.row() == row && isOwn(each))
         .flatMap(own -> base(own, measured).map(base -> between(own, base)).stream())

@@ -33,10 +33,9 @@ public final class CompetingPlacements implements RowLoad {
   private final Lanes lanes;
 
   /** Fills the cluster if it is empty, and starts a scheduler on each connection. */
-  public CompetingPlacements(
-      Supplier<PlacementStore> connect, ClusterTrace trace, Tuning tuning) {
+  public CompetingPlacements(Supplier<PlacementStore> connect, ClusterTrace trace, Tuning tuning) {
     this.trace = trace;
-    
+
     List<Binding> present;
     try (PlacementStore store = connect.get()) {
       present = store.list();

@@ -48,8 +48,7 @@ public final class LoadClients implements AutoCloseable {
   private RowLoad started(Tuning tuning) {
     if (workload.places()) {
       ClusterTrace trace = ClusterTrace.builtIn();
-      return new CompetingPlacements(
-          () -> system.connectScheduler(workload, trace), trace, tuning);
+      return new CompetingPlacements(() -> system.connectScheduler(workload, trace), trace, tuning);
     }
     int connections = tuning.connections();
     List<Driver> clients =

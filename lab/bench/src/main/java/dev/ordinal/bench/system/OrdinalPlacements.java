@@ -78,7 +78,8 @@ abstract class OrdinalPlacements implements PlacementStore {
     return client
         .commitAsync(transaction.policy(Policy.incremental()).build())
         .thenApply(outcome ->
-            outcome instanceof Outcome.Refused refused ? new Answer(List.of(), refused.beatenAt().value())
+            outcome instanceof Outcome.Refused refused
+                ? new Answer(List.of(), refused.beatenAt().value())
                 : answer(outcome.orThrow(), parts));
   }
 

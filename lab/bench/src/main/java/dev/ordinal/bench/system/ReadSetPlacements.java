@@ -36,8 +36,8 @@ final class ReadSetPlacements extends OrdinalPlacements {
   }
 
   private Part part(List<Decision.Choice> choices) {
-Key node = Key.of("plain/node/" + choices.getFirst().nodes().getFirst());
-Group.Builder group = Group.builder().read(node).put(node, EMPTY);
+    Key node = Key.of("plain/node/" + choices.getFirst().nodes().getFirst());
+    Group.Builder group = Group.builder().read(node).put(node, EMPTY);
     choices.forEach(
         choice -> group.operation(Operation.put(key(choice.binding(0)), choice.row()).asBlind()));
     return new Part(group.build(), _ -> choices.stream().map(choice -> choice.binding(0)).toList());
