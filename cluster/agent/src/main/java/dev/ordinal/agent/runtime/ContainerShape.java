@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.agent.network.plan.NameIndex;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
@@ -69,11 +70,15 @@ record ContainerShape(
         || !new DockerVolumes(task).bindsOfPause().isEmpty();
   }
 
-  /** Whether the task's network has one user that runs once, and nothing must precede that. */
+  /**
+   * Whether the task's network has one user that runs once, and nothing must precede that. A rank
+   * of a gang may exit while its last bytes are still on their way.
+   */
   private static boolean hasLoneUser(PayloadMessage.OfTask task) {
     return task.provisions().address() != null
         && task.containers().size() == 1
         && task.containers().getFirst().restartPolicy() == null
+        && !task.containers().getFirst().environment().containsKey(GangVariables.MAIN_TASK)
         && !hasPorts(task);
   }
 

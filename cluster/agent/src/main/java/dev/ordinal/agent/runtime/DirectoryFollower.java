@@ -117,7 +117,6 @@ public final class DirectoryFollower implements AutoCloseable {
    */
   boolean awaitNetwork(Provisions task, Optional<String> dockerNetwork)
       throws ContainerRuntime.StartFailed, InterruptedException {
-
     if (task.resolver() == null
         || (checked.covers(dockerNetwork, directory) && network.serves(task))) {
       return false;

@@ -68,7 +68,6 @@ final class DockerOutput {
       // an exiting container. So the last request must begin after the exit.
       int failures = 0;
       while (true) {
-
         long linesBefore = lines;
         Optional<String> failure = fetch(log);
         failures = failure.isEmpty() || lines > linesBefore ? 0 : failures + 1;

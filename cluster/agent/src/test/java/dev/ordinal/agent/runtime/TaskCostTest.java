@@ -170,9 +170,10 @@ class TaskCostTest {
   @ValueSource(
       strings = {
         "{'restartPolicy': {'enabled': true, 'restartAttemptPeriod': 0}}",
-        "{'portMappings': [{'containerPort': 80, 'hostPort': 0}]}"
+        "{'portMappings': [{'containerPort': 80, 'hostPort': 0}]}",
+        "{'environment': {'ORDINAL_MAIN_TASK': 'id'}}"
       })
-  void restartsAndPortsNeedAPauseContainer(String fields) throws Exception {
+  void restartsPortsAndGangsNeedAPauseContainer(String fields) throws Exception {
     var _ = run(task("id", AWSVPC, container(fields)));
 
     assertThat(containers).containsOnlyKeys(MAIN, "ecs-site-1-ordinal.pause-id");

@@ -117,13 +117,12 @@ final class CatalogSnapshot implements ClusterSnapshot {
   }
 
   private Allocation allocation(Task task) {
-    return Workloads.hasFixedKind(task)
+    return Workloads.hasFixedKind(task) && !task.progress().isToStop()
         ? seen.documents().derived(task, Allocation.class, () -> read(task))
         : read(task);
   }
 
   private Allocation read(Task task) {
-
     return new Allocation(
         task.id(),
         kind(task),

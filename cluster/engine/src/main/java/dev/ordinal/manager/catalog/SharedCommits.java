@@ -127,8 +127,7 @@ public final class SharedCommits {
 
   private void run() {
     for (List<Request> batch = next(0); !batch.isEmpty(); batch = next(batch.size())) {
-      try {
-        transactions(batch).stream().map(this::send).toList().forEach(host::join);
+      try { transactions(batch).stream().map(this::sendOrReturn).toList().forEach(host::join);
       } catch (RuntimeException | Error failure) {
         batch.forEach(request -> request.order.completeExceptionally(failure));
       }
@@ -176,6 +175,16 @@ public final class SharedCommits {
       }
     }
     return all;
+  }
+
+  /** Returns requests that cannot be sent together to their callers, who then commit alone. */
+  private CompletableFuture<Void> sendOrReturn(List<Request> requests) {
+    try {
+      return send(requests);
+    } catch (IllegalArgumentException overALimit) {
+      requests.forEach(each -> each.order.complete(OptionalLong.empty()));
+      return CompletableFuture.completedFuture(null);
+    }
   }
 
   /** The oldest view stands for all: a key that is unchanged since then is so in the others too. */
