@@ -1,9 +1,9 @@
 package dev.ordinal.agent.runtime;
 
-import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.agent.network.plan.NameIndex;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.Container.NetworkBinding;
+import dev.ordinal.manager.network.GangVariables;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.util.List;
 import java.util.Map;

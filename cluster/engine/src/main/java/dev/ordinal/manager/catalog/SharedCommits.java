@@ -127,7 +127,8 @@ public final class SharedCommits {
 
   private void run() {
     for (List<Request> batch = next(0); !batch.isEmpty(); batch = next(batch.size())) {
-      try { transactions(batch).stream().map(this::sendOrReturn).toList().forEach(host::join);
+      try {
+        transactions(batch).stream().map(this::sendOrReturn).toList().forEach(host::join);
       } catch (RuntimeException | Error failure) {
         batch.forEach(request -> request.order.completeExceptionally(failure));
       }
