@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
@@ -68,14 +70,14 @@ public final class PeerDelay implements AutoCloseable {
   private void forward(Socket from, Socket to) throws IOException, InterruptedException {
     BlockingQueue<Chunk> chunks = new ArrayBlockingQueue<>(CHUNKS_MAX);
     to.setTcpNoDelay(true);
+    WritableByteChannel out = Channels.newChannel(to.getOutputStream());
     Thread reader = start(() -> {}, () -> read(from, chunks));
     try {
       for (Chunk chunk = chunks.take(); chunk.bytes.hasRemaining(); chunk = chunks.take()) {
         while (chunk.dueNanos - System.nanoTime() > 0) {
           LockSupport.parkNanos(chunk.dueNanos - System.nanoTime());
         }
-        to.getOutputStream()
-            .write(chunk.bytes.array(), chunk.bytes.arrayOffset(), chunk.bytes.remaining());
+        out.write(chunk.bytes);
       }
     } finally {
       reader.interrupt();
