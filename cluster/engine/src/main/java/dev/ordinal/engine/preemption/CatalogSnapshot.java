@@ -47,16 +47,12 @@ final class CatalogSnapshot implements ClusterSnapshot {
 
   /** {@code seen} must not record its reads. */
   CatalogSnapshot(Catalog seen, String cluster, Moment now) {
-    this(seen, cluster, now, ReservationRows.in(seen, cluster));
-  }
-
-  CatalogSnapshot(Catalog seen, String cluster, Moment now, Reservations reservations) {
     this.cluster = cluster;
     this.seen = seen;
     this.now = now;
     this.workloads = new Workloads(seen, cluster);
     this.policy = Sharing.policy(seen, cluster);
-    this.reservations = reservations;
+    this.reservations = ReservationRows.in(seen, cluster);
   }
 
   @Override

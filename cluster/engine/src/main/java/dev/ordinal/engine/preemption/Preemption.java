@@ -61,7 +61,6 @@ public final class Preemption {
 
   private final FailedSearches failed = new FailedSearches();
   private final FutilePreemptions futile = new FutilePreemptions();
-  private final EarlyRenewals early;
   private long nextWaitMillis;
   private @Nullable Long noLeaseNanos;
 
@@ -69,7 +68,6 @@ public final class Preemption {
     this.store = store;
     this.clock = clock;
     this.cluster = cluster;
-    this.early = new EarlyRenewals(store.host());
   }
 
   /** Returns whose tasks the cluster's policy lets any scheduler preempt. */
@@ -154,16 +152,12 @@ public final class Preemption {
       Catalog seen = store.latest();
       PendingTasks pending = pending(request, options, seen, millis);
       Premises premises = new Premises(seen);
-      Reservations held = early.addedTo(ReservationRows.in(seen, cluster), request.owner());
       PreemptionPlan plan =
           request.premise().test(premises)
               ? PreemptionPlanner.plan(
-                  pending,
-                  new CatalogSnapshot(seen, cluster, new Moment(millis), held),
-                  request,
-                  failed)
+                  pending, new CatalogSnapshot(seen, cluster, new Moment(millis)), request, failed)
               : PreemptionPlan.NONE;
-      if (plan.changesNothing() || early.take(request.owner(), plan)) {
+      if (plan.changesNothing()) {
         return false;
       }
       PreemptionWrites writes =
@@ -171,7 +165,6 @@ public final class Preemption {
               seen, cluster, request, attempt < ATTEMPTS_MAX ? plan : withoutVictims(plan));
       if (commit(premises, writes::addTo)) {
         futile.note(request, plan, millis);
-        early.note(request.owner(), plan);
         nextWaitMillis +=
             plan.written().stream().anyMatch(Reservation::waits) ? WAIT_INTERVAL_MILLIS : 0;
         return true;

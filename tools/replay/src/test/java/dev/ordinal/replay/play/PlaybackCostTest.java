@@ -22,7 +22,7 @@ class PlaybackCostTest {
   private final List<JournalRecord> records = new ArrayList<>();
 
   @Test
-  void aLongQueueNeedsNoRenewalsNoRetriesAndFewDeletions(@TempDir Path folder) throws IOException {
+  void aLongQueueNeedsNoRetriesAndFewDeletions(@TempDir Path folder) throws IOException {
     List<String> lines =
         IntStream.range(0, JOBS)
             .mapToObj(job ->
@@ -35,11 +35,8 @@ class PlaybackCostTest {
 
     assertThat(run.tasks()).allSatisfy(task -> assertThat(task.attempts()).hasSize(1));
     assertThat(run.conflicts()).containsEntry("batch", 0L);
-    assertThat(commits("ecs/reservations/", false))
-        .isPositive()
-        .isEqualTo(commits("ecs/reservations/", true));
     assertThat(commits("ecs/jobs/", true)).isBetween(1L, JOBS / 6L);
-    assertThat(records).hasSizeLessThan(5 * JOBS);
+    assertThat(records).hasSizeLessThan(6 * JOBS);
   }
 
   private RunHistory play(Path file) throws IOException {
