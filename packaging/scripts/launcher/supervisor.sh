@@ -47,6 +47,7 @@ stop_keeping() {
 } 2>/dev/null
 
 # is_job PID: whether a child of this shell still runs. The ID of one that has ended may be another process's by now.
+# Bash misses the end of a child if a signal interrupts `wait` at that moment. It still lists that job, and would wait for it for ever.
 is_job() {
-  [ -n "$1" ] && [[ $'\n'$(jobs -pr)$'\n' == *$'\n'$1$'\n'* ]]
+  [ -n "$1" ] && [[ $'\n'$(jobs -pr)$'\n' == *$'\n'$1$'\n'* ]] && kill -0 "$1" 2>/dev/null
 }

@@ -120,6 +120,29 @@ class NodeServiceIT {
     assertThat(node.isRunning()).isFalse();
   }
 
+  /** The two events meet in about half of the runs. {@code cat} stands for the log's writer. */
+  @Test
+  void aStopAtTheMomentOfAnExitEndsTheKeeper() throws Exception {
+    String keeper =
+        script(
+            "keeper",
+            """
+            . "$1"
+            exec > >(cat)
+            stop_and_exit() { kill $$; }
+            keep true stop_and_exit
+            """);
+    for (int run = 0; run < 50; run++) {
+      Process process =
+          new ProcessBuilder(keeper, SUPERVISOR.resolveSibling("supervisor.sh").toString()).start();
+      try {
+        assertThat(process.waitFor(PATIENCE)).isTrue();
+      } finally {
+        process.destroyForcibly();
+      }
+    }
+  }
+
   @Test
   void aReplicaThatNeedsAPersonWaitsForTheNextStart() throws Exception {
     Path code = Files.writeString(dir.resolve("server.code"), "13");
