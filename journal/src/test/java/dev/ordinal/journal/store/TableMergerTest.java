@@ -53,7 +53,7 @@ class TableMergerTest {
     }
     int filesPerFlush = valueBytes == SMALL ? 1 : 2;
 
-    eventually(() -> assertThat(database.tables()).hasSizeLessThan(30 * filesPerFlush));
+    awaitFewerFilesThan(30 * filesPerFlush);
     for (int i = 1; i <= FLUSHES; i++) {
       assertThat(database.get(family, row(1, i))).isEqualTo(value(i, valueBytes));
     }
@@ -66,7 +66,7 @@ class TableMergerTest {
     for (int order = 1; order <= 90; order++) {
       flush(new RowBatch().put(StateFamily.JOURNAL, JournalRows.key(order), value(order, SMALL)));
     }
-    eventually(() -> assertThat(database.tables()).hasSizeLessThan(35));
+    awaitFewerFilesThan(35);
 
     database.dropFiles(StateFamily.JOURNAL, JournalRows.key(0), JournalRows.key(30));
 
@@ -135,6 +135,14 @@ class TableMergerTest {
   private void flush(RowBatch rows) {
     database.write(rows);
     database.flush();
+  }
+
+  /** The tables that RocksDB moves out of level 0 after a round wait for the next flush. */
+  private void awaitFewerFilesThan(int files) {
+    eventually(() -> {
+      database.flush();
+      assertThat(database.tables()).hasSizeLessThan(files);
+    });
   }
 
   private static void eventually(ThrowingRunnable assertion) {
