@@ -46,7 +46,12 @@ public final class FatalErrors {
 
   private void uncaught(Thread thread, Throwable failure) {
     try {
-      LOG.atError().setCause(failure).log("the thread {} ended", thread.getName());
+      if (LOG.isErrorEnabled()) {
+        LOG.atError().setCause(failure).log("the thread {} ended", thread.getName());
+      } else if (failure instanceof Error) {
+        System.err.println("the thread " + thread.getName() + " ended");
+        failure.printStackTrace(System.err);
+      }
     } finally {
       if (failure instanceof Error error) {
         end(error);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
@@ -15,6 +17,8 @@ import org.slf4j.LoggerFactory;
 class FatalErrorsTest {
   private static final int ENDED = 42;
   private static final int WENT_ON = 0;
+
+  @TempDir private Path dir;
 
   @ParameterizedTest
   @CsvSource({
@@ -35,11 +39,12 @@ class FatalErrorsTest {
             .filter(entry -> !entry.contains("logback"))
             .collect(Collectors.joining(File.pathSeparator));
     assertThat(run(Case.AN_ERROR_ENDS_A_THREAD, others)).isEqualTo(ENDED);
+    assertThat(dir.resolve("output")).content().contains("AssertionError: of a thread");
     assertThat(run(Case.AN_EXCEPTION_ENDS_A_THREAD, others)).isEqualTo(WENT_ON);
   }
 
   /** Its exit code. */
-  private static int run(Case which, String classPath) throws IOException, InterruptedException {
+  private int run(Case which, String classPath) throws IOException, InterruptedException {
     Process program =
         new ProcessBuilder(
                 List.of(
@@ -50,7 +55,7 @@ class FatalErrorsTest {
                     Program.class.getName(),
                     which.name()))
             .redirectErrorStream(true)
-            .redirectOutput(new File("/dev/null"))
+            .redirectOutput(dir.resolve("output").toFile())
             .start();
     return program.waitFor();
   }
