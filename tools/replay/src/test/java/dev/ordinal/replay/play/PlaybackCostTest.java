@@ -36,6 +36,7 @@ class PlaybackCostTest {
     assertThat(run.tasks()).allSatisfy(task -> assertThat(task.attempts()).hasSize(1));
     assertThat(run.conflicts()).containsEntry("batch", 0L);
     assertThat(commits("ecs/jobs/", true)).isBetween(1L, JOBS / 6L);
+    assertThat(commits("ecs/reservations/", false)).isPositive();
     assertThat(records).hasSizeLessThan(6 * JOBS);
   }
 
