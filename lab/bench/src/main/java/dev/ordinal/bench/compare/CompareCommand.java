@@ -67,7 +67,8 @@ public final class CompareCommand implements Callable<Integer> {
               ? JsonMapper.builder().build().writeValueAsString(report)
               : ComparisonTable.of(report));
       out.flush();
-      options.plot().ifPresent(file -> PlacementPlot.write(report, file));
+      PrintWriter err = spec.commandLine().getErr();
+      options.plot().ifPresent(file -> err.println(PlacementPlot.write(report.results(), file)));
       return report.hasFailures() ? FAILED : OK;
     }
   }

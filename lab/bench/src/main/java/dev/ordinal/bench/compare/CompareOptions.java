@@ -213,6 +213,8 @@ final class CompareOptions {
     }
     if (plot != null && (Files.isDirectory(plot) || !Files.isDirectory(plot.resolveSibling(".")))) {
       problems.add("--plot must name a file in a folder that exists, was '%s'".formatted(plot));
+    } else if (plot != null && !plot.toString().matches("(?i).*\\.svg")) {
+      problems.add("--plot must end in .svg, was '%s'".formatted(plot));
     }
     return problems;
   }

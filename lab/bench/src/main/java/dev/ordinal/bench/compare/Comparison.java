@@ -187,6 +187,7 @@ final class Comparison implements AutoCloseable {
   }
 
   private void run(BenchRow row, List<Course> courses) throws InterruptedException {
+    say(row + ": preparing and warming up each system");
     for (Course course : courses) {
       awaitRest();
       course.warmUp(options.rowWarmUpSeconds());

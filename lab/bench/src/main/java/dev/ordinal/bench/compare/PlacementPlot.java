@@ -18,19 +18,27 @@ final class PlacementPlot {
 
   private PlacementPlot() {}
 
-  static void write(ComparisonReport report, Path file) {
+  /** Returns a line of progress. A plot without bars does not replace the file. */
+  static String write(List<RowResult> results, Path file) {
+    if (results.stream().noneMatch(PlacementPlot::hasBar)) {
+      return "all rows of schedulers have failed, so " + file + " is not written";
+    }
     try {
-      Files.writeString(file, of(report.results()));
+      Files.writeString(file, of(results));
+      return "the plot is in " + file;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the plot to " + file, e);
     }
   }
 
-  /** A result with failures has no bar. */
+  private static boolean hasBar(RowResult result) {
+    return result.row().places() && result.failures().isEmpty();
+  }
+
   static String of(List<RowResult> all) {
     List<RowResult> results =
         all.stream()
-            .filter(each -> each.row().places() && each.failures().isEmpty())
+            .filter(PlacementPlot::hasBar)
             .sorted(
                 Comparator.comparingInt((RowResult each) -> each.row().clients())
                     .thenComparing(each -> !each.system().equals(OrdinalSystem.NAME)))

@@ -27,6 +27,7 @@ class CompareOptionsTest {
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
     "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
+    "--plot, a.png, '--plot must end in .svg, was ''a.png'''",
     "--replicas, 2, '--replicas must be 1, 3 or 5, was 2'",
     "--etcd, /no/etcd, '--etcd must name a program, but ''/no/etcd'' cannot be executed'",
   })

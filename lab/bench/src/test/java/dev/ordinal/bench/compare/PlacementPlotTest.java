@@ -3,9 +3,11 @@ package dev.ordinal.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.system.BenchRow;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PlacementPlotTest {
   @Test
@@ -31,5 +33,16 @@ class PlacementPlotTest {
             "etcd",
             "87.5")
         .doesNotContain("zookeeper", "90,000");
+  }
+
+  @Test
+  void aFailedRunLeavesTheLastPlot(@TempDir Path folder) {
+    Path file = folder.resolve("plot.svg");
+    RowResult good = Results.result(BenchRow.PLACEMENTS_16, "etcd", 1_000, 1);
+    RowResult failed = Results.result(BenchRow.PLACEMENTS_16, "etcd", 0, 1, Map.of("lost", 1L));
+
+    assertThat(PlacementPlot.write(List.of(good), file)).isEqualTo("the plot is in " + file);
+    assertThat(PlacementPlot.write(List.of(failed), file)).endsWith("is not written");
+    assertThat(file).content().contains("1,000");
   }
 }
