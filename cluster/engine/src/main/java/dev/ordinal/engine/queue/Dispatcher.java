@@ -14,6 +14,7 @@ import dev.ordinal.engine.queue.plan.Turn;
 import dev.ordinal.engine.queue.plan.WaitingWork;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
@@ -60,6 +61,9 @@ public final class Dispatcher {
   /** Null if the last pass has acted, or had rivals. */
   private @Nullable Standstill standstill;
 
+  /** Through this order ID, only its own renewals have changed the catalog of the last pass. */
+  private long unchangedThrough;
+
   /** Gives the request for all tasks that some work still lacks, if it lacks any. */
   public interface Requests {
     Optional<PreemptionRequest> of(WaitingWork work);
@@ -98,6 +102,7 @@ public final class Dispatcher {
       Requests requests) {
     standstill = null;
     Catalog seen = store.latest();
+    unchangedThrough = seen.order();
     CatalogView view = CatalogView.of(seen, cluster, new Moment(clock.millis()), empty);
     QueuePlanner planner = new QueuePlanner(queue, backlog, view, chance);
     boolean hasExpected = expectsReservations;
@@ -135,7 +140,7 @@ public final class Dispatcher {
     if (!hasActed && !hasRivals) {
       standstill =
           new Standstill(
-              seen.order(),
+              unchangedThrough,
               backlog.version(),
               Standstill.until(queue, view, pass.turns()),
               store.host().nanoTime());
@@ -249,12 +254,23 @@ public final class Dispatcher {
     if (rule.mustRelease(turn)) {
       preemption.release(waiting(turn.work()));
     }
+    Reservations before = preemption.reservations();
     boolean hasChanged =
         requests.of(turn.work()).map(request -> preemption.reserve(request, options)).orElse(false);
     if (!waiting(turn.work()).isEmpty()) {
       rule.hasReserved(turn);
     }
+    if (hasChanged && hasOnlyRenewed(before)) {
+      unchangedThrough++;
+      return false;
+    }
     return hasChanged;
+  }
+
+  /** Returns whether a renewal is the only new commit. Another pass would decide the same then. */
+  private boolean hasOnlyRenewed(Reservations before) {
+    Catalog seen = store.latest();
+    return seen.order() == unchangedThrough + 1 && ReservationRows.in(seen, cluster).renew(before);
   }
 
   /** Returns null if the work makes no request now. */

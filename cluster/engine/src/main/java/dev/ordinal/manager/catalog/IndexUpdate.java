@@ -87,7 +87,7 @@ final class IndexUpdate {
       case PLACED -> placed(name, parts.getLast(), key, row);
       case FREE -> rows(name).ifPresent(it -> patched.put(name, it.withFree(parts.getLast(), row)));
       case GPUS -> rows(name).ifPresent(it -> patched.put(name, it.withGpu(key, row)));
-      case RESERVATIONS -> reservation(name.cluster(), key, row);
+      case RESERVATIONS -> reservation(name.cluster(), key);
       case PORTS -> toRead.add(name);
       case INSTANCES, AGENTS -> {
         toRead.add(name);
@@ -114,20 +114,24 @@ final class IndexUpdate {
   }
 
   /** Any change can give room to an owner or to others, so the instances count as freed. */
-  private void reservation(String cluster, Key key, @Nullable Row row) {
+  private void reservation(String cluster, Key key) {
     others.add(key);
     Function<Row, Optional<Reservation>> read =
         each -> ReservationRows.read(after.documents(), cluster, each);
     Optional<Reservation> old = before.apply(key).flatMap(read);
-    Optional<Reservation> now = Optional.ofNullable(row).flatMap(read);
+    // The mirror's own row keeps the parsed form, which the next change needs.
+    Optional<Reservation> now = after.view().get(key).flatMap(read);
     Reservations all = index(cluster).reservations();
     all = old.map(all::without).orElse(all);
     all = now.map(all::with).orElse(all);
+    boolean isRenewal = old.isPresent() && now.isPresent() && now.get().renews(old.get());
     List<String> changed =
-        Stream.concat(old.stream(), now.stream())
-            .flatMap(each -> each.instances().stream())
-            .distinct()
-            .toList();
+        isRenewal
+            ? List.of()
+            : Stream.concat(old.stream(), now.stream())
+                .flatMap(each -> each.instances().stream())
+                .distinct()
+                .toList();
     clusters = clusters.plus(cluster, index(cluster).with(all, changed));
     changed.forEach(id -> freed.add(new Name(cluster, id)));
   }

@@ -205,4 +205,9 @@ public record Reservation(
     return new Reservation(
         id, owner, entitlement, purpose, since, expiry(now), amount, slots, victims, estimate);
   }
+
+  /** Returns whether it differs from an earlier one in nothing but its expiry. */
+  public boolean renews(Reservation earlier) {
+    return equals(earlier.renewed(new Moment(writtenMillis())));
+  }
 }

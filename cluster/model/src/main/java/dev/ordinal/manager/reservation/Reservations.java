@@ -1,5 +1,6 @@
 package dev.ordinal.manager.reservation;
 
+import com.google.common.collect.Streams;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Instance;
@@ -140,5 +141,11 @@ public final class Reservations {
         byInstance.values().stream()
             .filter(some -> some.stream().anyMatch(each -> !each.owner().equals(owner)))
             .count();
+  }
+
+  /** Returns whether they differ from earlier ones in nothing but their expiries. */
+  public boolean renew(Reservations earlier) {
+    return all.size() == earlier.all.size()
+        && Streams.zip(all.stream(), earlier.all.stream(), Reservation::renews).allMatch(is -> is);
   }
 }

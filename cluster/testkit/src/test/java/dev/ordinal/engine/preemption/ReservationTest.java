@@ -14,6 +14,7 @@ import dev.ordinal.kit.Policy;
 import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Launch;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Task;
@@ -29,6 +30,7 @@ import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,29 @@ class ReservationTest {
     all.call("UpdateService", "{'service': 'web', 'desiredCount': 1}");
     all.pass(3);
     assertThat(all.live("job:filler")).hasSize(3);
+  }
+
+  @Test
+  void renewalsKeepTheRoomAndWakeNobody() {
+    all.job("small", "c512", 1, 0);
+    all.job("large", "c1024", 1, 0);
+    all.pass(70);
+    all.job("late", "c512", 1, 0);
+    Reservation first = all.reservations().getFirst();
+    List<Touched.Name> freed = new ArrayList<>();
+    cluster.store().watch(change -> freed.addAll(change.freed()));
+
+    all.pass(300);
+
+    assertThat(all.reservations())
+        .singleElement()
+        .isNotEqualTo(first)
+        .matches(present -> present.renews(first));
+    assertThat(freed).isEmpty();
+    assertThat(all.live("job:late")).isEmpty();
+    cluster.exit(all.live("job:small").getFirst().id(), 0);
+    all.pass(1);
+    assertThat(all.live("job:large")).hasSize(1);
   }
 
   @Test
