@@ -57,9 +57,13 @@ final class JobIndex {
   /** Reads a slice again; all of its job if the job's own row has changed. */
   void refresh(Catalog seen, Slice.Id id) {
     ResolvedJob known = job(id.job()).orElse(null);
-    Slice now = known == null ? null : JobRows.slice(seen, id).orElse(null);
-    if (known == null || now == null || !now.job().equals(known.job())) {
-      replace(seen, id.job(), JobRows.find(seen, id.job()));
+    Optional<Job> head = JobRows.head(seen, id.job());
+    Slice now =
+        known != null && head.equals(Optional.of(known.job()))
+            ? JobRows.slice(seen, head.orElseThrow(), id.index()).orElse(null)
+            : null;
+    if (known == null || now == null) {
+      replace(seen, id.job(), head.flatMap(job -> JobRows.withSlices(seen, job)));
       return;
     }
     Slice before = known.state().slice(id.index());

@@ -12,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks what is free on an instance while slots are taken and released. Amounts may fall below 0.
@@ -20,7 +21,10 @@ public final class FreeResources {
   private final Instance base;
   private final SequencedMap<String, Integer> gpus = new LinkedHashMap<>();
   private final Map<Port, Integer> portUsers = new TreeMap<>();
-  private final SortedMap<String, Integer> groups;
+
+  /** Null while they are those of the base. */
+  private @Nullable SortedMap<String, Integer> groups;
+
   private long cpu;
   private long memory;
 
@@ -28,7 +32,6 @@ public final class FreeResources {
     this.base = base;
     this.cpu = base.free().cpu();
     this.memory = base.free().memory();
-    this.groups = new TreeMap<>(base.groups());
     base.free().devices().forEach(gpu -> gpus.put(gpu.id(), gpu.freeMilli()));
     base.free().takenPorts().forEach(port -> portUsers.put(port, 1));
   }
@@ -43,15 +46,21 @@ public final class FreeResources {
 
   /** Changes the number of tasks that a group has on the instance. */
   public void countTasks(String group, int more) {
+    if (groups == null) {
+      groups = new TreeMap<>(base.groups());
+    }
     count(groups, group, more);
   }
 
   private void add(Slot slot, int sign) {
     cpu -= sign * slot.cpu();
     memory -= sign * slot.memory();
-    slot.ports().forEach(port -> count(portUsers, port, sign));
-    slot.gpus()
-        .forEach(id -> gpus.computeIfPresent(id, (_, free) -> free - sign * slot.gpuMilli()));
+    for (Port port : slot.ports()) {
+      count(portUsers, port, sign);
+    }
+    for (String id : slot.gpus()) {
+      gpus.computeIfPresent(id, (_, free) -> free - sign * slot.gpuMilli());
+    }
   }
 
   private static <K> void count(Map<K, Integer> counts, K key, int more) {
@@ -126,7 +135,7 @@ public final class FreeResources {
         base.agent(),
         free,
         base.attributes(),
-        groups,
+        groups == null ? base.groups() : groups,
         base.gpuTasks());
   }
 }
