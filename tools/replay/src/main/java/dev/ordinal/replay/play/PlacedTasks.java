@@ -1,9 +1,14 @@
 package dev.ordinal.replay.play;
 
+import dev.ordinal.batch.JobRows;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobState;
+import dev.ordinal.batch.plan.JobReview;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.attempt.AttemptEnd;
 import dev.ordinal.manager.attempt.Attempts;
 import dev.ordinal.manager.attempt.Overruns;
+import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
@@ -20,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -160,21 +166,37 @@ final class PlacedTasks {
     Task task = draft.task(cluster.name(), id).orElseThrow().value();
     Placement placement = Objects.requireNonNull(live.get(id));
     boolean isCutShort = task.progress().isToStop() || clock.now() < placement.end();
-    PlayedTask played = placement.played();
-    // A pinned task only stands for room that was taken, so it gets no further attempt. After a
-    // success the scheduler would delete the same row, at the cost of a transaction and a pass.
-    if (played.owner() instanceof Contender.OfPolicy(String scheduler, _)
-        && (played.task().isPinned() || (!isCutShort && placement.tasks().size() == 1))) {
-      new TaskQueue(cluster.name(), scheduler).withdraw(draft, played.name());
-    }
     Moment now = new Moment(cluster.now().toEpochMilli());
     Task.Progress stopped =
         isCutShort && lost.contains(id)
             ? Overruns.lost(task.with(running(task)), Task.DEREGISTERED, now)
             : running(task)
                 .after(report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0), now);
-    ending.put(id, AttemptEnd.of(task.with(stopped)));
+    Task ended = task.with(stopped);
+    ending.put(id, AttemptEnd.of(ended));
     draft.update(task, stopped);
+    // A pinned task only stands for room that was taken, so it gets no further attempt.
+    if (placement.played().task().isPinned() || (!isCutShort && placement.tasks().size() == 1)) {
+      finish(draft, placement.played(), ended, now);
+    }
+  }
+
+  /**
+   * Writes what the scheduler would write after this end, and saves it a transaction and a pass.
+   */
+  private void finish(Draft draft, PlayedTask played, Task ended, Moment now) {
+    switch (played.owner()) {
+      case Contender.OfPolicy(String scheduler, _) ->
+          new TaskQueue(cluster.name(), scheduler).withdraw(draft, played.name());
+      case Contender.Batch _ -> {
+        JobState state = JobRows.find(draft, played.name()).orElseThrow();
+        JobReview review =
+            new JobReview(
+                state, Charges.definition(draft, ended).orElseThrow(), _ -> Optional.of(ended));
+        draft.putCached(Job.SHELF, played.name(), review.of(state.slice(0), now).job());
+      }
+      case Contender.OfPlanner _ -> {} // The job scheduler would take the write for a rival's.
+    }
   }
 
   private void run(Draft draft, String id) {

@@ -66,6 +66,7 @@ public final class SwfTrace {
 
   private static final Pattern SIZE =
       Pattern.compile("(?i);\\s*Max(Procs|Nodes)\\s*:\\s*(\\d{1,7})\\b.*");
+  private static final Pattern NUMBER = Pattern.compile("-?\\d{1,12}(\\.\\d+)?");
   private static final Splitter WORDS = Splitter.onPattern("[\\s,;]+").omitEmptyStrings();
   private static final int LINE_BYTES_MAX = 64 << 10;
   private static final long VALUE_MAX = 4_000_000_000L;
@@ -175,7 +176,7 @@ public final class SwfTrace {
     for (int index = 0; index < values.length; index++) {
       String word = words.get(index);
       long most = FIELDS.get(index).endsWith("processors") ? PROCESSORS_MAX : VALUE_MAX;
-      if (!word.matches("-?\\d{1,12}(\\.\\d+)?") || Double.parseDouble(word) > most) {
+      if (!NUMBER.matcher(word).matches() || Double.parseDouble(word) > most) {
         throw new IllegalArgumentException(
             "the %s is '%s'; it must be a number up to %d, or -1"
                 .formatted(FIELDS.get(index), word, most));

@@ -37,7 +37,7 @@ class PlaybackCostTest {
     assertThat(run.conflicts()).containsEntry("batch", 0L);
     assertThat(commits("ecs/jobs/", true)).isBetween(1L, JOBS / 6L);
     assertThat(commits("ecs/reservations/", false)).isPositive();
-    assertThat(records).hasSizeLessThan(6 * JOBS);
+    assertThat(records).hasSizeLessThan(5 * JOBS);
   }
 
   private RunHistory play(Path file) throws IOException {
