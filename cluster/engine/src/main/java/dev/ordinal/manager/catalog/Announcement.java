@@ -3,7 +3,9 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
+import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.SchedulerFigures;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,9 @@ public final class Announcement implements AutoCloseable {
   /** The least time between two writes, as each one reaches everybody who follows the clusters. */
   private static final long PAUSE_NANOS = 1_000_000_000;
 
+  /** Ends the name of the record of a custom scheduler of jobs. */
+  static final String OF_PLANS = "-plans";
+
   private final Host host;
   private final LeasedRecords records;
   private final Key key;
@@ -21,10 +26,34 @@ public final class Announcement implements AutoCloseable {
   private long toldAtNanos;
 
   Announcement(OrdinalClient client, String scheduler) {
-    this.host = client.host();
+    this(
+        client.host(),
+        new LeasedRecords(client),
+        Keys.SCHEDULERS.key(scheduler + "-" + client.host().randomUuid()));
+  }
+
+  private Announcement(Host host, LeasedRecords records, Key key) {
+    this.host = host;
     this.toldAtNanos = host.nanoTime() - PAUSE_NANOS;
-    this.records = new LeasedRecords(client);
-    this.key = Keys.SCHEDULERS.key(scheduler + "-" + host.randomUuid());
+    this.records = records;
+    this.key = key;
+  }
+
+  /** Returns the one to use in place of this, for a scheduler that sends plans for jobs. */
+  @Internal
+  public Announcement ofPlans() {
+    return new Announcement(host, records, Keys.SCHEDULERS.key(name() + OF_PLANS));
+  }
+
+  /** Returns whether a scheduler runs in a cluster, and none of its name uses the kit. */
+  @Internal
+  public static boolean onlySendsPlans(Catalog seen, String cluster, String scheduler) {
+    List<SchedulerFigures> named =
+        seen.schedulers().stream()
+            .filter(each -> each.scheduler().equals(scheduler))
+            .filter(each -> each.cluster() == null || cluster.equals(each.cluster()))
+            .toList();
+    return !named.isEmpty() && named.stream().allMatch(each -> seen.copies(each).isEmpty());
   }
 
   /** The name of the record, which is different for each copy. */

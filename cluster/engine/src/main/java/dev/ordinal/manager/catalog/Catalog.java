@@ -467,16 +467,13 @@ public class Catalog {
     return readable(Keys.SCHEDULERS.under(), SchedulerFigures.class).toList();
   }
 
-  /**
-   * The names of the records of all running copies of a scheduler.
-   *
-   * @param one of them
-   */
+  /** The names of the records of all running copies of {@code one} that use the kit. */
   public SortedSet<String> copies(SchedulerFigures one) {
     return view.scan(Keys.SCHEDULERS.under())
         .filter(
             row -> documents.tryRead(row, SchedulerFigures.class).filter(one::isCopyOf).isPresent())
         .map(row -> Keys.last(row.key()))
+        .filter(name -> !name.endsWith(Announcement.OF_PLANS))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -32,7 +32,7 @@ final class SchedulerPresence implements AutoCloseable {
     this.cluster = cluster;
     this.scheduler = scheduler;
     this.dispatcher = dispatcher;
-    this.announcement = store.announcement(scheduler);
+    this.announcement = store.announcement(scheduler).ofPlans();
     this.reasonRow = new PlanReasons(store.client(), cluster, scheduler);
     this.plannedNanos = store.host().nanoTime();
   }
