@@ -44,6 +44,16 @@ final class QueueReader {
    * See {@link TaskQueue#waiting}. {@code invalid} gets the name and the problem of each other row.
    */
   List<WaitingTask> read(Catalog seen, BiConsumer<String, String> invalid) {
+    return sorted(seen, URGENT_FIRST, invalid);
+  }
+
+  /** The same in the order of their commits, and then by name. */
+  List<WaitingTask> readByArrival(Catalog seen, BiConsumer<String, String> invalid) {
+    return sorted(seen, Comparator.comparingLong(Entry::position), invalid);
+  }
+
+  private List<WaitingTask> sorted(
+      Catalog seen, Comparator<Entry> order, BiConsumer<String, String> invalid) {
     Templates templates = new Templates(seen, queue.cluster(), queue.scheduler());
     IdentityHashMap<SubmissionRow, Entry> present = new IdentityHashMap<>(known.size());
     List<Entry> entries = new ArrayList<>();
@@ -58,7 +68,7 @@ final class QueueReader {
             },
             invalid);
     known = present;
-    entries.sort(URGENT_FIRST);
+    entries.sort(order);
     long now = seen.documents().now().millis();
     return entries.stream().filter(each -> each.fromMillis() <= now).map(Entry::task).toList();
   }

@@ -34,7 +34,7 @@ record SubmissionRow(
     @Nullable Boolean distinctInstance,
     @Nullable String sameAttribute) {
   /** The time is a tag, because schedulers of earlier releases refuse a row with a new field. */
-  private static final String TIME_TAG = "ordinal:submitted-at";
+  static final String TIME_TAG = "ordinal:submitted-at";
 
   static SubmissionRow of(Submission submission, Instant submittedAt) {
     TaskSpec spec = submission.spec();

@@ -15,6 +15,9 @@ import java.util.List;
  * ecs/submitted/CLUSTER/SCHEDULER/NAME}, so any client of the store can submit one. {@link
  * Policy#ofWaiting} gets them. A task that is preempted or loses its machine returns to its place
  * in the queue.
+ *
+ * <p>For a custom scheduler of jobs, each row becomes a job. After that it cannot be replaced or
+ * withdrawn here; cancel the job.
  */
 public record TaskQueue(String cluster, String scheduler) {
   static final Shelf<SubmissionRow> SHELF = new Shelf<>(Submissions.SHELF, SubmissionRow.class);

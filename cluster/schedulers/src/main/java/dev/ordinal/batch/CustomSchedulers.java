@@ -6,6 +6,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.common.Printable;
+import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.PlanReasons;
 import dev.ordinal.manager.catalog.ReservationRows;
@@ -38,8 +39,15 @@ public record CustomSchedulers(Catalog seen, String cluster) {
         .toList();
   }
 
-  /** Describes the jobs that wait for a custom scheduler, if there are any. */
+  /** Describes the rows and jobs that wait for a custom scheduler, if there are any. */
   Optional<Diagnosis> diagnoseQueue(String scheduler) {
+    return Stream.concat(
+            new RowAdapter(seen, new TaskQueue(cluster, scheduler)).diagnose(),
+            diagnoseJobs(scheduler).stream())
+        .reduce(Diagnosis::and);
+  }
+
+  private Optional<Diagnosis> diagnoseJobs(String scheduler) {
     List<JobState> waiting =
         JobRows.all(seen, "")
             .filter(state ->

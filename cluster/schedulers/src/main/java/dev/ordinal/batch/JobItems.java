@@ -1,6 +1,5 @@
 package dev.ordinal.batch;
 
-import dev.ordinal.batch.model.BatchDetails;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
@@ -61,10 +60,9 @@ final class JobItems {
   }
 
   private static List<Tag> tags(JobRequest request) {
-    BatchDetails batch = request.optionsOrNone().batch();
     // The request has what the tags of Ordinal say, and its rights were checked.
     List<Tag> own =
-        batch != null && batch.propagatesTags()
+        request.optionsOrNone().propagatesTags()
             ? request.optionsOrNone().tags().stream()
                 .filter(tag -> !tag.key().startsWith(JobOptions.OWN_TAGS))
                 .toList()

@@ -6,9 +6,11 @@ import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.Engine;
+import dev.ordinal.kit.QueueOutlet;
 import dev.ordinal.kit.ReconcileLoop;
 import dev.ordinal.kit.Reconciler;
 import dev.ordinal.kit.Shares;
+import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.Touched;
@@ -25,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tells the queue of each cluster what has changed. Its items are these queues, and the schedules
- * of each cluster.
+ * Tells the queue of each cluster what has changed. Its items are these queues, the schedules of
+ * each cluster, and each {@link TaskQueue} that has rows.
  */
 public final class JobReconciler implements Reconciler {
   private static final String SCHEDULES = "schedules";
@@ -77,7 +79,8 @@ public final class JobReconciler implements Reconciler {
     return Streams.concat(
             Stream.of(LEFTOVERS),
             seen.clusters().stream().map(cluster -> item(cluster.clusterName())),
-            withSchedules(seen))
+            withSchedules(seen),
+            QueueOutlet.all(seen).map(JobReconciler::rowsItem))
         .toList();
   }
 
@@ -112,10 +115,14 @@ public final class JobReconciler implements Reconciler {
     }
     return Stream.concat(
             clusters.stream().map(JobReconciler::item),
-            !hasOtherRows || change.on(Schedule.SHELF).isEmpty()
-                ? Stream.empty()
-                : withSchedules(seen))
+            hasOtherRows ? sourcesOfJobs(seen, change) : Stream.empty())
         .toList();
+  }
+
+  private static Stream<Name> sourcesOfJobs(Catalog seen, Touched change) {
+    return Stream.concat(
+        change.on(Schedule.SHELF).isEmpty() ? Stream.empty() : withSchedules(seen),
+        QueueOutlet.changedIn(change).map(JobReconciler::rowsItem));
   }
 
   /** The cluster that has this job, and the one that had a job of this name. */
@@ -133,6 +140,10 @@ public final class JobReconciler implements Reconciler {
       return removeLeftovers(seen);
     } else if (item.name().equals(SCHEDULES)) {
       return runSchedules(seen, item.cluster());
+    } else if (item.name().contains("/")) {
+      String[] names = item.name().split("/", 2);
+      return new RowAdapter(seen, new TaskQueue(names[0], names[1]))
+          .convert(engine.store(), clock, shares);
     }
     Revisit next = queue(item.cluster()).run(shares, othersChangedAt);
     if (next == Revisit.NEVER) {
@@ -168,6 +179,11 @@ public final class JobReconciler implements Reconciler {
 
   private QueueRunner queue(String cluster) {
     return queues.computeIfAbsent(cluster, _ -> new QueueRunner(engine, clock, cluster));
+  }
+
+  /** It has no cluster, so that free room does not make it due. */
+  private static Name rowsItem(TaskQueue rows) {
+    return new Name("", rows.cluster() + "/" + rows.scheduler());
   }
 
   private static Name item(String cluster) {

@@ -174,6 +174,10 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
         store instanceof ClusterStore mirrored
             ? mirrored.jobCount()
             : store.client().snapshot().count(Job.SHELF.range());
+    requireRoom(stored, more);
+  }
+
+  static void requireRoom(long stored, int more) {
     if (more > 0 && stored + more > JOBS_MAX) {
       throw EcsException.client(
           "A store holds at most %d jobs. It has %d, and cannot take %d more."

@@ -161,7 +161,7 @@ public record Job(
     if (batch != null) {
       return batch.priorityInShare();
     }
-    return request.confinement().isPresent() ? request.priority() : 0;
+    return request.optionsOrNone().keepsPriorityInShare() ? request.priority() : 0;
   }
 
   /** Returns the priority that its author gave it. A job has only one of the two kinds. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param batch null unless it came by the API of AWS Batch
  * @param scheduler the one that its author has named; null: that of its share
  * @param confinement null unless a team has submitted it
+ * @param fromRow whether it was a row of a {@code TaskQueue}
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 @RecordBuilder
@@ -35,7 +36,8 @@ public record JobOptions(
     List<Tag> taskTags,
     @Nullable BatchDetails batch,
     @Nullable String scheduler,
-    @Nullable Confinement confinement)
+    @Nullable Confinement confinement,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fromRow)
     implements JobOptionsBuilder.With {
   public static final JobOptions NONE = JobOptionsBuilder.builder().build();
 
@@ -101,6 +103,16 @@ public record JobOptions(
   /** See {@link BatchDetails#amazonRules}. */
   public boolean hasAmazonRules() {
     return batch != null && batch.amazonRules();
+  }
+
+  /** Whether its tasks get its tags. */
+  public boolean propagatesTags() {
+    return fromRow || (batch != null && batch.propagatesTags());
+  }
+
+  /** Whether its priority counts only within its share, and so preempts nothing. */
+  boolean keepsPriorityInShare() {
+    return fromRow || confinement != null;
   }
 
   JobOptions withoutDetails() {

@@ -181,12 +181,12 @@ public record JobRequest(
     return Objects.requireNonNullElse(options, JobOptions.NONE);
   }
 
-  /** The terms on which its tasks compete. A team's priority counts only within its share. */
+  /** The terms on which its tasks compete. */
   @Internal
   public Entitlement entitlement() {
     return new Entitlement(
         Objects.requireNonNullElse(precedence, Precedence.JOB),
-        confinement().isPresent() ? 0 : priority,
+        optionsOrNone().keepsPriorityInShare() ? 0 : priority,
         share,
         Job.SCHEDULER);
   }

@@ -1,0 +1,153 @@
+package dev.ordinal.batch;
+
+import com.google.common.collect.Lists;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.kit.QueueOutlet;
+import dev.ordinal.kit.Reconciler.Revisit;
+import dev.ordinal.kit.Shares;
+import dev.ordinal.kit.TaskQueue;
+import dev.ordinal.kit.WaitingTask;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.catalog.Announcement;
+import dev.ordinal.manager.catalog.Archive;
+import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.WaitRecords;
+import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.waiting.WaitReason;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Turns the rows of a {@link TaskQueue} into jobs, while its scheduler is one of jobs. It serves
+ * one state, and one call.
+ */
+final class RowAdapter {
+  /** The most jobs of one pass, so that a long queue does not delay other work. */
+  private static final int PASS_MAX = 1_000;
+
+  private static final int BATCH_MAX = 200;
+
+  /** A name with this character does not lead back to its key. */
+  private static final int UNDECODABLE = 0xFFFD;
+
+  private final Catalog seen;
+  private final TaskQueue queue;
+  private final QueueOutlet rows;
+
+  /** Says why rows stay, by name. */
+  private final Map<String, String> problems = new TreeMap<>();
+
+  private record Admitted(String row, Job job) {}
+
+  RowAdapter(Catalog seen, TaskQueue queue) {
+    this.seen = seen;
+    this.queue = queue;
+    this.rows = new QueueOutlet(seen, queue);
+  }
+
+  /** Converts the oldest rows. No change announces a scheduler, so rows that stay need a timer. */
+  Revisit convert(ClusterStore store, InstantSource clock, Shares shares) {
+    if (rows.isEmpty()) {
+      return Revisit.NEVER;
+    } else if (isForJobs() && shares.has(queue.scheduler())) {
+      List<Admitted> left = admit(store.jobCount(), new Moment(clock.millis()));
+      while (!left.isEmpty()) {
+        List<Admitted> batch = left.subList(0, Math.min(left.size(), BATCH_MAX));
+        int done = store.change(draft -> replaceSome(draft, batch));
+        left = done == 0 ? List.of() : left.subList(done, left.size());
+      }
+    }
+    return Revisit.SOON;
+  }
+
+  /** Says why rows are no jobs yet. */
+  Stream<Diagnosis> diagnose() {
+    if (rows.isEmpty() || !isForJobs()) {
+      return Stream.empty();
+    }
+    List<Admitted> valid = admit(JobRows.count(seen), seen.documents().now());
+    return Stream.concat(
+        problems.entrySet().stream()
+            .limit(WaitRecords.SET_MAX)
+            .map(each ->
+                Diagnosis.of(new WaitReason.Invalid(each.getValue()))
+                    .after("Row %s stays in the queue.".formatted(each.getKey()))),
+        valid.stream()
+            .limit(1)
+            .map(next ->
+                Diagnosis.of(
+                    Diagnosis.Cause.STARTING,
+                    "Row %s is the next that the batch scheduler turns into a job."
+                        .formatted(next.row()))));
+  }
+
+  private boolean isForJobs() {
+    return Announcement.onlySendsPlans(seen, queue.cluster(), queue.scheduler());
+  }
+
+  private List<Admitted> admit(long storedJobs, Moment now) {
+    // A row names no author. The store has checked the right to write it.
+    JobAdmission admission = new JobAdmission(seen, Rights.ALL);
+    List<Admitted> admitted = new ArrayList<>();
+    for (List<WaitingTask> some : Lists.partition(rows.read(problems::put), BATCH_MAX)) {
+      JobRows.prefetch(Archive.including(seen), some.stream().map(RowTranslation::name));
+      Set<String> used = rows.startedByKit(some);
+      for (WaitingTask row : some) {
+        try {
+          Jobs.requireRoom(storedJobs + admitted.size(), 1);
+          String name = unusedName(row, used);
+          Job asked = Job.submitted(name, RowTranslation.request(row), now, admitted.size());
+          Job job = admission.check(asked).job();
+          Job.SHELF.checkStorable(name, job);
+          admitted.add(new Admitted(row.name(), job));
+        } catch (EcsException | IllegalArgumentException refused) {
+          problems.put(row.name(), String.valueOf(refused.getMessage()));
+        }
+        if (admitted.size() == PASS_MAX) {
+          return admitted;
+        }
+      }
+    }
+    return admitted;
+  }
+
+  private String unusedName(WaitingTask row, Set<String> startedByKit) {
+    String name = RowTranslation.name(row);
+    if (row.name().indexOf(UNDECODABLE) >= 0) {
+      throw EcsException.client("its name is not UTF-8; choose another name");
+    } else if (hasJob(seen, name)) {
+      throw EcsException.client("there is a job %s already; choose another name", name);
+    } else if (startedByKit.contains(row.name())) {
+      throw EcsException.client("a row of this name has run already; choose another name");
+    }
+    return name;
+  }
+
+  private static boolean hasJob(Catalog state, String name) {
+    return JobRows.head(Archive.including(state), name).isPresent();
+  }
+
+  /** Stops at the first row that has changed, so that copies keep the order of arrival. */
+  private int replaceSome(Draft draft, List<Admitted> batch) {
+    Jobs.requireActive(draft, queue.cluster());
+    JobRows.prefetch(Archive.including(draft), batch.stream().map(each -> each.job().name()));
+    return draft.changeSome(
+        batch.stream()
+            .takeWhile(
+                each -> rows.isUnchangedIn(draft, each.row()) && !hasJob(draft, each.job().name()))
+            .toList(),
+        (own, each) -> {
+          queue.withdraw(own, each.row());
+          Jobs.add(own, each.job());
+        });
+  }
+}
