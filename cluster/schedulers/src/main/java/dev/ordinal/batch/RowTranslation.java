@@ -5,9 +5,11 @@ import com.google.common.hash.Hashing;
 import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.TaskSettings;
+import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
 import dev.ordinal.kit.QueueOutlet;
 import dev.ordinal.kit.Submission;
+import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.kit.TaskSpec;
 import dev.ordinal.kit.WaitingTask;
 import dev.ordinal.manager.model.Entitlement;
@@ -19,8 +21,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Says which job a row of a {@link dev.ordinal.kit.TaskQueue} stands for. */
-final class RowTranslation {
+/** Says which job a row of a {@link TaskQueue} stands for. */
+@Internal
+public final class RowTranslation {
   private static final int READABLE_MAX = 80;
   private static final int HASH_DIGITS = 12;
 
@@ -30,11 +33,15 @@ final class RowTranslation {
    * Returns the job's name. All queues share these names, so it has a hash of the row's path. A row
    * runs once because of it, so it must never change.
    */
-  static String name(WaitingTask row) {
-    String path = String.join("/", row.queue().cluster(), row.queue().scheduler(), row.name());
+  public static String name(TaskQueue queue, String row) {
+    String path = String.join("/", queue.cluster(), queue.scheduler(), row);
     String hash = Hashing.sha256().hashString(path, StandardCharsets.UTF_8).toString();
-    String readable = Ascii.truncate(row.name().replaceAll("[^\\w-]", "_"), READABLE_MAX, "");
+    String readable = Ascii.truncate(row.replaceAll("[^\\w-]", "_"), READABLE_MAX, "");
     return readable + "-" + hash.substring(0, HASH_DIGITS);
+  }
+
+  static String name(WaitingTask row) {
+    return name(row.queue(), row.name());
   }
 
   /** Returns the request with the kit's defaults, or throws why no job can have it. */

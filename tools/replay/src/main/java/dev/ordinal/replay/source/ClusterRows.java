@@ -1,5 +1,6 @@
 package dev.ordinal.replay.source;
 
+import dev.ordinal.batch.RowTranslation;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.client.Change;
@@ -12,6 +13,7 @@ import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.kit.Scheduler;
 import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.SubmittedRows;
+import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.json.Times;
@@ -32,12 +34,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -114,7 +118,32 @@ final class ClusterRows {
   void changed(List<Change> changes, long time) {
     isInitial = false;
     now = time;
+    followConversions(changes);
     apply(changes);
+  }
+
+  /** A row that becomes a job keeps its arrival, class and priority. */
+  private void followConversions(List<Change> changes) {
+    Key prefix = SubmittedRows.prefix(cluster);
+    Set<Key> created =
+        changes.stream()
+            .filter(change -> change.priorOrder().equals(OrderId.NONE))
+            .map(Change::key)
+            .collect(Collectors.toSet());
+    for (Change change : changes) {
+      if (change.isDeletion() && change.key().startsWith(prefix)) {
+        String row = change.key().text().substring(prefix.text().length());
+        List<TaskLog.Place> places = submitted.get(row);
+        if (places != null && created.contains(Job.SHELF.key(jobOf(row)))) {
+          jobs.adopt(jobOf(row), places);
+        }
+      }
+    }
+  }
+
+  private String jobOf(String row) {
+    String[] names = row.split("/", 2);
+    return RowTranslation.name(new TaskQueue(cluster, names[0]), names[1]);
   }
 
   /** The conflicts that schedulers have announced during the span. */

@@ -52,6 +52,13 @@ final class JobArrivals {
     }
   }
 
+  /** Makes the tasks that wait at these places those of a job that is about to arrive. */
+  void adopt(String job, List<TaskLog.Place> places) {
+    for (int number = 0; number < places.size(); number++) {
+      log.move(places.get(number), new TaskLog.Place(Job.GROUP + job, String.valueOf(number)));
+    }
+  }
+
   void earlySlice(String row, Slice.Stored slice) {
     earlySlices.put(row, slice.parts());
   }

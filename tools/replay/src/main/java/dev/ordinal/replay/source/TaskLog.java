@@ -89,6 +89,14 @@ final class TaskLog {
     }
   }
 
+  /** The task that waits at one place, if any, goes on waiting at another. */
+  void move(Place from, Place to) {
+    Life life = queue(from.queue()).remove(from.key());
+    if (life != null) {
+      queue(to.queue()).put(to.key(), life);
+    }
+  }
+
   void withdrawAll(String queue) {
     List.copyOf(waiting(queue)).forEach(key -> withdraw(new Place(queue, key)));
     queues.remove(queue);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.policy.JobPlan;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -17,6 +18,7 @@ import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.kit.TaskSpec;
 import dev.ordinal.manager.catalog.Shelf;
+import dev.ordinal.proto.scheduler.v1.Job.Phase;
 import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.RunHistory;
 import dev.ordinal.replay.play.Conditions;
@@ -119,6 +121,32 @@ class SpanReaderIT {
                 new Player(span.trace(), Conditions.PLAIN, 1, _ -> {})
                     .play("random", List.of(Contender.shipped("random", span.trace())))))
         .isEqualTo(lines(span.actual()));
+  }
+
+  @Test
+  void aRowThatBecomesAJobKeepsItsArrival() {
+    RecordedSpan span =
+        record(() -> {
+          cluster.submit("mine", "one", Submission.of("work"));
+          pass(10);
+          var _ =
+              cluster
+                  .jobs()
+                  .schedule(
+                      "mine",
+                      state -> {
+                        JobPlan plan = new JobPlan();
+                        state.jobs(Phase.WAITING).forEach(plan::start);
+                        return plan;
+                      });
+          pass(40);
+        });
+
+    assertThat(lines(span.actual()))
+        .singleElement()
+        .asString()
+        .matches("scheduler:mine at 0: 1\\d-3\\d");
+    assertThat(span.trace().notes()).noneMatch(note -> note.contains("withdrawn"));
   }
 
   @Test
