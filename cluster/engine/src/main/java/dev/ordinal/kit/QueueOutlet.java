@@ -46,6 +46,10 @@ public record QueueOutlet(Catalog seen, TaskQueue queue) {
     return new Tag(SubmissionRow.TIME_TAG, row.submittedAt().toString());
   }
 
+  public long size() {
+    return queue.shelf().names(seen, "").count();
+  }
+
   public boolean isEmpty() {
     return queue.shelf().names(seen, "").findAny().isEmpty();
   }

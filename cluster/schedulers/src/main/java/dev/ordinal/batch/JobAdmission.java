@@ -145,11 +145,17 @@ final class JobAdmission {
         queues
             .computeIfAbsent(request.cluster(), cluster -> Queue.of(seen, cluster))
             .customSchedulerOf(request);
-    if (name != null && !allKnowPlans.get()) {
-      throw EcsException.client(
-          "A server of release 0.5.0 would not leave this job to %s. Upgrade it first.", name);
+    if (name != null) {
+      requirePlans(name);
     }
     return name;
+  }
+
+  void requirePlans(String scheduler) {
+    if (!allKnowPlans.get()) {
+      throw EcsException.client(
+          "A server of release 0.5.0 would not leave this job to %s. Upgrade it first.", scheduler);
+    }
   }
 
   static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {

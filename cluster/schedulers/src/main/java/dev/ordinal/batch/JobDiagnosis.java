@@ -9,6 +9,7 @@ import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.engine.queue.EmptyCluster;
 import dev.ordinal.engine.queue.plan.UnmetDemand;
+import dev.ordinal.kit.QueueOutlet;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.InstanceScans;
@@ -26,6 +27,7 @@ import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,7 +126,14 @@ public final class JobDiagnosis implements JobWaits {
                 Collectors.groupingBy(
                     state ->
                         new Touched.Name(state.job().request().cluster(), state.job().scheduler()),
+                    HashMap::new,
                     Collectors.counting()));
+    QueueOutlet.all(catalog)
+        .forEach(queue ->
+            waiting.merge(
+                new Touched.Name(queue.cluster(), queue.scheduler()),
+                new QueueOutlet(catalog, queue).size(),
+                Long::sum));
     return Maps.filterKeys(
         waiting, each -> !new CustomSchedulers(catalog, each.cluster()).isPresent(each.name()));
   }

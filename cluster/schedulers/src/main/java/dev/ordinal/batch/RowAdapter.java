@@ -13,6 +13,7 @@ import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.model.EcsException;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -58,8 +60,10 @@ final class RowAdapter {
   Revisit convert(ClusterStore store, InstantSource clock, Shares shares) {
     if (rows.isEmpty()) {
       return Revisit.NEVER;
-    } else if (isForJobs() && shares.has(queue.scheduler())) {
-      List<Admitted> left = admit(store.jobCount(), new Moment(clock.millis()));
+    }
+    long storedJobs = store.jobCount();
+    if (isForJobs() && obstacle(storedJobs).isEmpty() && shares.has(queue.scheduler())) {
+      List<Admitted> left = admit(storedJobs, new Moment(clock.millis()));
       while (!left.isEmpty()) {
         List<Admitted> batch = left.subList(0, Math.min(left.size(), BATCH_MAX));
         int done = store.change(draft -> replaceSome(draft, batch));
@@ -74,7 +78,12 @@ final class RowAdapter {
     if (rows.isEmpty() || !isForJobs()) {
       return Stream.empty();
     }
-    List<Admitted> valid = admit(JobRows.count(seen), seen.documents().now());
+    long storedJobs = JobRows.count(seen);
+    Optional<Diagnosis> ofAll = obstacle(storedJobs);
+    if (ofAll.isPresent()) {
+      return ofAll.stream();
+    }
+    List<Admitted> valid = admit(storedJobs, seen.documents().now());
     return Stream.concat(
         problems.entrySet().stream()
             .limit(WaitRecords.SET_MAX)
@@ -94,6 +103,24 @@ final class RowAdapter {
     return Announcement.onlySendsPlans(seen, queue.cluster(), queue.scheduler());
   }
 
+  /** Says what holds back all rows, so that none has to be read. */
+  private Optional<Diagnosis> obstacle(long storedJobs) {
+    try {
+      Jobs.requireActive(seen, queue.cluster());
+      Jobs.requireRoom(storedJobs, 1);
+      new JobAdmission(seen, Rights.ALL).requirePlans(queue.scheduler());
+    } catch (EcsException refused) {
+      return Optional.of(
+          Diagnosis.of(new WaitReason.Invalid(String.valueOf(refused.getMessage())))
+              .after("All rows stay in the queue."));
+    }
+    return Stream.of(queue.scheduler(), Job.SCHEDULER)
+        .filter(Sharing.policy(seen, queue.cluster())::isPaused)
+        .findFirst()
+        .map(
+            name -> Diagnosis.of(new WaitReason.Paused(name)).after("All rows stay in the queue."));
+  }
+
   private List<Admitted> admit(long storedJobs, Moment now) {
     // A row names no author. The store has checked the right to write it.
     JobAdmission admission = new JobAdmission(seen, Rights.ALL);
@@ -103,7 +130,6 @@ final class RowAdapter {
       Set<String> used = rows.startedByKit(some);
       for (WaitingTask row : some) {
         try {
-          Jobs.requireRoom(storedJobs + admitted.size(), 1);
           String name = unusedName(row, used);
           Job asked = Job.submitted(name, RowTranslation.request(row), now, admitted.size());
           Job job = admission.check(asked).job();
@@ -112,7 +138,7 @@ final class RowAdapter {
         } catch (EcsException | IllegalArgumentException refused) {
           problems.put(row.name(), String.valueOf(refused.getMessage()));
         }
-        if (admitted.size() == PASS_MAX) {
+        if (admitted.size() >= Math.min(PASS_MAX, Jobs.JOBS_MAX - storedJobs)) {
           return admitted;
         }
       }

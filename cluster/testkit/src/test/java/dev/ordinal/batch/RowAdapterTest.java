@@ -14,6 +14,7 @@ import dev.ordinal.kit.SubmittedRows;
 import dev.ordinal.kit.TaskQueue;
 import dev.ordinal.kit.TaskSpec;
 import dev.ordinal.manager.catalog.Submissions;
+import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.proto.scheduler.v1.Job;
@@ -291,5 +292,31 @@ class RowAdapterTest {
     pass(2);
 
     assertThat(cluster.tasks()).extracting(Task::group).hasSize(8).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aPauseOfEitherSchedulerHoldsTheRows() {
+    schedule("mine");
+    for (String paused : List.of("mine", "jobs")) {
+      cluster.shares().pause(paused);
+      cluster.submit("mine", "for-" + paused, WORK);
+      pass(3);
+      assertThat(rows()).hasSize(1);
+      assertThat(why()).contains("All rows stay", "paused");
+
+      cluster.shares().resume(paused);
+      pass(11);
+      assertThat(rows()).isEmpty();
+    }
+  }
+
+  @Test
+  void theRowsOfAnAbsentSchedulerAreCounted() {
+    cluster.schedule("kit", KIT);
+    List.of("kit", "mine").forEach(name -> cluster.submit(name, "a", WORK));
+    pass(2);
+
+    assertThat(new JobDiagnosis().withoutScheduler(cluster.catalog()))
+        .isEqualTo(Map.of(new Touched.Name("default", "mine"), 1L));
   }
 }

@@ -41,7 +41,7 @@ public interface JobWaits {
   /** Returns the tasks that the jobs of a cluster have left to start. It reads every job. */
   Stream<UnmetDemand.Tasks> demand(Catalog catalog, String cluster);
 
-  /** Counts the waiting jobs of each custom scheduler that does not run. It reads every job. */
+  /** Counts the waiting jobs and rows of each scheduler that does not run. It reads every job. */
   Map<Touched.Name, Long> withoutScheduler(Catalog catalog);
 
   /** Describes the jobs that wait for a custom scheduler; empty if none does. */

@@ -113,7 +113,7 @@ final class IndexUpdate {
     }
   }
 
-  /** Any change can give room to an owner or to others, so the instances count as freed. */
+  /** Any change but a renewal can give room to somebody, so the instances count as freed. */
   private void reservation(String cluster, Key key) {
     others.add(key);
     Function<Row, Optional<Reservation>> read =

@@ -217,7 +217,7 @@ final class ClusterMetrics {
                 .gauge(
                     "queue_jobs_without_scheduler",
                     jobs,
-                    "Jobs that wait for a custom scheduler that does not run."));
+                    "Jobs and submitted rows that wait for a scheduler that does not run."));
   }
 
   private static long age(Moment since, Inspector inspector) {

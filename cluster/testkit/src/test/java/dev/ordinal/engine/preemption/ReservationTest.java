@@ -61,7 +61,7 @@ class ReservationTest {
   }
 
   @Test
-  void renewalsKeepTheRoomAndWakeNobody() {
+  void renewalsKeepTheRoomAndFreeNothing() {
     all.job("small", "c512", 1, 0);
     all.job("large", "c1024", 1, 0);
     all.pass(70);
