@@ -11,6 +11,7 @@ import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.scheduler.chain.Choice;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -41,9 +42,11 @@ public record QueueOutlet(Catalog seen, TaskQueue queue) {
         .distinct();
   }
 
-  /** Returns the tag that says when a row was submitted. */
-  public static Tag timeTag(WaitingTask row) {
-    return new Tag(SubmissionRow.TIME_TAG, row.submittedAt().toString());
+  /** Returns the tag that says when a row was submitted, if it has one. */
+  public Optional<Tag> timeTag(WaitingTask row) {
+    return seen.on(queue.shelf(), row.name())
+        .flatMap(SubmissionRow::submittedAt)
+        .map(time -> new Tag(SubmissionRow.TIME_TAG, time.toString()));
   }
 
   public long size() {

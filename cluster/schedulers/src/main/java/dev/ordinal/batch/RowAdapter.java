@@ -16,6 +16,7 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.diagnosis.Diagnosis;
+import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.WaitReason;
@@ -75,7 +76,16 @@ final class RowAdapter {
 
   /** Says why rows are no jobs yet. */
   Stream<Diagnosis> diagnose() {
-    if (rows.isEmpty() || !isForJobs()) {
+    if (rows.isEmpty()) {
+      return Stream.empty();
+    } else if (seen.schedulers().stream()
+        .noneMatch(each -> each.scheduler().equals(queue.scheduler()))) {
+      return Stream.of(
+          Diagnosis.of(
+              Diagnosis.Cause.NO_SCHEDULER,
+              "No scheduler named %s is running. Its queue has %s."
+                  .formatted(queue.scheduler(), Phrases.count(rows.size(), "row"))));
+    } else if (!isForJobs()) {
       return Stream.empty();
     }
     long storedJobs = JobRows.count(seen);
@@ -131,7 +141,7 @@ final class RowAdapter {
       for (WaitingTask row : some) {
         try {
           String name = unusedName(row, used);
-          Job asked = Job.submitted(name, RowTranslation.request(row), now, admitted.size());
+          Job asked = Job.submitted(name, RowTranslation.request(rows, row), now, admitted.size());
           Job job = admission.check(asked).job();
           Job.SHELF.checkStorable(name, job);
           admitted.add(new Admitted(row.name(), job));
@@ -151,9 +161,9 @@ final class RowAdapter {
     if (row.name().indexOf(UNDECODABLE) >= 0) {
       throw EcsException.client("its name is not UTF-8; choose another name");
     } else if (hasJob(seen, name)) {
-      throw EcsException.client("there is a job %s already; choose another name", name);
+      throw EcsException.client("there is a job %s already; delete or rename this row", name);
     } else if (startedByKit.contains(row.name())) {
-      throw EcsException.client("a row of this name has run already; choose another name");
+      throw EcsException.client("a row of this name has run already; delete or rename this one");
     }
     return name;
   }

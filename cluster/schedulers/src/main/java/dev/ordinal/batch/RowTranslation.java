@@ -45,7 +45,7 @@ public final class RowTranslation {
   }
 
   /** Returns the request with the kit's defaults, or throws why no job can have it. */
-  static JobRequest request(WaitingTask row) {
+  static JobRequest request(QueueOutlet queue, WaitingTask row) {
     Submission asked = row.submission();
     TaskSpec spec = asked.spec();
     String scheduler = row.queue().scheduler();
@@ -63,7 +63,7 @@ public final class RowTranslation {
         .options(
             JobOptions.NONE
                 .withFromRow(true)
-                .withTags(Tags.merged(tags, List.of(QueueOutlet.timeTag(row)))))
+                .withTags(Tags.merged(tags, queue.timeTag(row).stream().toList())))
         .build()
         .with(WorkOptions.ofTask(tags).with(WorkOption.SCHEDULER, scheduler))
         .withSettings(settings(spec));

@@ -67,7 +67,7 @@ final class Takeover {
         LOG.atWarn()
             .addKeyValue("scheduler", name)
             .addKeyValue("jobs", waiting.get(name).size())
-            .log("is absent, so the shipped scheduler takes its waiting jobs"));
+            .log("a scheduler is absent, so the shipped scheduler takes its waiting jobs"));
     return absent.stream().flatMap(name -> waiting.get(name).stream()).limit(most).toList();
   }
 }

@@ -124,6 +124,7 @@ class RowAdapterTest {
     assertThat(shown.getFirst().getTagsMap())
         .containsEntry("team", "vision")
         .containsEntry("ordinal:submitted-at", "2020-01-31T08:00:00Z");
+    assertThat(shown.getLast().getTagsMap()).isEmpty();
     assertThat(shown.getLast())
         .returns("mine", Job::getShare)
         .returns(200, Job::getPrecedence)
@@ -318,5 +319,19 @@ class RowAdapterTest {
 
     assertThat(new JobDiagnosis().withoutScheduler(cluster.catalog()))
         .isEqualTo(Map.of(new Touched.Name("default", "mine"), 1L));
+    assertThat(why()).contains("No scheduler named mine", "has 1 row");
+  }
+
+  @Test
+  void aFieldOfTheWrongTypeIsExplainedInTheTermsOfJson() {
+    schedule("mine");
+    put("default/mine/a", "{\"definition\": \"work\", \"memory\": \"128m\"}");
+    put("default/mine/b", "{\"definition\": \"work\", \"command\": \"echo hi\"}");
+    put("default/mine/c", "{\"definition\": \"work\", \"tags\": [\"a=b\"]}");
+    pass(1);
+
+    assertThat(why())
+        .contains("'memory': it must be a number", "'command': it must be a list")
+        .contains("'tags': it must be an object");
   }
 }

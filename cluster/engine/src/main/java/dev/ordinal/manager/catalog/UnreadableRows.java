@@ -7,6 +7,8 @@ import com.google.common.base.Throwables;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Internal;
 import dev.ordinal.common.Printable;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -14,6 +16,8 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.exc.InvalidNullException;
+import tools.jackson.databind.exc.MismatchedInputException;
 
 /** Leaves out rows that cannot be read, and logs each once. Any client can write such a row. */
 @Internal
@@ -85,6 +89,25 @@ public final class UnreadableRows {
             .map(JacksonException.Reference::getPropertyName)
             .filter(Objects::nonNull)
             .collect(Collectors.joining("."));
-    return (field.isEmpty() ? "" : "field '%s': ".formatted(field)) + failure.getOriginalMessage();
+    return (field.isEmpty() ? "" : "field '%s': ".formatted(field))
+        + expectation(failure).orElseGet(failure::getOriginalMessage);
+  }
+
+  /** Names the JSON type that a field needs, where the reader would name a Java class. */
+  private static Optional<String> expectation(JacksonException failure) {
+    if (!(failure instanceof MismatchedInputException wrong)
+        || wrong instanceof InvalidNullException
+        || wrong.getTargetType() == null) {
+      return Optional.empty();
+    }
+    Class<?> type = wrong.getTargetType();
+    if (type == Number.class) {
+      return Optional.of("it must be a number, without a unit");
+    } else if (List.class.isAssignableFrom(type)) {
+      return Optional.of("it must be a list in square brackets");
+    }
+    return Map.class.isAssignableFrom(type)
+        ? Optional.of("it must be an object in braces")
+        : Optional.empty();
   }
 }
