@@ -27,6 +27,7 @@ final class StateFeed {
   private final String cluster;
   private final String scheduler;
   private final StateLog log;
+  private final AttributeCoverage attributes = new AttributeCoverage();
   private final UnitIndex units;
   private final UseFeed use;
   private Catalog seen;
@@ -36,7 +37,7 @@ final class StateFeed {
     this.scheduler = scheduler;
     this.seen = first;
     this.log = new StateLog(logName);
-    this.units = new UnitIndex(cluster, scheduler, log);
+    this.units = new UnitIndex(cluster, scheduler, log, attributes);
     this.use = new UseFeed(log);
     units.readAll(first);
     readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
@@ -86,7 +87,8 @@ final class StateFeed {
     Set<Reservation> reservations =
         changed(ReservationRows.in(before, cluster), ReservationRows.in(seen, cluster));
     reservations.forEach(each -> instances.addAll(each.instances()));
-    if (batch.hasGap()) {
+    boolean hasOtherConstraints = attributes.update(instances, seen.fleet(cluster));
+    if (batch.hasGap() || hasOtherConstraints) {
       seen.fleet(cluster).instances().forEach(each -> instances.add(each.id()));
       units.readAll(seen);
     } else {

@@ -61,10 +61,10 @@ final class StateMessages {
         .build();
   }
 
-  static Job job(UnitStatus status, Fleet fleet) {
+  static Job job(UnitStatus status, Fleet fleet, AttributeCoverage attributes) {
     JobUnit unit = status.unit();
     Job.Builder job =
-        terms(unit.resolved())
+        terms(unit.resolved(), attributes.covers(unit.resolved().need(), fleet))
             .setId(unit.id())
             .setIndex(unit.number())
             .setTasks(unit.tasks())
@@ -79,7 +79,7 @@ final class StateMessages {
   }
 
   /** Describes what all units of a job have in common. */
-  private static Job.Builder terms(ResolvedJob resolved) {
+  private static Job.Builder terms(ResolvedJob resolved, boolean allHaveAttributes) {
     var row = resolved.job();
     var need = resolved.need();
     Rules rules = resolved.task().rules();
@@ -101,9 +101,7 @@ final class StateMessages {
             .setDistinctInstance(rules.distinctInstance())
             .setSameAttribute(Objects.requireNonNullElse(rules.sameAttribute(), ""))
             .setConstrained(
-                !rules.queries().isEmpty()
-                    || !need.ports().isEmpty()
-                    || !need.attributes().isEmpty());
+                !rules.queries().isEmpty() || !need.ports().isEmpty() || !allHaveAttributes);
     row.request().optionsOrNone().tags().forEach(tag -> job.putTags(tag.key(), tag.value()));
     Optional.ofNullable(row.request().limits())
         .map(TaskLimits::runSeconds)

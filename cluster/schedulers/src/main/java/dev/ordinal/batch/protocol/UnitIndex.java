@@ -49,6 +49,7 @@ final class UnitIndex {
   private final String scheduler;
   private final StateLog log;
   private final JobResolver resolver = new JobResolver();
+  private final AttributeCoverage attributes;
   private final Backlog backlog = new Backlog();
   private final Map<String, UnitStatus> byId = new HashMap<>();
 
@@ -68,10 +69,11 @@ final class UnitIndex {
   private final Multiset<String> unitsByShare = HashMultiset.create();
   private final SortedMap<String, Resources> usage = new TreeMap<>();
 
-  UnitIndex(String cluster, String scheduler, StateLog log) {
+  UnitIndex(String cluster, String scheduler, StateLog log, AttributeCoverage attributes) {
     this.cluster = cluster;
     this.scheduler = scheduler;
     this.log = log;
+    this.attributes = attributes;
   }
 
   Optional<UnitStatus> unit(String id) {
@@ -134,7 +136,7 @@ final class UnitIndex {
     }
   }
 
-  /** Reads all jobs, because changes were missed. */
+  /** Reads all jobs, because any may have changed. */
   void readAll(Catalog seen) {
     Set<String> names = new LinkedHashSet<>(bySlice.rowKeySet());
     hidden.clear();
@@ -212,7 +214,7 @@ final class UnitIndex {
       add(status);
       log.put(
           StateLog.Subject.job(status.unit().id()),
-          StateMessages.job(status, seen.fleet(cluster)),
+          StateMessages.job(status, seen.fleet(cluster), attributes),
           seen.order());
     }
     if (!units.isEmpty()) {
@@ -230,6 +232,7 @@ final class UnitIndex {
     JobUnit unit = status.unit();
     byId.put(unit.id(), status);
     count(status, 1);
+    attributes.add(unit.resolved().need());
     status.live().forEach(task -> byTask.put(task.id(), unit.slice()));
     if (status.phase() == UnitStatus.Phase.WAITING) {
       backlog.put(unit.entry(unit.resolved().arrival(), List.of()));
@@ -241,6 +244,7 @@ final class UnitIndex {
   private void remove(UnitStatus status) {
     byId.remove(status.unit().id());
     count(status, -1);
+    attributes.remove(status.unit().resolved().need());
     backlog.remove(status.unit().owner());
     for (Task task : status.live()) {
       byTask.remove(task.id());

@@ -22,12 +22,14 @@ import dev.ordinal.testkit.InstanceSpec;
 import dev.ordinal.testkit.JobProgress;
 import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedInstance;
 import dev.ordinal.testkit.SimulatedJobs;
 import dev.ordinal.testkit.SimulatedScheduler;
 import dev.ordinal.testkit.TaskBehavior;
 import dev.ordinal.testkit.junit.OrdinalTest;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -232,5 +234,37 @@ class JobPolicyTest {
                 .orElseThrow()
                 .sentences())
         .contains("Scheduler mine has 1 waiting job. The oldest is gang.");
+  }
+
+  @Test
+  void anAttributeConstrainsAJobOnlyWhileAnInstanceLacksIt() {
+    cluster.call(
+        "RegisterTaskDefinition",
+        """
+        {"family": "logged", "runtimePlatform": {"cpuArchitecture": "X86_64"},
+         "containerDefinitions": [{"name": "c", "image": "i", "memory": 10,
+           "logConfiguration": {"logDriver": "json-file"}}]}
+        """);
+    jobs.submit("logged", JobSpec.of("logged", 1).withScheduler("mine"));
+    jobs.submit("plain", OWN);
+    Map<String, Boolean> constrained = new HashMap<>();
+    jobs.schedule(
+        "mine",
+        state -> {
+          state.jobs().forEach(job -> constrained.put(job.getName(), job.getConstrained()));
+          return new JobPlan();
+        });
+    pass(2);
+    assertThat(constrained).isEqualTo(Map.of("logged", false, "plain", false));
+
+    SimulatedInstance other =
+        cluster.addInstance(
+            InstanceSpec.of(2_048, 100).withAttribute("ecs.cpu-architecture", "arm64"));
+    pass(2);
+    assertThat(constrained).isEqualTo(Map.of("logged", true, "plain", false));
+
+    other.drain();
+    pass(2);
+    assertThat(constrained).isEqualTo(Map.of("logged", false, "plain", false));
   }
 }
