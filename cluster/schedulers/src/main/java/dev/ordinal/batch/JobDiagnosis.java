@@ -22,6 +22,7 @@ import dev.ordinal.manager.diagnosis.TaskDiagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
 import dev.ordinal.manager.inspect.ReservationFindings;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
@@ -129,6 +130,7 @@ public final class JobDiagnosis implements JobWaits {
                     HashMap::new,
                     Collectors.counting()));
     QueueOutlet.all(catalog)
+        .filter(queue -> catalog.cluster(queue.cluster()).filter(Cluster::isActive).isPresent())
         .forEach(queue ->
             waiting.merge(
                 new Touched.Name(queue.cluster(), queue.scheduler()),

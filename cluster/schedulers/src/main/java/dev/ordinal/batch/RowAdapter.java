@@ -79,6 +79,7 @@ final class RowAdapter {
     if (rows.isEmpty()) {
       return Stream.empty();
     } else if (seen.schedulers().stream()
+        .filter(each -> each.cluster() == null || queue.cluster().equals(each.cluster()))
         .noneMatch(each -> each.scheduler().equals(queue.scheduler()))) {
       return Stream.of(
           Diagnosis.of(

@@ -314,12 +314,20 @@ class RowAdapterTest {
   @Test
   void theRowsOfAnAbsentSchedulerAreCounted() {
     cluster.schedule("kit", KIT);
+    put("no-cluster/mine/a", "{\"definition\": \"work\"}");
     List.of("kit", "mine").forEach(name -> cluster.submit(name, "a", WORK));
     pass(2);
 
     assertThat(new JobDiagnosis().withoutScheduler(cluster.catalog()))
         .isEqualTo(Map.of(new Touched.Name("default", "mine"), 1L));
     assertThat(why()).contains("No scheduler named mine", "has 1 row");
+    put("other/kit/a", "{\"definition\": \"work\"}");
+    assertThat(
+            new JobDiagnosis()
+                .diagnoseQueue(cluster.catalog(), "other", "kit")
+                .orElseThrow()
+                .sentences())
+        .anyMatch(each -> each.contains("No scheduler named kit"));
   }
 
   @Test

@@ -64,7 +64,7 @@ final class AttributeCoverage {
   }
 
   private static boolean lacks(Instance instance, Need need) {
-    return instance.takesTasks() && !instance.lacks(need).isEmpty();
+    return instance.takesTasks() && instance.isAgentConnected() && !instance.lacks(need).isEmpty();
   }
 
   private static Need attributesOf(Need need) {

@@ -88,8 +88,10 @@ final class StateFeed {
         changed(ReservationRows.in(before, cluster), ReservationRows.in(seen, cluster));
     reservations.forEach(each -> instances.addAll(each.instances()));
     boolean hasOtherConstraints = attributes.update(instances, seen.fleet(cluster));
-    if (batch.hasGap() || hasOtherConstraints) {
+    if (batch.hasGap()) {
       seen.fleet(cluster).instances().forEach(each -> instances.add(each.id()));
+    }
+    if (batch.hasGap() || hasOtherConstraints) {
       units.readAll(seen);
     } else {
       units.update(seen, batch.changes(), reservations.stream().map(Reservation::owner));

@@ -263,6 +263,11 @@ class JobPolicyTest {
     pass(2);
     assertThat(constrained).isEqualTo(Map.of("logged", true, "plain", false));
 
+    other.crashAgent();
+    cluster.advanceUntil(() -> !constrained.containsValue(true));
+    other.restartAgent();
+    cluster.advanceUntil(() -> constrained.containsValue(true));
+
     other.drain();
     pass(2);
     assertThat(constrained).isEqualTo(Map.of("logged", false, "plain", false));
