@@ -1,14 +1,14 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
   Checks the sources that differ from origin/HEAD and changed since the last successful check.
-  With -Dstyle.all, it checks all sources. With -Dreformat, it formats them first.
+  With -Dstyle.files=FILE, it checks those that FILE lists. With -Dreformat, it formats them first.
 -->
 <project default="check" xmlns:if="ant:if" xmlns:unless="ant:unless">
   <property name="root" location="${basedir}/../.."/>
   <property name="out" location="${basedir}/target"/>
 
   <target name="check" depends="select,format,checkstyle">
-    <move file="${out}/checking" tofile="${out}/checked" preservelastmodified="true"/>
+    <move unless:set="style.files" file="${out}/checking" tofile="${out}/checked" preservelastmodified="true"/>
   </target>
 
   <target name="select">
@@ -18,11 +18,11 @@
       <srcfilelist dir="${root}" files="pom.xml,lab/style/checkstyle.xml,lab/style/style.xml"/>
       <targetfilelist dir="${out}" files="checked"/>
     </dependset>
-    <exec unless:set="style.all" executable="bash" output="${out}/changed" logError="true" failonerror="true">
+    <exec unless:set="style.files" executable="bash" output="${out}/changed" logError="true" failonerror="true">
       <arg value="${basedir}/changed-files"/>
     </exec>
-    <echo if:set="style.all" file="${out}/changed" message="**"/>
-    <delete if:set="style.all" file="${out}/checked"/>
+    <copy if:set="style.files" file="${style.files}" tofile="${out}/changed" overwrite="true"/>
+    <delete if:set="style.files" file="${out}/checked"/>
     <!-- Without any pattern, Ant would take every file. Examples are projects of their own. -->
     <fileset id="changed" dir="${root}" includes="none" includesfile="${out}/changed" excludes="examples/**,**/target/**,.*/**">
       <filename regex="/src/(main|test)/java/.*\.java$"/>
