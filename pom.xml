@@ -48,6 +48,7 @@
     <module>tools/replay</module>
     <module>lab/architecture</module>
     <module>lab/ci</module>
+    <module>lab/testbed</module>
     <module>lab/browser</module>
     <module>lab/bench</module>
     <module>lab/bench-systems</module>
@@ -122,13 +123,11 @@
     <javac.sharing>-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/proto/target/javac.jsa</javac.sharing>
 
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules with long computations choose level 4. -->
-    <failsafe.jit>1</failsafe.jit>
+    <integration.jit>1</integration.jit>
     <!-- How many classes of a module are tested at a time, each in a JVM of its own: more where tests wait much. -->
     <surefire.forks>1</surefire.forks>
-    <failsafe.forks>1</failsafe.forks>
-    <!-- The limits for a test method that has no @Timeout. -->
+    <!-- The limit for a test method that has no @Timeout. -->
     <surefire.methodTimeout>5m</surefire.methodTimeout>
-    <failsafe.methodTimeout>20m</failsafe.methodTimeout>
     <!-- More flags for the test JVMs, from the command line. -->
     <test.args/>
     <jacoco.agent/>
@@ -147,14 +146,8 @@
     <surefire.jvm>
       -XX:TieredStopAtLevel=1 -Djunit.jupiter.execution.timeout.default=${surefire.methodTimeout} ${test.jvm}
     </surefire.jvm>
-    <failsafe.jvm>
-      -XX:TieredStopAtLevel=${failsafe.jit} -Djunit.jupiter.execution.timeout.default=${failsafe.methodTimeout} ${test.jvm}
-    </failsafe.jvm>
-    <!-- `-Dtest=NAME -am` and `-Dit.test=NAME -am` pass through modules that have no such class. -->
+    <!-- `-Dtest=NAME -am` passes through modules that have no such class. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-    <!-- Saves a minute of `-Pintegration` if the packages exist, or no chosen test needs them. -->
-    <skipPackages>false</skipPackages>
   </properties>
 
   <dependencyManagement>
@@ -353,6 +346,11 @@
       <dependency>
         <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-console</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-testbed</artifactId>
         <version>${project.version}</version>
       </dependency>
       <!-- Order matters: the first BOM that names an artifact wins. -->
@@ -765,24 +763,6 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-failsafe-plugin</artifactId>
-          <version>${surefire.version}</version>
-          <configuration>
-            <forkCount>${failsafe.forks}</forkCount>
-            <argLine>@{jacoco.agent} ${failsafe.jvm}</argLine>
-            <trimStackTrace>false</trimStackTrace>
-            <!-- The console gets totals, failures and skips. The rest goes to target/failsafe-reports. -->
-            <redirectTestOutputToFile>true</redirectTestOutputToFile>
-            <statelessTestsetInfoReporter>
-              <disable>true</disable>
-            </statelessTestsetInfoReporter>
-            <systemPropertyVariables>
-              <java.io.tmpdir>${project.build.directory}/tmp</java.io.tmpdir>
-              <test.reports>${project.build.directory}/failsafe-reports</test.reports>
-            </systemPropertyVariables>
-          </configuration>
-        </plugin>
-        <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.16.0</version>
           <configuration>
@@ -800,6 +780,16 @@
               <arg>-J-Xlog:disable</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <testExcludes>
+                  <testExclude>**/*IT.java</testExclude>
+                </testExcludes>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
@@ -890,66 +880,40 @@
       </modules>
     </profile>
     <profile>
-      <!-- Runs the classes *IT instead of the classes *Test. -->
+      <!-- For lab/ci: also compiles the classes *IT, and writes down how to compile and test the module. -->
       <id>integration</id>
-      <modules>
-        <module>packaging/client-shaded</module>
-        <module>packaging/release</module>
-      </modules>
-      <properties>
-        <excludedGroups>long,speed</excludedGroups>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- With `integration`: also the long forms of campaigns, and the tests that only measure. -->
-      <id>long</id>
-      <properties>
-        <excludedGroups/>
-        <failsafe.methodTimeout>60m</failsafe.methodTimeout>
-      </properties>
-    </profile>
-    <profile>
-      <!-- For lab/ci: writes the arguments of a JVM that runs this module's integration tests as Failsafe would. -->
-      <id>queue</id>
       <activation>
         <file>
-          <exists>${basedir}/src/test/java</exists>
+          <exists>${basedir}/src/main/java</exists>
         </file>
         <property>
-          <name>queue</name>
+          <name>integration</name>
         </property>
       </activation>
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>integration-tests</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <testIncludes>
+                    <testInclude>**/*IT.java</testInclude>
+                  </testIncludes>
+                  <proc>none</proc>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
-                <id>worker-arguments</id>
+                <id>describe-module</id>
                 <phase>package</phase>
                 <goals>
                   <goal>run</goal>
@@ -959,8 +923,11 @@
                     <pathconvert property="worker.classpath" refid="maven.test.classpath">
                       <map from="${project.build.outputDirectory}" to="${project.build.directory}/${project.build.finalName}.jar"/>
                     </pathconvert>
-                    <echo file="${project.build.directory}/worker.args" encoding="UTF-8">
-                      -ea ${failsafe.jvm} -cp "${worker.classpath}"
+                    <echo file="${project.build.directory}/built.txt" encoding="UTF-8">
+                      ${maven.compiler.release}
+                      ${project.build.directory}/${project.build.finalName}.jar
+                      ${worker.classpath}
+                      -ea -XX:TieredStopAtLevel=${integration.jit} ${test.jvm}
                     </echo>
                   </target>
                 </configuration>

@@ -13,7 +13,6 @@
 
   <properties>
     <surefire.forks>2</surefire.forks>
-    <failsafe.forks>3</failsafe.forks>
   </properties>
 
   <dependencies>

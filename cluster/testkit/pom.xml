@@ -12,10 +12,6 @@
   <name>Ordinal: test kit</name>
   <description>A simulated cluster and a JUnit extension, to test schedulers</description>
 
-  <properties>
-    <failsafe.forks>2</failsafe.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>

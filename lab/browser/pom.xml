@@ -84,5 +84,10 @@
       <artifactId>ordinal-scheduler</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-testbed</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

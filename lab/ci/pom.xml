@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>ordinal-ci</artifactId>
-  <name>Ordinal: test queue</name>
-  <description>Runs the integration tests of all modules from one queue, for .ci/run</description>
+  <name>Ordinal: test runner</name>
+  <description>Chooses and runs tests, for .ci/run and .ci/check</description>
 
   <dependencies>
     <dependency>

@@ -12,10 +12,6 @@
   <name>Ordinal: compatibility</name>
   <description>Checks the build against releases (docs/upgrading.md) and documentation</description>
 
-  <properties>
-    <failsafe.forks>2</failsafe.forks>
-  </properties>
-
   <dependencies>
     <!-- Programs find these two by their coordinates. -->
     <dependency>
@@ -146,6 +142,11 @@
       <artifactId>ordinal-common</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-testbed</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -159,26 +160,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>integration</id>
-      <dependencies>
-        <!-- Only so that the packages are made first. -->
-        <dependency>
-          <groupId>dev.ordinal</groupId>
-          <artifactId>ordinal-release</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

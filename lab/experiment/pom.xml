@@ -13,7 +13,7 @@
   <description>Many schedulers on one state, in virtual time, held against models and published figures</description>
 
   <properties>
-    <failsafe.jit>4</failsafe.jit>
+    <integration.jit>4</integration.jit>
   </properties>
 
   <dependencies>

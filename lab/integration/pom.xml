@@ -12,10 +12,6 @@
   <name>Ordinal: integration tests</name>
   <description>Tests that run several programs together</description>
 
-  <properties>
-    <failsafe.forks>2</failsafe.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -180,6 +176,11 @@
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-proto</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-testbed</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

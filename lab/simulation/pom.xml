@@ -13,7 +13,7 @@
   <description>The deterministic simulator of consensus, its invariants and mutants</description>
 
   <properties>
-    <failsafe.jit>4</failsafe.jit>
+    <integration.jit>4</integration.jit>
   </properties>
 
   <dependencies>

@@ -43,7 +43,6 @@
               <goal>shade</goal>
             </goals>
             <configuration>
-              <skip>${skipPackages}</skip>
               <dependencyReducedPomLocation>${project.build.directory}/pom.xml</dependencyReducedPomLocation>
               <artifactSet>
                 <excludes>
@@ -116,68 +115,52 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <sourcepath>${project.basedir}/../../client/src/main/java:${project.basedir}/../../base/common/src/main/java</sourcepath>
+              <subpackages>dev.ordinal.client</subpackages>
+              <!-- Broken references and HTML fail the build. A tag that would only repeat a name may be left out. -->
+              <doclint>all,-missing</doclint>
+              <failOnWarnings>true</failOnWarnings>
+              <quiet>true</quiet>
+              <additionalJOptions>
+                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+              </additionalJOptions>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <zip destfile="${project.build.directory}/${project.build.finalName}-sources.jar">
+                  <fileset dir="${project.basedir}/../../client/src/main/java"/>
+                  <fileset dir="${project.basedir}/../../base/common/src/main/java"/>
+                </zip>
+                <attachartifact file="${project.build.directory}/${project.build.finalName}-sources.jar"
+                                classifier="sources" type="jar"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>documents</id>
-      <activation>
-        <property>
-          <name>skipPackages</name>
-          <value>!true</value>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <executions>
-              <execution>
-                <phase>package</phase>
-                <goals>
-                  <goal>jar</goal>
-                </goals>
-                <configuration>
-                  <sourcepath>${project.basedir}/../../client/src/main/java:${project.basedir}/../../base/common/src/main/java</sourcepath>
-                  <subpackages>dev.ordinal.client</subpackages>
-                  <!-- Broken references and HTML fail the build. A tag that would only repeat a name may be left out. -->
-                  <doclint>all,-missing</doclint>
-                  <failOnWarnings>true</failOnWarnings>
-                  <quiet>true</quiet>
-                  <additionalJOptions>
-                    <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                    <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
-                  </additionalJOptions>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <zip destfile="${project.build.directory}/${project.build.finalName}-sources.jar">
-                      <fileset dir="${project.basedir}/../../client/src/main/java"/>
-                      <fileset dir="${project.basedir}/../../base/common/src/main/java"/>
-                    </zip>
-                    <attachartifact file="${project.build.directory}/${project.build.finalName}-sources.jar"
-                                    classifier="sources" type="jar"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

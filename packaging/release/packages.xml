@@ -118,6 +118,8 @@
     </checksum>
 
     <antcall target="debian" inheritRefs="true"/>
+    <!-- .ci/check compares its time with the sources. -->
+    <touch file="${out}/packed"/>
   </target>
 
   <!-- An older version sorts before a newer one, and a snapshot before its release. -->

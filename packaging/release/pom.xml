@@ -106,7 +106,6 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <skip>${skipPackages}</skip>
               <target>
                 <ant antfile="${project.basedir}/packages.xml" inheritRefs="true"/>
               </target>

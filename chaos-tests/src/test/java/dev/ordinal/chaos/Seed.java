@@ -20,7 +20,6 @@ public record Seed(long value, String test) {
 
   @Override
   public String toString() {
-    return "mvn verify -Pintegration,long -pl chaos-tests -am -Dit.test='%s' -Dordinal.seed=%s # %s"
-        .formatted(test, value, processors());
+    return ".ci/check --long '%s' -Dordinal.seed=%s # %s".formatted(test, value, processors());
   }
 }

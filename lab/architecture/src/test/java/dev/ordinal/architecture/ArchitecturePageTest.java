@@ -3,6 +3,7 @@ package dev.ordinal.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import dev.ordinal.ci.project.MavenModule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +21,10 @@ class ArchitecturePageTest {
   @Test
   void itNamesEachPackageOfTheClusterHalfOnce() throws Exception {
     Set<String> packages = new TreeSet<>();
-    for (MavenModule module : MavenModule.all()) {
+    for (MavenModule module : Modules.ALL) {
       if (module.folder().startsWith("cluster/")) {
-        Path root = module.sourceRoot().resolve("dev/ordinal");
-        module
-            .sources()
+        Path root = Modules.sourceRoot(module).resolve("dev/ordinal");
+        Modules.sources(module)
             .forEach(source ->
                 packages.add(
                     root.relativize(source.getParent())

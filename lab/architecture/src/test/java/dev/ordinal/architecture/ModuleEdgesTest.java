@@ -2,6 +2,7 @@ package dev.ordinal.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.ci.project.MavenModule;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,19 +15,13 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 /** Modules depend on each other only as {@code module-edges.txt} allows. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ModuleEdgesTest {
   private static final Pattern IMPORT =
       Pattern.compile("\nimport (?:static )?(dev\\.ordinal[a-z0-9.]*)\\.[A-Z]");
 
-  private final List<MavenModule> modules;
-
-  ModuleEdgesTest() throws Exception {
-    modules = MavenModule.all();
-  }
+  private final List<MavenModule> modules = Modules.ALL;
 
   @Test
   void thePomsDeclareExactlyTheListedEdges() throws IOException {
@@ -39,7 +34,7 @@ class ModuleEdgesTest {
     }
     Set<String> declared = new TreeSet<>();
     for (MavenModule module : modules) {
-      if (!module.sources().isEmpty()) {
+      if (!Modules.sources(module).isEmpty()) {
         module.dependencies().forEach(to -> declared.add(module.folder() + " -> " + to));
       }
     }
@@ -53,7 +48,7 @@ class ModuleEdgesTest {
     Map<String, String> owners = packageOwners();
     Set<String> undeclared = new TreeSet<>();
     for (MavenModule module : modules) {
-      for (Path source : module.sources()) {
+      for (Path source : Modules.sources(module)) {
         Matcher imports = IMPORT.matcher(Files.readString(source));
         while (imports.find()) {
           // Only the generated packages have no sources.
@@ -121,8 +116,8 @@ class ModuleEdgesTest {
   private Map<String, String> packageOwners() throws IOException {
     Map<String, String> owners = new HashMap<>();
     for (MavenModule module : modules) {
-      for (Path source : module.sources()) {
-        String path = module.sourceRoot().relativize(source).toString();
+      for (Path source : Modules.sources(module)) {
+        String path = Modules.sourceRoot(module).relativize(source).toString();
         String name =
             path.substring(0, path.lastIndexOf(File.separatorChar))
                 .replace(File.separatorChar, '.');

@@ -2,6 +2,7 @@ package dev.ordinal.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.ci.project.MavenModule;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,8 +14,8 @@ class UniqueNamesTest {
   @Test
   void noTwoPublicTypesOfAModuleShareAName() throws Exception {
     List<String> names = new ArrayList<>();
-    for (MavenModule module : MavenModule.all()) {
-      for (Path source : module.sources()) {
+    for (MavenModule module : Modules.ALL) {
+      for (Path source : Modules.sources(module)) {
         // The formatter indents everything but top-level types.
         if (Files.readString(source).contains("\npublic ")) {
           names.add(module.folder() + ": " + source.getFileName());

@@ -1,4 +1,4 @@
-/** The queue from which {@code .ci/run} runs the integration tests of all modules. */
+/** The commands {@code .ci/run} and {@code .ci/check}. They need only the JDK, and no build. */
 @NullMarked
 package dev.ordinal.ci;
 

@@ -118,7 +118,7 @@ class MixedVersionsIT {
       Scenario scenario = new Scenario(seed, NODES, CLIENTS, 1, List.of(upgrade));
       RunResult result = ChaosRun.run(scenario, cluster, System.out::println);
       assertThat(result.complaints())
-          .as("repeat with -Dit.test=MixedVersionsIT -Dordinal.seed=%d; see %s", seed, folder)
+          .as("repeat with .ci/check MixedVersionsIT -Dordinal.seed=%d; see %s", seed, folder)
           .isEmpty();
       await().atMost(PATIENCE).ignoreExceptions().until(() -> makeRule(cluster).value() > 0);
     }

@@ -42,8 +42,7 @@ class BackupModelIT {
       }
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
-          ("after %s; repeat with: mvn verify -Pintegration,long -pl lab/integration -am"
-                  + " -Dit.test=BackupModelIT -Dordinal.seed=%d")
+          ("after %s; repeat with: .ci/check --long BackupModelIT -Dordinal.seed=%d")
               .formatted(taken, seed),
           e);
     }

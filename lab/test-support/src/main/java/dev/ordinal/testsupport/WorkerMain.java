@@ -1,8 +1,12 @@
 package dev.ordinal.testsupport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.ordinal.testsupport.protocol.Reply;
+import dev.ordinal.testsupport.protocol.Request;
+import dev.ordinal.testsupport.protocol.Tally;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -12,10 +16,18 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestTag;
+import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.LauncherSession;
-import org.junit.platform.launcher.TagFilter;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -23,20 +35,11 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /**
  * A JVM that runs test classes for the queue of {@code lab/ci}, in the folder of their module. Each
- * line of its input is a request, {@code VERB CLASS TAG-EXPRESSION}, and gets one reply.
+ * line of its input is a {@link Request}, and gets one {@link Reply}.
  */
 public final class WorkerMain {
-  /** Asks whether the class has a matching test. The reply is {@code true} or {@code false}. */
-  public static final String FIND = "find";
-
-  /** Runs the matching tests of the class. The reply is a {@link Tally}. */
-  public static final String RUN = "run";
-
-  /** Begins a reply. The JVM and the children of tests write to the same stream. */
-  public static final String REPLY = "ordinal-worker-reply: ";
-
   private static final Path TARGET = Path.of("target").toAbsolutePath();
-  private static final Path REPORTS = TARGET.resolve("failsafe-reports");
+  private static final Path REPORTS = TARGET.resolve("runner-reports");
 
   private final PrintStream replies = System.out;
   private final Redirect output = new Redirect();
@@ -55,7 +58,7 @@ public final class WorkerMain {
   }
 
   private void serve() throws IOException {
-    // Failsafe also sets these after the start. So @TempDir stays short enough for a socket's path.
+    // Surefire also sets these after the start. So @TempDir stays short enough for a socket's path.
     System.setProperty("java.io.tmpdir", Files.createDirectories(TARGET.resolve("tmp")).toString());
     System.setProperty("test.reports", Files.createDirectories(REPORTS).toString());
     BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, UTF_8));
@@ -64,25 +67,35 @@ public final class WorkerMain {
     System.setErr(System.out);
     try (LauncherSession session = LauncherFactory.openSession()) {
       for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-        String[] words = line.split(" ", 3);
-        String reply = answer(session.getLauncher(), words[0], words[1], words[2]);
-        replies.print("\n" + REPLY + reply + "\n");
+        replies.print("\n" + answer(session.getLauncher(), Request.parse(line)) + "\n");
         replies.flush();
       }
     }
   }
 
-  private String answer(Launcher launcher, String verb, String className, String tags)
-      throws IOException {
-    LauncherDiscoveryRequest tests =
-        LauncherDiscoveryRequestBuilder.request()
-            .selectors(selectClass(className))
-            .filters(TagFilter.includeTags(tags))
-            .build();
-    if (verb.equals(FIND)) {
-      return String.valueOf(launcher.discover(tests).containsTests());
+  private Reply answer(Launcher launcher, Request request) throws IOException {
+    output.to(REPORTS.resolve(request.className() + "-output.txt"));
+    AtomicInteger methods = new AtomicInteger();
+    PostDiscoveryFilter filter =
+        test -> {
+          boolean requested = isRequested(test, request);
+          methods.addAndGet(requested ? 1 : 0);
+          return FilterResult.includedIf(requested);
+        };
+    TestPlan tests =
+        launcher.discover(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(selectClass(request.className()))
+                .filters(filter)
+                .configurationParameter(
+                    "junit.jupiter.execution.timeout.default", limit(request).toSeconds() + "s")
+                .build());
+    if (methods.get() == 0) {
+      ConsoleReport.CONSOLE.printf(
+          "%s has no such test with the tags %s%n", request.className(), request.tags());
+      return new Reply(Tally.FAILED, request.firstSeed());
     }
-    output.to(REPORTS.resolve(className + "-output.txt"));
+    Seeds.allow(request.firstSeed(), request.sweepTime().dividedBy(methods.get()));
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     launcher.execute(tests, listener);
     TestExecutionSummary summary = listener.getSummary();
@@ -90,8 +103,21 @@ public final class WorkerMain {
         summary.getTestsSkippedCount()
             + summary.getTestsAbortedCount()
             + summary.getContainersAbortedCount();
-    return new Tally(summary.getTestsSucceededCount(), summary.getTotalFailureCount(), skipped)
-        .toString();
+    return new Reply(
+        new Tally(summary.getTestsSucceededCount(), summary.getTotalFailureCount(), skipped),
+        Seeds.next());
+  }
+
+  private static boolean isRequested(TestDescriptor test, Request request) {
+    return test.getSource().orElse(null) instanceof MethodSource method
+        && (request.method().isEmpty() || request.method().equals(method.getMethodName()))
+        && test.getTags().stream().map(TestTag::getName).collect(toSet()).equals(request.tags());
+  }
+
+  /** Returns the limit for a method without a timeout of its own. */
+  private static Duration limit(Request request) {
+    boolean isShort = Collections.disjoint(request.tags(), Set.of("long", "speed"));
+    return Duration.ofMinutes(isShort ? 20 : 60).plus(request.sweepTime());
   }
 
   /** Loggers keep the stream that they saw first, so one stream serves all classes. */

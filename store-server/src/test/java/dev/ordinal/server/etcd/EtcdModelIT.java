@@ -109,9 +109,7 @@ class EtcdModelIT {
       for (Message request : expand.apply(requests.next(model.revision()))) {
         Object expected = outcome(() -> model.apply(request));
         assertThat(outcome(() -> withRevisionOnly(send(member, request))))
-            .as(
-                "request %d of -Pintegration -Dit.test=EtcdModelIT -Detcd.seed=%d:%n%s",
-                i, SEED, request)
+            .as("request %d of .ci/check EtcdModelIT -Detcd.seed=%d:%n%s", i, SEED, request)
             .isEqualTo(expected);
       }
     }

@@ -105,8 +105,7 @@ public record Scenario(long seed, List<Step> steps) {
             .shrunk(part -> part.run().kind().equals(result.kind()))
             .run();
     throw new AssertionError(
-        ("seed %d fails with %s%n%d steps are enough:%n%s%n%s%nRepeat it with: mvn verify"
-                + " -Pintegration -pl cluster/testkit -am -Dit.test=ReferenceSweepIT"
+        ("seed %d fails with %s%n%d steps are enough:%n%s%n%s%nRepeat it with: .ci/check ReferenceSweepIT"
                 + " -Dsweep.seeds=1 -Dsweep.first=%1$d")
             .formatted(
                 seed,

@@ -75,8 +75,7 @@ class ClusterSweepIT {
     }
     assertThat(failed)
         .as(
-            "failed seeds; repeat one with: mvn verify -Pintegration -pl cluster/testkit -am"
-                + " -Dit.test=ClusterSweepIT -Dsweep.seeds=1 -Dsweep.first=SEED")
+            "failed seeds; repeat one with: .ci/check ClusterSweepIT -Dsweep.seeds=1 -Dsweep.first=SEED")
         .isEmpty();
   }
 
