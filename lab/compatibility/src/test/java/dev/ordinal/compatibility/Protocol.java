@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import dev.ordinal.proto.admin.v1.AdminGrpc;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
 import dev.ordinal.proto.peer.v1.SnapshotsGrpc;
+import dev.ordinal.proto.scheduler.v1.Plan;
 import dev.ordinal.proto.store.v1.Conflict;
 import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.RetentionGrpc;
@@ -39,8 +40,10 @@ final class Protocol {
                 SnapshotsGrpc.getServiceDescriptor())
             .map(service -> (ProtoFileDescriptorSupplier) service.getSchemaDescriptor())
             .map(ProtoFileDescriptorSupplier::getFileDescriptor);
-    // No service mentions the details of errors.
-    Stream.concat(ofServices, Stream.of(Conflict.getDescriptor().getFile()))
+    // None of these mentions the details of errors, or the messages of custom schedulers.
+    Stream.concat(
+            ofServices,
+            Stream.of(Conflict.getDescriptor().getFile(), Plan.getDescriptor().getFile()))
         .forEach(file -> describe(file, seen, facts));
   }
 

@@ -56,8 +56,11 @@ record Surface(Map<String, String> facts) {
     return breaks;
   }
 
-  /** Every script gives an argument that was required, so none notices that it may be left out. */
+  /** Every caller gives an argument that was required, so none notices that it may be left out. */
   private static boolean hasBecomeOptional(String was, String is) {
+    if (was.startsWith("needs:")) {
+      return List.of(was.split(" ", -1)).containsAll(List.of(is.split(" ", -1)));
+    }
     return was.startsWith("required, takes 1,") && is.startsWith("takes 0..1,");
   }
 
