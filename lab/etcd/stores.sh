@@ -1,6 +1,6 @@
 # Starts a store of etcd or of Ordinal on loopback, and sets $endpoints. Sourced after processes.sh.
-# It has $MEMBERS members, and uses every second port from PORT+2 to PORT+18.
-ordinal=$lab/../ordinal
+# It has $MEMBERS members, and uses every second port from PORT+2 to PORT+18. $ORDINAL names another launcher.
+ordinal=${ORDINAL:-$lab/../ordinal}
 MEMBERS=${MEMBERS:-3}
 [[ $MEMBERS == [13] ]] || refuse "MEMBERS must be 1 or 3, not '$MEMBERS'"
 endpoints='' scheme=http

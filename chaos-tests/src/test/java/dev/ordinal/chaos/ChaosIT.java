@@ -71,7 +71,7 @@ class ChaosIT {
   }
 
   @Tag("long")
-  @Tag("alone")
+  @Tag("heavy")
   @Test
   void everyPromiseIsKeptWithMutualTlsAndRoles(TestInfo test) throws Exception {
     Seed seed = Seed.of(4, test);
@@ -86,7 +86,6 @@ class ChaosIT {
   }
 
   @Tag("etcd")
-  @Tag("alone")
   @Test
   void everyPromiseIsKeptThroughEtcdsApi(TestInfo test) throws Exception {
     Seed seed = Seed.of(1, test);
@@ -113,7 +112,7 @@ class ChaosIT {
   }
 
   @Tag("long")
-  @Tag("alone")
+  @Tag("heavy")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

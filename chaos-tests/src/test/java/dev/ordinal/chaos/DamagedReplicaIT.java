@@ -14,6 +14,7 @@ import dev.ordinal.client.Value;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.local.Supervisor;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -131,13 +132,10 @@ class DamagedReplicaIT {
   }
 
   private static void fillDisk(ReplicaProcess victim) throws Exception {
-    run(List.of(PRLIMIT.toString(), "--pid", Long.toString(victim.pid()), "--fsize=4096"));
-  }
-
-  private static void run(List<String> command) throws Exception {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(said).isZero();
+    Program.run(
+        0,
+        new ProcessBuilder(
+            PRLIMIT.toString(), "--pid", Long.toString(victim.pid()), "--fsize=4096"));
   }
 
   private int aFollower() {

@@ -5,10 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.chaos.cluster.Processors;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import dev.ordinal.testbed.Http;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,11 +22,33 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
-/** The demo with its console, and on the real trace. */
+/** The demo with a killed leader, with its console, and on the real trace. */
 @Tag("demo")
 class DemoIT {
   @TempDir private Path folder;
+
+  @Test
+  void nothingIsLostWhenTheLeaderIsKilledUnderFourSchedulers() throws Exception {
+    JsonNode result =
+        result(
+            Processors.FOUR,
+            "--tasks",
+            "400",
+            "--schedulers",
+            "4",
+            "--policy",
+            "fullest-of-8",
+            "--kill-leader");
+    assertThat(result.get("verified").asBoolean()).isTrue();
+    assertThat(result.get("leaderChanges").asInt()).isPositive();
+    assertThat(result.get("electionSeconds").asDouble()).isPositive();
+    assertThat(result.get("placingSeconds").asDouble())
+        .isPositive()
+        .isLessThan(result.get("seconds").asDouble());
+    assertThat(result.get("placed").asInt() + result.get("unplaced").asInt()).isEqualTo(400);
+  }
 
   @Tag("long")
   @ParameterizedTest
@@ -37,9 +58,10 @@ class DemoIT {
     String nodes = trace.resolve("openb_node_list_all_node.csv").toString();
     String pods = trace.resolve("openb_pod_list_default.csv").toString();
     String placements = folder.resolve("placements.csv").toString();
-    DemoProcess demo = new DemoProcess(folder, Processors.TWO);
+
     JsonNode result =
-        demo.result(
+        result(
+            Processors.TWO,
             "--nodes",
             nodes,
             "--pods",
@@ -54,17 +76,19 @@ class DemoIT {
     assertThat(result.get("placed").asInt()).isEqualTo(placed);
     assertThat(result.get("conflicts").asInt()).isZero();
     String checker = trace.resolve("check_placement.py").toString();
-    demo.run(
+    Program.run(
+        0,
         new ProcessBuilder(
-            "python3",
-            checker,
-            "verify",
-            "--nodes",
-            nodes,
-            "--pods",
-            pods,
-            "--placements",
-            placements));
+                "python3",
+                checker,
+                "verify",
+                "--nodes",
+                nodes,
+                "--pods",
+                pods,
+                "--placements",
+                placements)
+            .redirectErrorStream(true));
   }
 
   @Test
@@ -114,9 +138,16 @@ class DemoIT {
             "--qos",
             "--nodes=" + nodes,
             "--pods=" + Files.write(folder.resolve("pods.csv"), pods)));
-    JsonNode result = new DemoProcess(folder, Processors.TWO).result(words.toArray(String[]::new));
+    JsonNode result = result(Processors.TWO, words.toArray(String[]::new));
     assertThat(result.get("faults")).isEmpty();
     return result;
+  }
+
+  private static JsonNode result(Processors processors, String... options) throws Exception {
+    ProcessBuilder demo =
+        new ProcessBuilder(Servers.launcher(processors).command(List.of("demo", "--json")));
+    demo.command().addAll(List.of(options));
+    return JsonMapper.shared().readTree(Program.run(0, demo));
   }
 
   private static Path trace() {
@@ -129,21 +160,18 @@ class DemoIT {
   void aWatchedDemoServesItsConsoleUntilItIsStopped() throws Exception {
     Path output = folder.resolve("output");
     Process demo =
-        new DemoProcess(folder, Processors.TWO)
-            .command("--watch", "--tasks", "40", "--replicas", "1")
+        Ordinal.command("demo", "--watch", "--tasks", "40", "--replicas", "1")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    try (HttpClient http = HttpClient.newHttpClient()) {
+    try {
       await()
           .atMost(Duration.ofMinutes(3))
           .until(() -> !demo.isAlive() || Files.readString(output).contains("stays open"));
       String said = Files.readString(output);
       assertThat(said).contains("4 schedulers placed 40 tasks").doesNotContain("Exception");
-      URI console = URI.create(said.replaceAll("(?s).*The console is at (\\S+)#.*", "$1"));
-      HttpRequest page = HttpRequest.newBuilder(console).build();
-      assertThat(http.send(page, HttpResponse.BodyHandlers.ofString()).body())
-          .contains("<title>Ordinal");
+      String console = said.replaceAll("(?s).*The console is at (\\S+)#.*", "$1");
+      assertThat(Http.get(console)).contains("<title>Ordinal");
     } finally {
       demo.destroy();
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A replica that was away until the log no longer reached it, under load. */
 @Tag("long")
-@Tag("alone")
+@Tag("heavy")
 @Tag("chaos")
 class LateReplicaIT {
   private static final int NODES = 3;

@@ -25,10 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
  * took without and with them; {@code -Dordinal.leases} is how many, {@code -Dordinal.commits} how
  * many commits are measured each time (docs/internals/benchmarks.md).
  */
-@Tag("speed")
+@Tag("benchmarks")
+@Tag("long")
 class LeaseLoadIT {
-  private static final int LEASES = Integer.getInteger("ordinal.leases", 500);
-  private static final int COMMITS = Integer.getInteger("ordinal.commits", 1_000);
+  private static final int LEASES = Integer.getInteger("ordinal.leases", 50);
+  private static final int COMMITS = Integer.getInteger("ordinal.commits", 100);
   private static final Duration TTL = Duration.ofSeconds(15);
 
   @TempDir private Path folder;

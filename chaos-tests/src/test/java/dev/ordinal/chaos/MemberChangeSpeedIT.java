@@ -65,7 +65,8 @@ class MemberChangeSpeedIT {
   private final Stalls changes = new Stalls();
   private final Stalls transfers = new Stalls();
 
-  @Tag("speed")
+  @Tag("benchmarks")
+  @Tag("long")
   @Test
   void commitsGoOnWhileTheMembersChange() throws Exception {
     try (LocalCluster cluster = Servers.start(folder, Processors.TWO);

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dordinal.seed=N} draws other kills and transactions.
  */
 @Tag("long")
-@Tag("alone")
+@Tag("heavy")
 @Tag("chaos")
 class MembershipIT {
   private static final int ROUNDS = Integer.getInteger("ordinal.rounds", 1);

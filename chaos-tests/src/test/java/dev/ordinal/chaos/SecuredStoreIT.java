@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.ordinal.chaos.cluster.Processors;
-import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.testbed.Ordinal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +48,7 @@ class SecuredStoreIT {
             .filter(block -> block.group(1).isEmpty())
             .map(block -> block.group(2))
             .toList();
-    writeProgram();
+    Ordinal.linkInto(folder);
     try {
       connectHosts();
       run(1, blocks.get(0));
@@ -79,22 +78,6 @@ class SecuredStoreIT {
     return commands
         .replace("--node 1", "--node " + node)
         .replace("certs/10.0.0.1.pem", "certs/10.0.0.%d.pem".formatted(node));
-  }
-
-  /** {@code ./ordinal} of the classes under test. */
-  private void writeProgram() throws IOException {
-    Path program = folder.resolve("ordinal");
-    Files.writeString(
-        program,
-        """
-        #!/bin/bash
-        case "$1" in cert | format | server) exec %s "$@" ;; esac
-        exec %s "$@"
-        """
-            .formatted(
-                Servers.shellWords(Servers.launcher(Processors.TWO)),
-                Servers.shellWords(QuickStart.of(OrdinalMain.class, Servers.HEAP))));
-    assertThat(program.toFile().setExecutable(true)).isTrue();
   }
 
   private void connectHosts() throws Exception {
@@ -133,7 +116,9 @@ class SecuredStoreIT {
   }
 
   private Process started(String output, List<String> command) throws IOException {
-    return new ProcessBuilder(command)
+    ProcessBuilder process = new ProcessBuilder(command);
+    process.environment().putAll(Ordinal.variables());
+    return process
         .directory(folder.toFile())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve(output + ".log").toFile()))

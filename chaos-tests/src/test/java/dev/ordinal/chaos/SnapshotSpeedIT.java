@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
  * figures; {@code -Dordinal.snapshot.mib} is the size of all values, of which the state keeps one
  * copy as the present and one as history (docs/internals/benchmarks.md).
  */
-@Tag("speed")
+@Tag("benchmarks")
+@Tag("long")
 class SnapshotSpeedIT {
   private static final int NODES = 3;
   private static final int MIB = Integer.getInteger("ordinal.snapshot.mib", 24);

@@ -82,6 +82,7 @@ final class ContainerStore implements AutoCloseable {
         .withCommand(
             "format --dir /data --node %d --cluster %s --members %s"
                 .formatted(node, cluster, members()))
+        .withEnv("ORDINAL_BRIEF", "1")
         .withStartupCheckStrategy(new OneShotStartupCheckStrategy().withTimeout(PATIENCE));
   }
 
@@ -93,6 +94,7 @@ final class ContainerStore implements AutoCloseable {
             .withCommand(
                 "server --dir /data --node %d --listen-peers 0.0.0.0:%s".formatted(node, PEER_PORT)
                     + " --listen-clients 0.0.0.0:7001")
+            .withEnv("ORDINAL_BRIEF", "1")
             .withEnv(Processors.VARIABLE, Processors.FOUR.jvmOption())
             .withNetwork(network)
             .withNetworkAliases(name(node))

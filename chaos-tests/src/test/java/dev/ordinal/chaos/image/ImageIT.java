@@ -36,7 +36,6 @@ import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 
-@Tag("alone")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @EnabledIf(
     value = "dev.ordinal.chaos.image.Surroundings#haveAnEngine",
@@ -50,8 +49,8 @@ class ImageIT {
   private String image;
 
   @BeforeAll
-  void build(@TempDir Path folder) {
-    image = PresentImage.build(folder);
+  void build() {
+    image = PresentImage.build();
   }
 
   @AfterAll
@@ -99,6 +98,7 @@ class ImageIT {
 
   @Test
   @Tag("long")
+  @Tag("heavy")
   @EnabledIf(
       value = "dev.ordinal.chaos.image.Surroundings#haveRoot",
       disabledReason = "skipped: only root can take power and packets from a container")

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * else notices. Prints how long the commits of another client took meanwhile, at the most.
  */
 @Tag("limits")
-@Tag("alone")
+@Tag("heavy")
 class LimitsIT {
   private static final int CROWD = 12;
 
@@ -71,7 +71,7 @@ class LimitsIT {
   }
 
   private void assertUnnoticed(Processors processors, Excess excess) throws Exception {
-    try (LocalCluster cluster = Servers.startAsUsersDo(folder, processors);
+    try (LocalCluster cluster = Servers.startWithLeastHeap(folder, processors);
         OrdinalClient client =
             OrdinalClient.builder(cluster.addresses()).commitTimeout(PATIENCE).build()) {
       ReplicaStatus leader = Leaders.present(client).getFirst();

@@ -12,18 +12,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Photographs a busy cluster. The pictures of the manual go to {@code docs/images}, and every page
- * in the light, in the dark and on a phone to {@code target/pictures}.
+ * Photographs a busy cluster. Every page goes to {@code target/pictures}, in the light, in the dark
+ * and on a phone. With {@code -Dordinal.pictures}, those of the manual go to {@code docs/images}.
  */
-@Tag("speed")
-@EnabledIfSystemProperty(
-    named = "ordinal.pictures",
-    matches = ".*",
-    disabledReason = "it rewrites docs/images: give -Dordinal.pictures")
+@Tag("benchmarks")
+@Tag("long")
 class ConsolePicturesIT {
   private static final int SIMULATED = 237;
   private static final List<String> TYPES =
@@ -112,7 +108,7 @@ class ConsolePicturesIT {
       throws IOException {
     browser.open(page, texts);
     browser.photograph(ALL.resolve(name + ".png"));
-    if (IN_MANUAL.contains(name)) {
+    if (IN_MANUAL.contains(name) && System.getProperty("ordinal.pictures") != null) {
       browser.photograph(Path.of("../../docs/images/console-%s.png".formatted(name)));
     }
     for (Chromium.Device device : Chromium.Device.values()) {

@@ -8,8 +8,9 @@ import com.google.common.collect.Streams;
 import com.google.common.math.Quantiles;
 import com.google.common.math.Stats;
 import dev.ordinal.client.Mirror;
-import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.RunningVerb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,45 +28,41 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures the console on a large cluster: pages and interactions in the browser, and the rate of
  * commits without a console and with an open one. It prints a table, and asserts no time.
  */
-@Tag("speed")
-@EnabledIfSystemProperty(
-    named = "ordinal.instances",
-    matches = "\\d+",
-    disabledReason = "it takes minutes: give -Dordinal.instances=10000")
+@Tag("benchmarks")
+@Tag("long")
 class ConsoleSpeedIT {
   private static final Path REPORT = Path.of("target/console-speed.txt");
 
-  /** Fixed, because the replicas in a kept folder know each other by their ports. */
-  private static final int WARM_UP_ROUNDS = 3;
+  private static final int WARM_UP_ROUNDS = Ordinal.isMeasured() ? 3 : 0;
 
   private static final int STOPPED_AN_INSTANCE = 5;
   private static final int LOADS = 3;
   private static final int EARLIER_REPLACEMENTS = 200;
   private static final long REPLACEMENT_MILLIS = 200;
-  private static final Duration LOAD_WARM_UP = Duration.ofMinutes(1);
+  private static final Duration LOAD_WARM_UP = Duration.ofSeconds(Ordinal.isMeasured() ? 60 : 1);
   private static final Duration START_MAX = Duration.ofMinutes(15);
   private static final Duration SETTLING = Duration.ofMillis(500);
 
-  private final int instances = Integer.getInteger("ordinal.instances", 0);
-  private final int rounds = Integer.getInteger("ordinal.rounds", 8);
-  private final Duration window = Duration.ofSeconds(Integer.getInteger("ordinal.seconds", 5));
+  private final int instances = Integer.getInteger("ordinal.instances", 300);
+  private final int rounds = Integer.getInteger("ordinal.rounds", 2);
+  private final Duration window = Duration.ofSeconds(Integer.getInteger("ordinal.seconds", 1));
 
   @Test
   void measures(@TempDir Path folder) throws Exception {
     Chromium.assumeInstalled();
     assertThat(rounds).as("-Dordinal.rounds").isGreaterThan(1);
     Files.writeString(REPORT, "");
-    Launcher launcher = launcher(folder);
+
     Path data = Path.of(System.getProperty("ordinal.data", folder.resolve("data").toString()));
     try (LocalCluster store =
-            LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(data, 3), false);
+            LocalCluster.start(
+                Ordinal.launcher(), LocalCluster.Layout.onFreePorts(data, 3), false);
         LargeCluster cluster = new LargeCluster(store.addresses(), instances);
         ScheduledExecutorService churn = Executors.newSingleThreadScheduledExecutor()) {
       cluster.fill();
@@ -74,24 +71,15 @@ class ConsoleSpeedIT {
       Future<?> replacing =
           churn.scheduleWithFixedDelay(
               cluster::replaceATask, 0, REPLACEMENT_MILLIS, TimeUnit.MILLISECONDS);
-      measure(launcher, folder, store.addresses(), cluster);
+      measure(folder, store.addresses(), cluster);
       assertThat(replacing).as("the replacing of tasks").isNotDone();
     }
   }
 
-  private static Launcher launcher(Path folder) throws IOException {
-    String script = System.getProperty("ordinal.launcher");
-    return script == null
-        ? OrdinalProcess.launcher(folder, "-Xmx2g -XX:+UseG1GC")
-        : new Launcher(List.of(script), List.of());
-  }
-
-  private void measure(Launcher launcher, Path folder, List<String> store, LargeCluster cluster)
-      throws Exception {
+  private void measure(Path folder, List<String> store, LargeCluster cluster) throws Exception {
     long start = System.nanoTime();
-    try (OrdinalProcess console =
-            new OrdinalProcess(
-                launcher,
+    try (RunningVerb console =
+            new RunningVerb(
                 folder.resolve("console"),
                 "console",
                 "--addresses=" + String.join(",", store),
@@ -156,7 +144,7 @@ class ConsoleSpeedIT {
   }
 
   /** The windows alternate, so that a drift of the machine affects both kinds alike. */
-  private void measureCommits(CommitLoad load, OrdinalProcess console, Chromium browser)
+  private void measureCommits(CommitLoad load, RunningVerb console, Chromium browser)
       throws Exception {
     browser.open("/cluster", "Instances");
     double _ = load.rate(LOAD_WARM_UP);

@@ -3,8 +3,8 @@ package dev.ordinal.browser;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +12,8 @@ import tools.jackson.databind.JsonNode;
 
 /** The calls of the ECS API that the tests make. */
 record Ecs(ManagerClient calls) {
-  Ecs(HttpClient http, URI manager) {
-    this(new ManagerClient(http, List.of(manager)));
+  Ecs(Http http, URI manager) {
+    this(new ManagerClient(http.client(), List.of(manager)));
   }
 
   JsonNode call(String operation, Map<String, Object> body) throws InterruptedException {

@@ -7,9 +7,10 @@ import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.Ports;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.testbed.Http;
+import dev.ordinal.testbed.RunningVerb;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Arrays;
@@ -26,9 +27,9 @@ final class RunningCloud implements AutoCloseable {
 
   private static final int REPLICAS = 3;
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final Path data;
-  private final OrdinalProcess process;
+  private final RunningVerb process;
   private final String console;
   private final URI manager;
   private final OrdinalClient client;
@@ -39,8 +40,7 @@ final class RunningCloud implements AutoCloseable {
     int store = LocalCluster.Layout.reserve(REPLICAS);
     List<Integer> ports = Ports.free(2);
     this.process =
-        new OrdinalProcess(
-            OrdinalProcess.launcher(folder, "-Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
+        new RunningVerb(
             folder.resolve("output"),
             "cloud",
             "up",
@@ -107,7 +107,7 @@ final class RunningCloud implements AutoCloseable {
     try (process;
         client;
         clusters) {
-      http.shutdownNow();
+      http.close();
     }
   }
 }

@@ -25,7 +25,7 @@ class ApplicationIT {
   @TempDir private Path folder;
 
   @Test
-  @Tag("alone") // Its verbs can miss their deadlines under load.
+  @Tag("heavy") // Its verbs can miss their deadlines under load.
   void noRequestFailsDuringADeploymentOrTheLossOfTheServer() throws Exception {
     try (Lan lan = new Lan(folder)) {
       Shop shop = new Shop(lan, folder);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class ChaosCommandIT {
   @Test
   void aTransactionThatMissesKeysOutsideItsMirrorIsFound() throws Exception {
+    // It needs the launcher of the checkout, because the sources must lie beside it.
     assertThat(LabScript.run("ordinal", "chaos", "--planted-bugs", "M32", "--seed", "1"))
         .contains("| WRONG_MIRROR_READ: ");
   }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** The largest answers, deletions and leases on the smallest replicas, see lab/etcd/README.md. */
 @Tag("etcd")
 @Tag("long")
-@Tag("alone")
+@Tag("heavy")
 class EtcdBulkIT {
   @Test
   void whatCanBeWrittenCanBeReadWatchedDeletedAndRestored() throws Exception {

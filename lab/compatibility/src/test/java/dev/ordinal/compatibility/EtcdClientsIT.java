@@ -2,6 +2,7 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.testbed.Program;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

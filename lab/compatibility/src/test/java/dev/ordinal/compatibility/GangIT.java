@@ -4,6 +4,7 @@ import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.compatibility.Lan.Computer;
+import dev.ordinal.testbed.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The tasks of a gang find each other across machines. Its user has only a profile. */
 @Tag("machines")
 @Tag("long")
-@Tag("alone")
+@Tag("heavy")
 class GangIT {
   /** The laptop cannot reach the store, and the profile has no right there. */
   private static final String AS_ANN = ". ann/env; ";

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /** A real control plane on three replicas, see lab/kubernetes/README.md. */
 @Tag("kubernetes")
-@Tag("alone")
+@Tag("heavy")
 class KubernetesIT {
   @Test
   void kubernetesRunsOnEtcdsApi() throws Exception {

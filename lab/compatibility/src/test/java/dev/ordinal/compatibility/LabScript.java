@@ -2,11 +2,13 @@ package dev.ordinal.compatibility;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the built launcher, or a script of the lab that calls it. */
+/** Runs a script with the launcher of the archive, in the root of the checkout. */
 final class LabScript {
   private LabScript() {}
 
@@ -32,6 +34,8 @@ final class LabScript {
     environment.put("LC_ALL", "C.UTF-8");
     environment.put("JAVA25_HOME", System.getProperty("java.home"));
     environment.put("ORDINAL_BUILT", "1");
+    environment.put("ORDINAL", Ordinal.script().toString());
+    environment.putAll(Ordinal.variables());
     return Program.run(0, script);
   }
 }

@@ -3,6 +3,9 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordinal.testbed.Archive;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,8 +20,8 @@ import java.util.Optional;
  * Machines with the built archive, on a bridge that leads nowhere else. Each has its own namespaces
  * for network, processes and host name. They end with this JVM at the latest.
  *
- * <p>A test with nodes needs the tag {@code alone}. Each node runs in its own session, and Linux
- * divides the processors by session, so nodes starve the commands of all tests beside them.
+ * <p>A test with nodes needs the tag {@code heavy}. Each node runs in its own session, and Linux
+ * divides the processors by session, so nodes slow down the commands of all tests beside them.
  */
 final class Lan implements AutoCloseable {
   /** The options of an agent after {@link Computer#startDocker}. */
@@ -44,15 +47,7 @@ final class Lan implements AutoCloseable {
                 == 0,
         "skipped: network namespaces need root and ip");
     this.folder = folder;
-    String archive = Program.built("ordinal-", ".tar.gz").toString();
-    Program.run(
-        0,
-        Program.of(
-            Files.createDirectory(folder.resolve("bin")),
-            "tar",
-            "-xzf",
-            archive,
-            "--strip-components=1"));
+
     this.bridge = hold("--net", "ip link add name lan type bridge; ip link set lan up");
   }
 
@@ -169,18 +164,15 @@ final class Lan implements AutoCloseable {
           .putAll(
               Map.of(
                   "PATH",
-                  folder.resolve("bin") + ":" + System.getenv("PATH"),
+                  Archive.home() + ":" + System.getenv("PATH"),
                   "HOME",
                   folder.toString(),
                   "ORDINAL_NODE_DIR",
                   MOUNTED_AT,
-                  "ORDINAL_BRIEF",
-                  "1",
                   "AWS_EC2_METADATA_DISABLED",
-                  "true",
-                  // The machines share /tmp, where JVMs name a file by their process ID.
-                  "ORDINAL_JAVA_OPTS",
-                  "-XX:-UsePerfData"));
+                  "true"));
+      // The machines share /tmp, where JVMs name a file by their process ID.
+      shell.environment().putAll(Ordinal.variables("-XX:-UsePerfData"));
       System.out.printf("%s %s$ %s%n", Instant.now(), name, script);
       String said = Program.run(code, shell);
       System.out.print(said);
@@ -210,7 +202,7 @@ final class Lan implements AutoCloseable {
             --iptables=%s --ip6tables=false >/run/dockerd.log 2>&1 &
           mkdir -p /run/image/bin; cp /bin/busybox /run/image/bin
           chroot /run/image /bin/busybox --install -s /bin
-          timeout 120 sh -c 'until docker version; do sleep 1; done' &>/dev/null ||
+          timeout 120 sh -c 'until docker version; do sleep 0.3; done' &>/dev/null ||
             cat /run/dockerd.log
           tar -C /run/image -c . | docker import - busybox
           """

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.common.Amount;
 import dev.ordinal.server.config.JvmMemory;
 import dev.ordinal.server.config.Profile;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package dev.ordinal.compatibility;
 import dev.ordinal.local.Ports;
 import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -13,7 +15,7 @@ import java.util.stream.Stream;
 /** A cluster of one server from the built archive, in {@code folder} and on free loopback ports. */
 record LoopbackServer(Path folder) {
   NodeFolder start(String... options) throws Exception {
-    run("tar -xzf '%s' --strip-components=1".formatted(Program.built("ordinal-", ".tar.gz")));
+    Ordinal.linkInto(folder);
     Iterator<Integer> free = Ports.free(Port.values().length).iterator();
     String ports =
         Stream.of(Port.values())

@@ -3,6 +3,7 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.local.Launcher;
+import dev.ordinal.testbed.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

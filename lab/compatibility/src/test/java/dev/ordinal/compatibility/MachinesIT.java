@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Machines become a secure cluster with one command each. */
 @Tag("machines")
-@Tag("alone")
+@Tag("heavy")
 class MachinesIT {
   private static final String SMALL = " --replica memory=512m --timeout 5m";
   static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;

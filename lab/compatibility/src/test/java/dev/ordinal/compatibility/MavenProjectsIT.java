@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.Ports;
+import dev.ordinal.testbed.Archive;
+import dev.ordinal.testbed.Http;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("packages")
 class MavenProjectsIT {
   private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
   private static final String ORDINAL = "ordinal";
 
   private static final String PROGRAM =
@@ -63,7 +64,7 @@ class MavenProjectsIT {
     repository = repository();
     store =
         LocalCluster.start(
-            Store.launcher(), LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1), false);
+            Ordinal.launcher(), LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1), false);
   }
 
   @AfterAll
@@ -95,6 +96,7 @@ class MavenProjectsIT {
                 Program.of(
                     project,
                     JAVA.toString(),
+                    QUICK_START,
                     "-cp",
                     "target/classes:target/dependency/*",
                     "Hello",
@@ -129,7 +131,9 @@ class MavenProjectsIT {
             project.resolve("Idle.java"),
             PROGRAM.replace("class Hello {", "class Hello { " + type + " used;"));
     String address = store.addresses().getFirst();
-    String[] java = {JAVA.toString(), "-cp", "target/dependency/*", policy.toString(), address};
+    String[] java = {
+      JAVA.toString(), QUICK_START, "-cp", "target/dependency/*", policy.toString(), address
+    };
     assertThat(Program.run(0, Program.of(project, java))).contains("the store says hello");
   }
 
@@ -144,19 +148,18 @@ class MavenProjectsIT {
         Program.of(
                 project,
                 JAVA.toString(),
+                QUICK_START,
                 "-jar",
                 "target/spring-boot-1.jar",
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
                 "--ordinal.addresses=" + store.addresses().getFirst())
             .start();
-    try (BufferedReader said = application.inputReader();
-        HttpClient http = HttpClient.newHttpClient()) {
+    try (BufferedReader said = application.inputReader()) {
       assertThat(said.lines().anyMatch(line -> line.contains("Started Visits"))).isTrue();
-      HttpRequest visit =
-          HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/visit".formatted(port))).build();
-      assertThat(http.send(visit, BodyHandlers.ofString()).body()).startsWith("visit 1, token ");
-      assertThat(http.send(visit, BodyHandlers.ofString()).body()).startsWith("visit 2, token ");
+      String visit = "http://127.0.0.1:%d/visit".formatted(port);
+      assertThat(Http.get(visit)).startsWith("visit 1, token ");
+      assertThat(Http.get(visit)).startsWith("visit 2, token ");
     } finally {
       application.destroy();
       application.waitFor();
@@ -231,7 +234,9 @@ class MavenProjectsIT {
     Map<String, String> variables = new HashMap<>(System.getenv());
     variables.put("JAVA_HOME", System.getProperty("java.home"));
     variables.merge(
-        "MAVEN_OPTS", " -XX:TieredStopAtLevel=1 -Dmaven.repo.local=" + repository, String::concat);
+        "MAVEN_OPTS",
+        " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dmaven.repo.local=" + repository,
+        String::concat);
     return variables;
   }
 
@@ -240,7 +245,7 @@ class MavenProjectsIT {
    * of them. All others are those of the user.
    */
   private Path repository() throws IOException {
-    Path built = Program.built("ordinal-", ".tar.gz").resolveSibling("maven");
+    Path built = Archive.product().resolveSibling("maven");
     Path local = Files.createDirectories(folder.resolve("repository"));
     Path group = Path.of("dev").resolve(ORDINAL);
     Path users = Path.of(System.getProperty("user.home"), ".m2", "repository");

@@ -26,11 +26,13 @@ import dev.ordinal.local.Digests;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
-import java.nio.charset.StandardCharsets;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.PlainJvm;
+import dev.ordinal.testbed.Program;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -55,15 +57,27 @@ class MixedVersionsIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
 
-  @ParameterizedTest
-  @MethodSource("dev.ordinal.compatibility.Release#all")
-  void aReleasedClientTalksToTheseServers(Release release) throws Exception {
-    talk(Store.launcher(), release.classPath());
+  @Test
+  void aReleasedClientTalksToTheseServers() throws Exception {
+    talk(Ordinal.launcher(), Release.last().classPath());
   }
 
+  @Test
+  void thisClientTalksToReleasedServers() throws Exception {
+    talk(Release.last().launcher(), System.getProperty("java.class.path"));
+  }
+
+  @Tag("long")
   @ParameterizedTest
-  @MethodSource("dev.ordinal.compatibility.Release#all")
-  void thisClientTalksToReleasedServers(Release release) throws Exception {
+  @MethodSource("dev.ordinal.compatibility.Release#older")
+  void anOlderClientTalksToTheseServers(Release release) throws Exception {
+    talk(Ordinal.launcher(), release.classPath());
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("dev.ordinal.compatibility.Release#older")
+  void thisClientTalksToOlderServers(Release release) throws Exception {
     talk(release.launcher(), System.getProperty("java.class.path"));
   }
 
@@ -74,31 +88,22 @@ class MixedVersionsIT {
       String own =
           Path.of(Conversation.class.getProtectionDomain().getCodeSource().getLocation().toURI())
               .toString();
-      List<String> command = new ArrayList<>(Store.launcher().words());
-      command.set(command.indexOf("-cp") + 1, clientPath + java.io.File.pathSeparator + own);
-      command.set(command.size() - 1, Conversation.class.getName());
-      command.addAll(cluster.addresses());
-      Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
-      String said = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      assertThat(program.waitFor()).as(said).isZero();
+      Launcher client =
+          PlainJvm.launcher(clientPath + File.pathSeparator + own, Conversation.class);
+      Program.run(0, new ProcessBuilder(client.command(cluster.addresses())));
     }
   }
 
   @Test
-  @Tag("alone")
+  @Tag("heavy")
   void aRollingUpgradeUnderLoadKeepsEveryPromiseAndThenAllowsRules() throws Exception {
-    upgradeUnderLoad(Release.all().getLast());
-  }
-
-  static List<Release> olderReleases() {
-    List<Release> all = Release.all();
-    return all.subList(0, all.size() - 1);
+    upgradeUnderLoad(Release.last());
   }
 
   @Tag("long")
-  @Tag("alone")
+  @Tag("heavy")
   @ParameterizedTest
-  @MethodSource("olderReleases")
+  @MethodSource("dev.ordinal.compatibility.Release#older")
   void anOlderReleaseUpgradesUnderLoadToo(Release release) throws Exception {
     upgradeUnderLoad(release);
   }
@@ -130,8 +135,8 @@ class MixedVersionsIT {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, NODES);
     try (LocalCluster cluster = LocalCluster.start(old, layout, false);
         OrdinalClient client = Store.connect(cluster.addresses())) {
-      cluster.restart(1, Store.launcher());
-      cluster.restart(2, Store.launcher());
+      cluster.restart(1, Ordinal.launcher());
+      cluster.restart(2, Ordinal.launcher());
       assertThatAllAgreeUnder(1, cluster, client);
       awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
       ConditionalTransaction conditional = ConditionalTransaction.of(Step.delete(Key.of("k")));
@@ -147,7 +152,7 @@ class MixedVersionsIT {
       assertThatAllAgreeUnder(2, cluster, client);
       awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
 
-      cluster.restart(3, Store.launcher());
+      cluster.restart(3, Ordinal.launcher());
       awaitLevel("0.4", cluster.addresses(), client);
       assertThat(client.evaluate(conditional).changed()).isTrue();
       client.commit(large).orThrow();
@@ -178,7 +183,7 @@ class MixedVersionsIT {
       Transaction deletion = Transaction.blind().deleteRange(KeyRange.prefix("many/")).build();
       for (int node = 1; node <= NODES; node++) {
         assertThat(client.commit(deletion)).isInstanceOf(Outcome.Refused.class);
-        cluster.restart(node, Store.launcher());
+        cluster.restart(node, Ordinal.launcher());
         assertThatAllAgreeUnder(node, cluster, client);
       }
 
@@ -220,7 +225,7 @@ class MixedVersionsIT {
       if (node == NODES && release.name().equals(WITHOUT_RULES)) {
         assertThatNoRuleIsMade(cluster);
       }
-      cluster.restart(node, Store.launcher());
+      cluster.restart(node, Ordinal.launcher());
       scene.awaitHealthy();
     }
     return new Harm("upgraded all replicas", () -> true);

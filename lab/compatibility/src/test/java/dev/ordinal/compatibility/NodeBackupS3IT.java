@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("backup")
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
-@Tag("alone")
+@Tag("heavy")
 class NodeBackupS3IT {
   private static final String SET =
       "./ordinal node backup set s3://" + SeaweedFs.BUCKET + "/cluster";

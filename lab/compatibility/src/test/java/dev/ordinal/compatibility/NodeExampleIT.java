@@ -3,6 +3,8 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +45,7 @@ class NodeExampleIT {
     }
     Program.installNodeModules(folder);
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1);
-    try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false)) {
+    try (LocalCluster cluster = LocalCluster.start(Ordinal.launcher(), layout, false)) {
       String protos = Page.PROJECT.resolve("proto/src/main/protobuf").toString();
       String address = cluster.addresses().getFirst();
       assertThat(Program.run(0, Program.of(folder, "node", "main.mjs", protos, address)))

@@ -10,6 +10,9 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Archive;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +37,7 @@ class PackagesIT {
   @Test
   void theArchiveRunsFromAnyFolderThroughALinkAndWithoutHome() throws Exception {
     Path unpacked = Files.createDirectory(folder.resolve("an odd f\u00f6lder"));
-    unpack(Program.built("ordinal-", ".tar.gz"), unpacked);
+    unpack(Archive.product(), unpacked);
     Path link = folder.resolve("ordinal");
     Files.createSymbolicLink(link, unpacked.resolve("ordinal"));
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1);
@@ -52,8 +55,7 @@ class PackagesIT {
 
   @Test
   void aSmallReplicaLivesThroughTheLargestValuesAndSaysWhenItIsReady() throws Exception {
-    unpack(Program.built("ordinal-", ".tar.gz"), folder);
-    String ordinal = folder.resolve("ordinal").toString();
+    String ordinal = Ordinal.script().toString();
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 1);
     ProcessBuilder ready = Program.of(folder, ordinal, "ready", "--config", "1.conf");
     try (LocalCluster cluster =
@@ -81,7 +83,7 @@ class PackagesIT {
 
   @Test
   void aLargeReplicaRefusesASmallHeap() throws Exception {
-    unpack(Program.built("ordinal-", ".tar.gz"), folder);
+    Ordinal.linkInto(folder);
     Files.writeString(Files.createDirectory(folder.resolve("data")).resolve("profile"), "large");
     String command = "JAVA_TOOL_OPTIONS=-Xmx128m ./ordinal server --dir data --node 1";
     assertThat(Program.run(2, Program.of(folder, "bash", "-c", command)))
@@ -91,7 +93,7 @@ class PackagesIT {
   @Test
   void theDebianPackageInstallsNothingIntoLib() throws Exception {
     Program.require("dpkg-deb", "ORDINAL_DPKG");
-    String deb = Program.built("ordinal_", ".deb").toString();
+    String deb = Archive.debianPackage().toString();
     assertThat(Program.run(0, Program.of(folder, "dpkg-deb", "--contents", deb)))
         .contains(" ./usr/lib/systemd/system/ordinal@.service")
         .contains(" ./usr/lib/systemd/system/ordinal-node.service")
@@ -142,18 +144,18 @@ class PackagesIT {
   }
 
   private static Path repository() throws IOException {
-    return Program.built("ordinal-", ".tar.gz").resolveSibling("maven/dev/ordinal");
+    return Archive.product().resolveSibling("maven/dev/ordinal");
   }
 
   @Test
   void productionHasNothingOfTheLaboratory() throws Exception {
-    assertThat(names(Program.built("ordinal-", ".tar.gz")))
+    assertThat(names(Archive.product()))
         .contains("/runtime/bin/java", "/lib/ordinal-cli", "/native/librocksdbjni")
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
         .contains("config/launcher/jvm.sh", "config/jvm/replica.args")
         .doesNotContain("config/lab", "ordinal-bench", "ordinal-experiment");
     assertThat(Files.readString(Page.PROJECT.resolve("ordinal"))).doesNotContain("ORDINAL_PATCH");
-    assertThat(names(Program.built("ordinal-lab-", ".tar.gz")))
+    assertThat(names(Archive.lab()))
         .contains("config/lab", "/lab/ordinal-chaos-tests", "/lab/ordinal-simulation")
         .doesNotContain("/lib/", "/runtime/");
   }
@@ -161,9 +163,7 @@ class PackagesIT {
   @Test
   @Tag("long")
   void theLaboratoryMeasuresEveryRowAndComparesSystems() throws Exception {
-    unpack(Program.built("ordinal-", ".tar.gz"), folder);
-    String lab = Program.built("ordinal-lab-", ".tar.gz").toString();
-    Program.run(0, Program.of(folder, "tar", "-xzf", lab, "--strip-components=1"));
+    Ordinal.linkInto(folder);
 
     // The rows with millions of keys run the same code as those with 100,000.
     List<String> rows =

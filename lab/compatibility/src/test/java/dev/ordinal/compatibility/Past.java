@@ -18,6 +18,7 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Ordinal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URLEncoder;
@@ -158,7 +159,7 @@ final class Past {
   public static void main(String[] arguments) throws Exception {
     Path folder = Files.createTempDirectory("ordinal-past");
     List<String> rows = new ArrayList<>();
-    try (LocalCluster cluster = open(Store.launcher(), folder);
+    try (LocalCluster cluster = open(Ordinal.launcher(), folder);
         OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
       writeLeasedRows(client);
       writeRows(client);

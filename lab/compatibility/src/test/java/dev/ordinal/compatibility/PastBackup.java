@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.backup.BackupMain;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Ordinal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,14 +25,15 @@ final class PastBackup {
     Path recorded = Files.createDirectory(scratch.resolve("recorded"));
     String backup = recorded.resolve(FOLDER).toString();
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(scratch.resolve("data"), 1);
-    try (LocalCluster store = LocalCluster.start(Store.launcher(), layout, true);
+    try (LocalCluster store = LocalCluster.start(Ordinal.launcher(), layout, true);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       Past.writeLeasedRows(client);
       Past.writeRows(client);
-      List<String> follow =
-          List.of("save", backup, "--follow", "--addresses", store.addresses().getFirst());
       Process follower =
-          new ProcessBuilder(Store.launcher(BackupMain.class).command(follow)).inheritIO().start();
+          Ordinal.command(
+                  "backup", "save", backup, "--follow", "--addresses", store.addresses().getFirst())
+              .inheritIO()
+              .start();
       try {
         awaitRestorable(backup, "latest", scratch);
         List<String> rows = new ArrayList<>(Past.rows(client, client.snapshot().order().value()));

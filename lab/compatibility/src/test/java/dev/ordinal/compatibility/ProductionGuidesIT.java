@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * processes.
  */
 @Tag("manual")
-@Tag("alone")
+@Tag("heavy")
 @Tag("long")
 class ProductionGuidesIT {
   private static final Pattern MACHINE = Pattern.compile("--address 127\\S+ --name (\\w+)");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Unmodified outside programs use a node with TLS and access rules; see lab/programs. */
 @Tag("programs")
-@Tag("alone")
+@Tag("heavy")
 class ProgramsIT {
   private static final String ENVIRONMENT = "PROGRAMS_ENV";
   private static final String REQUIRED = "ORDINAL_PROGRAMS";

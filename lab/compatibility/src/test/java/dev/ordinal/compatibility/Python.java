@@ -2,6 +2,7 @@ package dev.ordinal.compatibility;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

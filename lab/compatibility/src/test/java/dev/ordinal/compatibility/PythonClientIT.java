@@ -3,6 +3,8 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +20,7 @@ class PythonClientIT {
     Python.requireDebian();
     List<String> interpreters = List.of(Python.DEBIAN, Python.recent());
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
-    try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false)) {
+    try (LocalCluster cluster = LocalCluster.start(Ordinal.launcher(), layout, false)) {
       for (String interpreter : interpreters) {
         ProcessBuilder pytest =
             Python.of(Python.PACKAGE, interpreter, "-m", "pytest", "-q", "tests/test_store.py");
@@ -31,7 +33,7 @@ class PythonClientIT {
   @Test
   @Tag("chaos")
   @Tag("long")
-  @Tag("alone")
+  @Tag("heavy")
   void itPassesTheCheckersOfChaos() throws Exception {
     Path python = folder.resolve("python");
     Program.script(python, Python.EXPORT + "exec '%s' \"$@\"".formatted(Python.recent()));

@@ -6,6 +6,8 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.local.LocalCluster;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +80,7 @@ class PythonExampleIT {
     Files.copy(EXAMPLE.resolve("placer.py"), folder.resolve("placer.py"));
     Files.writeString(folder.resolve("losing.py"), LOSING);
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("data"), 3);
-    try (LocalCluster cluster = LocalCluster.start(Store.launcher(), layout, false);
+    try (LocalCluster cluster = LocalCluster.start(Ordinal.launcher(), layout, false);
         OrdinalClient client = Store.connect(cluster.addresses())) {
       Program.run(0, python(cluster, "placer.py", "fill", "--nodes=" + NODES, "--tasks=" + TASKS));
       Process losing = start(python(cluster, "losing.py", "place", "a"));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two teams' Python schedulers compete with the shipped ones, on nodes with TLS. */
 @Tag("programs")
 @Tag("long")
-@Tag("alone")
+@Tag("heavy")
 class PythonSchedulersIT {
   /** The examples, by the name of their scheduler and its profile. */
   private static final Map<String, String> TEAMS =

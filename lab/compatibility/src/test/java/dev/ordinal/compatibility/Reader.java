@@ -2,6 +2,8 @@ package dev.ordinal.compatibility;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,8 +58,7 @@ final class Reader implements AutoCloseable {
     this.ports = ports;
     Files.createFile(folder.resolve(".env"));
     Files.createFile(folder.resolve(LOG));
-    Program.script(
-        folder.resolve("ordinal"), "exec '%s' \"$@\"".formatted(Page.PROJECT.resolve("ordinal")));
+    Ordinal.linkInto(folder);
   }
 
   /** Adds these variables to the environment of all commands. */
@@ -134,9 +135,7 @@ final class Reader implements AutoCloseable {
     environment.putAll(variables);
     environment.putAll(ports.variables());
     environment.put("PATH", System.getenv("PATH"));
-    environment.put("JAVA25_HOME", System.getProperty("java.home"));
-    environment.put("ORDINAL_BUILT", "1");
-    environment.put("ORDINAL_BRIEF", "1"); // The optimising compiler would not pay.
+    environment.putAll(Ordinal.variables());
     environment.put("AWS_EC2_METADATA_DISABLED", "true");
     environment.put("AWS_CONFIG_FILE", folder.resolve("no-aws-config").toString());
     Process process = shell.redirectOutput(outputOf(started.size()).toFile()).start();

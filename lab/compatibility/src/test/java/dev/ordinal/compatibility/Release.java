@@ -1,6 +1,9 @@
 package dev.ordinal.compatibility;
 
 import dev.ordinal.local.Launcher;
+import dev.ordinal.server.ServerMain;
+import dev.ordinal.testbed.PlainJvm;
+import dev.ordinal.testbed.Program;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,6 +34,16 @@ record Release(String name, Path folder) {
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("the released versions cannot be read", e);
     }
+  }
+
+  static Release last() {
+    return all().getLast();
+  }
+
+  /** Every release but the last. Only long tests repeat over them, because their number grows. */
+  static List<Release> older() {
+    List<Release> all = all();
+    return all.subList(0, all.size() - 1);
   }
 
   static Release named(String name) {
@@ -82,9 +95,7 @@ record Release(String name, Path folder) {
 
   /** Starts replicas of this release. */
   Launcher launcher() throws IOException {
-    List<String> words = new ArrayList<>(Store.launcher().words());
-    words.set(words.indexOf("-cp") + 1, classPath());
-    return new Launcher(words, List.of());
+    return PlainJvm.launcher(classPath(), ServerMain.class);
   }
 
   /** The data folder that its replicas left behind. */

@@ -11,22 +11,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build restores the backups that releases wrote. */
-@Tag("upgrade")
 class ReleasedBackupIT {
   @TempDir private Path folder;
 
-  static List<Release> releases() {
-    return Release.all().stream().filter(Release::hasBackup).toList();
+  static List<Release> olderReleases() {
+    return Release.older().stream().filter(Release::hasBackup).toList();
   }
 
+  @Test
+  void theBaseAndTheEndOfTheJournalRestoreToTheRecordedRows() throws Exception {
+    assertRestores(Release.last());
+  }
+
+  @Tag("upgrade")
+  @Tag("long")
   @ParameterizedTest
-  @MethodSource("releases")
-  void theBaseAndTheEndOfTheJournalRestoreToTheRecordedRows(Release release) throws Exception {
+  @MethodSource("olderReleases")
+  void theBackupOfAnOlderReleaseRestoresToo(Release release) throws Exception {
+    assertRestores(release);
+  }
+
+  private void assertRestores(Release release) throws Exception {
     release.unpackBackup(folder);
     Map<Long, List<String>> moments =
         Files.readAllLines(folder.resolve(Past.ROWS)).stream()

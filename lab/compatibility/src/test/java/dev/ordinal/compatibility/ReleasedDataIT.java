@@ -1,10 +1,14 @@
 package dev.ordinal.compatibility;
 
 import dev.ordinal.local.Launcher;
+import dev.ordinal.testbed.Archive;
+import dev.ordinal.testbed.PlainJvm;
+import dev.ordinal.testbed.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,7 +17,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs {@link RollingUpgrade} on the data of each release. That data fixes the ports of its
  * replicas. So the upgrade runs in a network namespace of its own, where the system allows one.
  */
-@Tag("upgrade")
 class ReleasedDataIT {
   private static final String IN_OWN_NETWORK =
       """
@@ -24,11 +27,23 @@ class ReleasedDataIT {
 
   @TempDir private Path folder;
 
+  @Test
+  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores() throws Exception {
+    upgrade(Release.last());
+  }
+
+  @Tag("upgrade")
+  @Tag("long")
   @ParameterizedTest
-  @MethodSource("dev.ordinal.compatibility.Release#all")
-  void aRollingUpgradeKeepsEveryRowAtEveryOrderIdAndItsBackupRestores(Release release)
-      throws Exception {
-    Launcher upgrade = Store.launcher(RollingUpgrade.class);
+  @MethodSource("dev.ordinal.compatibility.Release#older")
+  void theDataOfAnOlderReleaseIsKeptToo(Release release) throws Exception {
+    upgrade(release);
+  }
+
+  private void upgrade(Release release) throws Exception {
+    // The first call trains the caches, which should not happen in the middle of the upgrade.
+    Path _ = Archive.home();
+    Launcher upgrade = PlainJvm.launcher(RollingUpgrade.class);
     List<String> command = new ArrayList<>(List.of("sh", "-c", IN_OWN_NETWORK, "sh"));
     command.addAll(upgrade.command(List.of(release.name(), folder.toString())));
     Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));

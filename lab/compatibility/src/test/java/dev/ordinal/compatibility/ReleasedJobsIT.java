@@ -10,16 +10,20 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
+import dev.ordinal.testbed.Http;
+import dev.ordinal.testbed.Ordinal;
+import dev.ordinal.testbed.PlainJvm;
+import dev.ordinal.testbed.Program;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -52,7 +56,7 @@ class ReleasedJobsIT {
   void aPlainManagerFinishesThem() throws Exception {
     try (LocalCluster store =
             LocalCluster.start(
-                Store.launcher(), LocalCluster.Layout.onFreePorts(folder, 1), false);
+                Ordinal.launcher(), LocalCluster.Layout.onFreePorts(folder, 1), false);
         OrdinalClient client = Store.connect(store.addresses())) {
       Manager.Settings settings =
           new Manager.Settings(
@@ -63,8 +67,9 @@ class ReleasedJobsIT {
               10,
               Duration.ofDays(1));
       try (Manager manager = Manager.start(settings);
-          HttpClient http = HttpClient.newHttpClient()) {
-        new ManagerClient(http, urls(manager), Optional.empty()).call("CreateCluster", Map.of());
+          Http http = new Http()) {
+        new ManagerClient(http.client(), urls(manager), Optional.empty())
+            .call("CreateCluster", Map.of());
       }
       released(store, "submit-file", Files.writeString(folder.resolve("jobs"), JOBS).toString());
       released(store, "cancel", "dropped");
@@ -102,8 +107,8 @@ class ReleasedJobsIT {
   }
 
   private static void released(LocalCluster store, String... words) throws Exception {
-    List<String> command = new ArrayList<>(Store.launcher(BatchMain.class).command(List.of(words)));
-    command.set(command.indexOf("-cp") + 1, Release.named("2788363f").classPath());
+    Launcher batch = PlainJvm.launcher(Release.named("2788363f").classPath(), BatchMain.class);
+    List<String> command = new ArrayList<>(batch.command(List.of(words)));
     command.add("--addresses=" + store.addresses().getFirst());
     Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));
   }

@@ -8,25 +8,37 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build starts the nodes that releases set up, as {@link PastNodes} recorded them. */
-@Tag("upgrade")
-@Tag("alone")
 class ReleasedNodesIT {
   private static final String WITH_PASSPHRASE = "--passphrase-file " + PastNodes.PASSPHRASE;
 
   @TempDir private Path folder;
 
-  static List<Release> releases() {
-    return Release.all().stream().filter(Release::hasNodes).toList();
+  static List<Release> olderReleases() {
+    return Release.older().stream().filter(Release::hasNodes).toList();
   }
 
+  @Test
+  @Tag("heavy")
+  void aServerAndAWorkerKeepTheirKeysRowsSecretsAndService() throws Exception {
+    assertStarts(Release.last());
+  }
+
+  @Tag("upgrade")
+  @Tag("long")
+  @Tag("heavy")
   @ParameterizedTest
-  @MethodSource("releases")
-  void aServerAndAWorkerKeepTheirKeysRowsSecretsAndService(Release release) throws Exception {
+  @MethodSource("olderReleases")
+  void theNodesOfAnOlderReleaseStartToo(Release release) throws Exception {
+    assertStarts(release);
+  }
+
+  private void assertStarts(Release release) throws Exception {
     try (Lan lan = new Lan(folder)) {
       release.unpackNodes(folder);
       Computer server = lan.add(PastNodes.SERVER);
@@ -47,9 +59,27 @@ class ReleasedNodesIT {
     return Release.since("2788363f");
   }
 
+  static List<Release> olderReleasesWithBackups() {
+    return Release.older().stream().filter(releasesWithBackups()::contains).toList();
+  }
+
+  @Test
+  @Tag("upgrade")
+  @Tag("heavy")
+  void aNewMachineRestoresTheBackupWithItsKeys() throws Exception {
+    assertRestores(Release.last());
+  }
+
+  @Tag("upgrade")
+  @Tag("long")
+  @Tag("heavy")
   @ParameterizedTest
-  @MethodSource("releasesWithBackups")
-  void aNewMachineRestoresTheBackupWithItsKeys(Release release) throws Exception {
+  @MethodSource("olderReleasesWithBackups")
+  void theBackupOfAnOlderReleaseRestoresToo(Release release) throws Exception {
+    assertRestores(release);
+  }
+
+  private void assertRestores(Release release) throws Exception {
     try (Lan lan = new Lan(folder)) {
       release.unpackNodes(folder);
       Computer server = lan.add("replacement");

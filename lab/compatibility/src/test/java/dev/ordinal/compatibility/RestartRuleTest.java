@@ -3,6 +3,7 @@ package dev.ordinal.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.server.wiring.ServerExit;
+import dev.ordinal.testbed.Program;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,10 +11,10 @@ import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.testbed.Http;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -36,8 +36,7 @@ class RestoredManagerIT {
 
   private final int port = Ports.free(1).getFirst();
   private final ManagerClient ecs =
-      new ManagerClient(
-          HttpClient.newHttpClient(), List.of(URI.create("http://127.0.0.1:" + port)));
+      new ManagerClient(new Http().client(), List.of(URI.create("http://127.0.0.1:" + port)));
 
   @Test
   void itFindsItsTasksAgainAndLeavesLaterOnesRunning() throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the page "Share a cluster" on a machine with Docker. */
 @Tag("manual")
-@Tag("alone")
+@Tag("heavy")
 @Tag("long")
 class ShareAClusterIT {
   private static final Path PAGE = Page.PROJECT.resolve("docs/containers/share-a-cluster.md");

@@ -4,6 +4,7 @@ import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.compatibility.Lan.Computer;
+import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

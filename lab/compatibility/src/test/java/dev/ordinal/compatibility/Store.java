@@ -2,17 +2,13 @@ package dev.ordinal.compatibility;
 
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
-import dev.ordinal.server.ServerMain;
+import dev.ordinal.testbed.Http;
+import dev.ordinal.testbed.Ordinal;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,31 +36,13 @@ final class Store implements AutoCloseable {
 
   static Store start(Path folder) throws InterruptedException {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 1);
-    return new Store(LocalCluster.start(launcher(), layout, false));
+    return new Store(LocalCluster.start(Ordinal.launcher(), layout, false));
   }
 
   /** Returns a client that waits as long as a new replica on a busy machine may need. */
   static OrdinalClient connect(List<String> addresses) {
     Duration patience = Duration.ofMinutes(1);
     return OrdinalClient.builder(addresses).commitTimeout(patience).readTimeout(patience).build();
-  }
-
-  static Launcher launcher() {
-    return launcher(ServerMain.class);
-  }
-
-  static Launcher launcher(Class<?> main) {
-    return Launcher.ofThisJvm(
-        main.getName(),
-        List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
-            "-XX:ActiveProcessorCount=2",
-            "-Xmx192m"));
   }
 
   void describe(Map<String, String> facts) throws Exception {
@@ -132,12 +110,7 @@ final class Store implements AutoCloseable {
 
   /** Those of the JVM come and go with what it does. */
   private void describeMetrics(Map<String, String> facts) throws Exception {
-    URI metrics = URI.create("http://" + cluster.metricsAddress(1) + "/metrics");
-    String text;
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      HttpRequest request = HttpRequest.newBuilder(metrics).build();
-      text = http.send(request, HttpResponse.BodyHandlers.ofString()).body();
-    }
+    String text = Http.get("http://" + cluster.metricsAddress(1) + "/metrics");
     Matcher type = TYPE.matcher(text);
     while (type.find()) {
       facts.put("metric " + type.group(1), type.group(2));

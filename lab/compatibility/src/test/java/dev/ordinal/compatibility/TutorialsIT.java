@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The commands of the tutorials and recipes print what their pages show. */
 @Tag("manual")
-@Tag("alone") // Their programs have the default timeouts, which a new JVM can miss under load.
+@Tag("heavy") // Their programs have the default timeouts, which a new JVM can miss under load.
 class TutorialsIT {
   static final Path TUTORIALS = Page.PROJECT.resolve("docs/start");
 

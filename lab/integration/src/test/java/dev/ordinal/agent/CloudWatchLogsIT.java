@@ -51,8 +51,7 @@ class CloudWatchLogsIT {
             .header("X-Amz-Target", "Logs_20140328." + operation)
             .POST(HttpRequest.BodyPublishers.ofString("{" + fields.replace('\'', '"') + "}"))
             .build();
-    return EcsClient.json(
-        cluster.http().send(request, HttpResponse.BodyHandlers.ofString()).body());
+    return EcsClient.json(cluster.http().send(request).body());
   }
 
   /** The values of a field on all pages, until the token is missing or repeated. */
@@ -185,8 +184,7 @@ class CloudWatchLogsIT {
             .header("Origin", "http://site.example")
             .POST(HttpRequest.BodyPublishers.ofString("{}"))
             .build();
-    HttpResponse<String> answer =
-        cluster.http().send(request, HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer = cluster.http().send(request);
     assertThat(answer.statusCode()).isEqualTo(403);
     assertThat(answer.body()).contains("Origin");
   }

@@ -22,9 +22,9 @@ import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.testbed.Http;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,8 +62,7 @@ class DockerRunIT {
   private final MetadataEndpoint metadata =
       new MetadataEndpoint(
           Optional.empty(),
-          new ResourceTags(
-              new ManagerClient(HttpClient.newHttpClient(), List.of()), Optional::empty));
+          new ResourceTags(new ManagerClient(new Http().client(), List.of()), Optional::empty));
 
   @AutoClose private final DockerRuntime runtime = engine.runtime(ImagePull.NEVER, folder);
 

@@ -8,10 +8,10 @@ import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
+import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class DockerTaskIT {
   @TempDir private Path folder;
 
   @AutoClose private final TestEngine engine = new TestEngine();
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private TestManager manager;
   private EcsClient ecs;
   private Agent agent;
@@ -48,7 +48,7 @@ class DockerTaskIT {
     URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
     agent =
         new Agent(
-            new ManagerClient(http, List.of(endpoint)),
+            new ManagerClient(http.client(), List.of(endpoint)),
             new Agent.Machine("default", 1_024, 2_000, List.of()),
             engine.runtime(ImagePull.NEVER, folder),
             Optional.of(folder.resolve("instance")));
@@ -65,7 +65,7 @@ class DockerTaskIT {
   void close() throws Exception {
     agent.close();
     manager.close();
-    http.shutdownNow();
+    http.close();
   }
 
   private JsonNode awaitStatus(String task, String status) {
@@ -82,12 +82,8 @@ class DockerTaskIT {
   private String page(int port, String path) {
     URI uri = URI.create("http://127.0.0.1:%d/%s".formatted(port, path));
     try {
-      return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
-          .body();
-    } catch (java.io.IOException notYet) {
-      return "";
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      return http.send(HttpRequest.newBuilder(uri).build()).body();
+    } catch (UncheckedIOException notYet) {
       return "";
     }
   }

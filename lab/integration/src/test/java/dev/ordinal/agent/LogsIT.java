@@ -23,7 +23,6 @@ import dev.ordinal.manager.testing.FakeInstance;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +71,7 @@ class LogsIT {
 
   private static String metrics(URI manager) throws Exception {
     HttpRequest request = HttpRequest.newBuilder(manager.resolve("/metrics")).build();
-    return cluster.http().send(request, HttpResponse.BodyHandlers.ofString()).body();
+    return cluster.http().send(request).body();
   }
 
   @Test
@@ -86,7 +85,7 @@ class LogsIT {
   void theUseOfATaskReachesCallersMetricsAndTheSchedulersOfAnotherManager() throws Exception {
     String task = run("busy", "while sleep 0.02; do :; done");
     ManagerChannels managers =
-        new ManagerChannels(cluster.http(), List.of(cluster.endpoint()), Optional.empty());
+        new ManagerChannels(cluster.http().client(), List.of(cluster.endpoint()), Optional.empty());
     TaskUsage.Query query = new TaskUsage.Query("default", List.of(task, "unknown"));
     try {
       await()
@@ -301,7 +300,8 @@ class LogsIT {
       throws Exception {
     List<URI> managers = List.of(LoggingCluster.uri(manager.port()));
     return LoggingCluster.all(
-        LogReader.open(new ManagerChannels(cluster.http(), managers, Optional.of(signer)), query));
+        LogReader.open(
+            new ManagerChannels(cluster.http().client(), managers, Optional.of(signer)), query));
   }
 
   @ParameterizedTest
@@ -311,7 +311,8 @@ class LogsIT {
     "/channels?request=x, x-other, the one that its URL names"
   })
   void aForeignRequestIsRefused(String path, String header, String reason) {
-    WebSocket.Builder socket = cluster.http().newWebSocketBuilder().header(header, "http://site");
+    WebSocket.Builder socket =
+        cluster.http().client().newWebSocketBuilder().header(header, "http://site");
     byte[] request = ChannelRequest.of(LogQuery.KIND, of("any")).toBytes();
     assertThatThrownBy(
             () -> ChannelSocket.open(socket, cluster.endpoint().resolve(path), request).receive())

@@ -8,6 +8,7 @@ import dev.ordinal.manager.protocol.AgentPaths;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -33,7 +34,7 @@ class OverbookedMachineIT {
 
   private final Map<String, CompletableFuture<Integer>> exits = new ConcurrentHashMap<>();
   private final HandshakeGate gate = new HandshakeGate();
-  private final HttpClient http = HttpClient.newBuilder().proxy(gate).build();
+  private final Http http = new Http(HttpClient.newBuilder().proxy(gate));
   private TestManager manager;
   private EcsClient ecs;
 
@@ -50,7 +51,7 @@ class OverbookedMachineIT {
   @AfterEach
   void close() {
     gate.open();
-    http.shutdownNow();
+    http.close();
     manager.close();
   }
 
@@ -80,7 +81,7 @@ class OverbookedMachineIT {
     Identity identity = new Identity(Optional.empty());
     identity.write(instance);
     return new Agent(
-        new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+        new ManagerClient(http.client(), List.of(URI.create("http://127.0.0.1:" + manager.port()))),
         new Agent.Machine("default", 1_024, MEMORY, List.of()),
         new SimulatedRuntime(task -> exit(task.arn())),
         identity);

@@ -15,8 +15,8 @@ import dev.ordinal.manager.program.Auditor;
 import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JsonNode;
 class ProcessTaskIT {
   @TempDir private Path folder;
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private TestManager manager;
   private EcsClient ecs;
   private Agent agent;
@@ -63,7 +63,7 @@ class ProcessTaskIT {
   private Agent agent(int memory, ContainerRuntime runtime) {
     URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
     return new Agent(
-        new ManagerClient(http, List.of(endpoint)),
+        new ManagerClient(http.client(), List.of(endpoint)),
         new Agent.Machine(
             "default", 1_024, memory, List.of(Attribute.of("ecs.availability-zone", "a"))),
         runtime,
@@ -74,7 +74,7 @@ class ProcessTaskIT {
   void close() {
     agent.close();
     manager.close();
-    http.shutdownNow();
+    http.close();
   }
 
   private JsonNode awaitStatus(String task, String status) {
@@ -114,7 +114,7 @@ class ProcessTaskIT {
 
   private Agent fresh(List<URI> managers, String cluster) {
     return new Agent(
-        new ManagerClient(http, managers),
+        new ManagerClient(http.client(), managers),
         new Agent.Machine(cluster, 1_024, 1_000, List.of()),
         new ProcessRuntime(folder.resolve(cluster), Duration.ZERO),
         Optional.empty());
@@ -259,7 +259,7 @@ class ProcessTaskIT {
       Optional<Signer> signer = Optional.of(new Signer("KEY", "secret", "us-east-1"));
       Agent signing =
           new Agent(
-              new ManagerClient(http, endpoint, signer),
+              new ManagerClient(http.client(), endpoint, signer),
               new Agent.Machine("default", 1, 1, List.of()),
               new ProcessRuntime(folder.resolve("other-tasks"), Duration.ofSeconds(5)),
               Optional.empty());

@@ -10,8 +10,8 @@ import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.program.Auditor;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,13 +74,13 @@ class StormIT {
     List<URI> managers =
         ports.stream().map(port -> URI.create("http://127.0.0.1:" + port)).toList();
     Queue<String> tasks = new ConcurrentLinkedQueue<>();
-    try (HttpClient http = HttpClient.newHttpClient();
+    try (Http http = new Http();
         ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> ends = new ArrayList<>();
       for (int client = 0; client < CLIENTS; client++) {
         ends.add(
             clients.submit(() -> {
-              ManagerClient calls = new ManagerClient(http, managers);
+              ManagerClient calls = new ManagerClient(http.client(), managers);
               for (int i = 0; i < REQUESTS; i++) {
                 JsonNode answer =
                     calls.call("RunTask", Map.of("taskDefinition", "app", "count", 4));

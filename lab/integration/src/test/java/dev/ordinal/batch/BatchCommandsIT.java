@@ -26,12 +26,11 @@ import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -181,11 +180,8 @@ class BatchCommandsIT {
     await().until(this::metrics, text -> text.contains("\nordinal_manager_submissions 0\n"));
   }
 
-  private String metrics() throws IOException {
-    URI page = URI.create("http://127.0.0.1:" + manager.port() + "/metrics");
-    try (InputStream in = page.toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private String metrics() {
+    return Http.get("http://127.0.0.1:" + manager.port() + "/metrics");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.plan.Health;
+import dev.ordinal.testbed.Http;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,7 +14,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -84,8 +84,8 @@ class BloxApiIT {
                 HttpRequest.BodyPublishers.ofString(
                     ENVIRONMENT.formatted("page").replace('\'', '"')))
             .build();
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+    try (Http http = new Http()) {
+      HttpResponse<String> answer = http.send(request);
       assertThat(answer.statusCode()).isEqualTo(403);
       assertThat(answer.body()).contains("Origin");
     }

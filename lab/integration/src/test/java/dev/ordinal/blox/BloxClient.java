@@ -1,10 +1,8 @@
 package dev.ordinal.blox;
 
-import java.io.IOException;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -14,7 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class BloxClient {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final String address;
 
   BloxClient(int port) {
@@ -48,23 +46,14 @@ final class BloxClient {
   }
 
   /** The lines of a stream; closing it ends it. */
-  Stream<String> lines(String path) throws IOException, InterruptedException {
+  Stream<String> lines(String path) {
     HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).build();
-    return http.send(request, HttpResponse.BodyHandlers.ofLines()).body();
+    return http.stream(request).body();
   }
 
   private HttpResponse<String> send(String method, String path, String body) {
     HttpRequest request =
-        HttpRequest.newBuilder(URI.create(address + path))
-            .method(method, BodyPublishers.ofString(body.replace('\'', '"')))
-            .build();
-    try {
-      return http.send(request, HttpResponse.BodyHandlers.ofString());
-    } catch (IOException e) {
-      throw new AssertionError(method + " " + path + " was not answered", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+        HttpRequest.newBuilder(URI.create(address + path)).method(method, Http.json(body)).build();
+    return http.send(request);
   }
 }

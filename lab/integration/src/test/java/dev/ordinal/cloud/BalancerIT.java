@@ -10,11 +10,11 @@ import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.dns.DnsServer;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class BalancerIT {
 
   @TempDir private Path folder;
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private TestManager manager;
   private EcsClient ecs;
   private Agent agent;
@@ -60,7 +60,8 @@ class BalancerIT {
     ecs.call("CreateCluster", "{}");
     agent =
         new Agent(
-            new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+            new ManagerClient(
+                http.client(), List.of(URI.create("http://127.0.0.1:" + manager.port()))),
             new Agent.Machine("default", 1_024, 1_024, List.of()),
             new ProcessRuntime(folder.resolve("tasks"), Duration.ofSeconds(5)),
             Optional.empty());
@@ -81,7 +82,7 @@ class BalancerIT {
     scheduler.close();
     agent.close();
     manager.close();
-    http.shutdownNow();
+    http.close();
   }
 
   @Test
@@ -124,9 +125,7 @@ class BalancerIT {
   private SortedSet<String> whoAnswers() throws IOException, InterruptedException {
     SortedSet<String> names = new TreeSet<>();
     for (int i = 0; i < ROUND; i++) {
-      HttpResponse<String> answer =
-          http.send(
-              HttpRequest.newBuilder(proxy.front()).build(), HttpResponse.BodyHandlers.ofString());
+      HttpResponse<String> answer = http.send(HttpRequest.newBuilder(proxy.front()).build());
       assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
       names.add(answer.body());
     }

@@ -16,10 +16,10 @@ import dev.ordinal.manager.secrets.Keyring;
 import dev.ordinal.manager.secrets.SecretStore;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testbed.Http;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +44,7 @@ class CloudRestartIT {
 
   /** Everything but the store. */
   private final class Running implements AutoCloseable {
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Http http = new Http();
     private final Manager manager;
     private final EcsClient ecs;
     private final ServiceScheduler scheduler;
@@ -66,7 +66,8 @@ class CloudRestartIT {
       scheduler = ServiceScheduler.start(store.addresses(), REALM, ServiceScheduler.Pace.USUAL);
       agent =
           new Agent(
-              new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+              new ManagerClient(
+                  http.client(), List.of(URI.create("http://127.0.0.1:" + manager.port()))),
               LocalMachine.USUAL.in("default", 0, "t2.micro"),
               engine.runtime(ImagePull.NEVER, folder),
               Optional.of(folder.resolve("instance")));
@@ -98,7 +99,7 @@ class CloudRestartIT {
       agent.close();
       scheduler.close();
       manager.close();
-      http.shutdownNow();
+      http.close();
     }
   }
 

@@ -13,11 +13,11 @@ import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
 import dev.ordinal.services.dns.DnsServer;
 import dev.ordinal.services.plan.Traffic;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -55,8 +55,7 @@ class DockerDeploymentIT {
             ServiceScheduler.start(manager.storeAddresses(), manager.realm(), PACE);
         DnsServer names = DnsServer.start(anyPort, "ordinal.internal", scheduler::latest);
         HaProxy proxy = HaProxy.start(folder, names.port())) {
-      Site site =
-          new Site(new EcsClient(manager.port()), HttpClient.newHttpClient(), proxy.front());
+      Site site = new Site(new EcsClient(manager.port()), new Http(), proxy.front());
       site.ecs().call("CreateCluster", "{}");
       try (Agent one = site.agent(manager, engine, folder);
           Agent other = site.agent(manager, engine, folder)) {
@@ -66,15 +65,16 @@ class DockerDeploymentIT {
         site.rollBack(site.register(engine, "bad", "false"));
         site.drain();
       } finally {
-        site.http().shutdownNow();
+        site.http().close();
       }
     }
   }
 
-  private record Site(EcsClient ecs, HttpClient http, URI front) {
+  private record Site(EcsClient ecs, Http http, URI front) {
     Agent agent(TestManager manager, TestEngine engine, Path folder) {
       return new Agent(
-          new ManagerClient(http, List.of(URI.create("http://127.0.0.1:" + manager.port()))),
+          new ManagerClient(
+              http.client(), List.of(URI.create("http://127.0.0.1:" + manager.port()))),
           new Agent.Machine(
               "default", 1_024, 1_024, List.of(Attribute.of(Traffic.ADDRESS, "127.0.0.1"))),
           engine.runtime(ImagePull.NEVER, folder),
@@ -161,7 +161,7 @@ class DockerDeploymentIT {
     }
 
     private HttpResponse<String> get() throws IOException, InterruptedException {
-      return http.send(HttpRequest.newBuilder(front).build(), HttpResponse.BodyHandlers.ofString());
+      return http.send(HttpRequest.newBuilder(front).build());
     }
   }
 }

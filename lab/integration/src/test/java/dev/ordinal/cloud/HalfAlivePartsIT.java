@@ -3,18 +3,15 @@ package dev.ordinal.cloud;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordinal.agent.AgentMain;
 import dev.ordinal.agent.testing.TestEngine;
-import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.Ports;
-import dev.ordinal.manager.ManagerMain;
 import dev.ordinal.manager.testing.EcsClient;
-import dev.ordinal.server.ServerMain;
-import dev.ordinal.services.SchedulerMain;
+import dev.ordinal.testbed.ChildProcesses;
+import dev.ordinal.testbed.Http;
+import dev.ordinal.testbed.Ordinal;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -57,7 +54,7 @@ class HalfAlivePartsIT {
   private Path folder;
 
   @AutoClose private final TestEngine engine = new TestEngine();
-  @AutoClose private final HttpClient http = HttpClient.newHttpClient();
+  @AutoClose private final Http http = new Http();
 
   private final List<Integer> ports = Ports.free(2);
   private final int first = ports.get(0);
@@ -67,7 +64,7 @@ class HalfAlivePartsIT {
   @Test
   void aServiceKeepsAnswering() throws Exception {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder.resolve("store"), 1);
-    try (LocalCluster store = LocalCluster.start(launcher(ServerMain.class), layout, false);
+    try (LocalCluster store = LocalCluster.start(Ordinal.launcher(), layout, false);
         PrivateEngine other = new PrivateEngine(folder);
         ChildProcesses programs = new ChildProcesses(folder)) {
       String address = store.addresses().getFirst();
@@ -125,29 +122,14 @@ class HalfAlivePartsIT {
     visitor.report();
   }
 
-  private static Launcher launcher(Class<?> main) {
-    return Launcher.ofThisJvm(
-        main.getName(),
-        List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-Xmx512m"));
-  }
-
-  private static ProcessBuilder program(Class<?> main, String... arguments) {
-    return new ProcessBuilder(launcher(main).command(List.of(arguments)));
-  }
-
   private static ProcessBuilder manager(int port, String store) {
-    return program(ManagerMain.class, "--addresses", store, "--listen", "127.0.0.1:" + port);
+    return Ordinal.command("manager", "--addresses", store, "--listen", "127.0.0.1:" + port);
   }
 
   /** Returns its port for DNS. */
   private int startScheduler(ChildProcesses programs, String store) throws IOException {
     programs.start(
-        "scheduler", program(SchedulerMain.class, "--addresses", store, "--dns", "127.0.0.1:0"));
+        "scheduler", Ordinal.command("scheduler", "--addresses", store, "--dns", "127.0.0.1:0"));
     Pattern ready = Pattern.compile(" at port (\\d+)\n");
     Path log = folder.resolve("scheduler.log");
     return Integer.parseInt(
@@ -159,8 +141,8 @@ class HalfAlivePartsIT {
     ecs.call("CreateCluster", "{}");
     for (int i = 1; i <= COUNT; i++) {
       ProcessBuilder agent =
-          program(
-              AgentMain.class,
+          Ordinal.command(
+              "agent",
               "--manager=http://127.0.0.1:%d,http://127.0.0.1:%d".formatted(first, second),
               "--data=" + folder.resolve("agent-" + i),
               "--attribute=ordinal.address=127.0.0.1",
@@ -238,9 +220,7 @@ class HalfAlivePartsIT {
 
   private String get(URI uri) throws IOException, InterruptedException {
     HttpResponse<String> answer =
-        http.send(
-            HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(1)).build(),
-            HttpResponse.BodyHandlers.ofString());
+        http.send(HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(1)).build());
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     return answer.body();
   }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.local.HostCommand;
+import dev.ordinal.testbed.ChildProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -26,7 +26,7 @@ class RealContestIT {
             waiting.stream()
                 .map(task -> task.run(Choice.by(new Strategy.Binpack(Strategy.Amount.CPU))))
                 .toList());
-    try (RealStage stage = new RealStage(folder, "-XX:TieredStopAtLevel=1");
+    try (RealStage stage = new RealStage(folder);
         Auditor auditor = Auditor.start(stage.store().client(), Promises.NONE)) {
       stage.start(Contest.INSTANCES);
       try (Scheduler _ =

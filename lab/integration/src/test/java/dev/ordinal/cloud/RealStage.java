@@ -5,27 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.runtime.ContainerLifetime;
-import dev.ordinal.batch.BatchMain;
-import dev.ordinal.blox.BloxMain;
 import dev.ordinal.cloud.testbed.Testbed;
 import dev.ordinal.kit.Submission;
 import dev.ordinal.kit.TaskQueue;
-import dev.ordinal.local.Launcher;
-import dev.ordinal.manager.ManagerMain;
 import dev.ordinal.manager.audit.LivenessAudit;
 import dev.ordinal.manager.audit.RuleViolation;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.server.ServerMain;
-import dev.ordinal.services.SchedulerMain;
+import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testkit.sweep.Contest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -39,10 +32,10 @@ final class RealStage implements Contest.Stage, AutoCloseable {
 
   private final Testbed testbed;
 
-  RealStage(Path folder, String... flags) throws IOException, InterruptedException {
+  RealStage(Path folder) throws IOException, InterruptedException {
     testbed =
         Testbed.start(
-            launcher(flags),
+            Ordinal.launcher(),
             folder,
             Integer.MAX_VALUE,
             task -> life(task.family(), task.hashCode()).of(task));
@@ -52,30 +45,6 @@ final class RealStage implements Contest.Stage, AutoCloseable {
     return family.equals(Contest.BRIEF)
         ? ContainerLifetime.lasting(Duration.ofMillis(2_000 + Math.floorMod(hash, 3_000)))
         : ContainerLifetime.ENDLESS;
-  }
-
-  /** Returns a launcher that runs {@link #main} with these JVM flags. */
-  static Launcher launcher(String... flags) {
-    List<String> options = new ArrayList<>(List.of(flags));
-    options.addAll(
-        List.of(
-            "-Xmx1g",
-            "-XX:+UseSerialGC",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow"));
-    return Launcher.ofThisJvm(RealStage.class.getName(), options);
-  }
-
-  /** Stands in for the script {@code ordinal}, whose distribution is built after these tests. */
-  public static void main(String[] words) throws Exception {
-    String[] rest = Arrays.copyOfRange(words, 1, words.length);
-    switch (words[0]) {
-      case "manager" -> ManagerMain.main(rest);
-      case "scheduler" -> SchedulerMain.main(rest);
-      case "blox" -> BloxMain.main(rest);
-      case "batch" -> BatchMain.main(rest);
-      default -> ServerMain.main(words);
-    }
   }
 
   /** Starts the schedulers and the agents. */

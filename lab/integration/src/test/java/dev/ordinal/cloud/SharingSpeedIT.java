@@ -42,12 +42,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Measures how soon a successor follows its victims, and what a quota costs a launch. */
-@Tag("speed")
+@Tag("benchmarks")
+@Tag("long")
 class SharingSpeedIT {
-  private static final int INSTANCES = 200;
-  private static final int PREEMPTIONS = 100;
-  private static final int PAIRS = 60;
-  private static final int WARM_UP = 20;
+  private static final int INSTANCES = Integer.getInteger("ordinal.instances", 10);
+  private static final int PREEMPTIONS = INSTANCES / 2;
+  private static final int PAIRS = Integer.getInteger("ordinal.rounds", 2);
+  private static final int WARM_UP = INSTANCES / 10;
   private static final int LAUNCHES = 400;
 
   @TempDir private Path folder;

@@ -2,19 +2,19 @@ package dev.ordinal.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.testbed.Http;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Makes the requests of the console's pages, and keeps its session as a browser does. */
 final class Visitor implements AutoCloseable {
-  private final HttpClient http;
+  private final Http http;
   private final String url;
   private String session = "";
 
@@ -22,8 +22,8 @@ final class Visitor implements AutoCloseable {
     this(console, HttpClient.newBuilder());
   }
 
-  Visitor(Console console, HttpClient.Builder http) {
-    this.http = http.version(HttpClient.Version.HTTP_1_1).build();
+  Visitor(Console console, HttpClient.Builder settings) {
+    this.http = new Http(settings.version(HttpClient.Version.HTTP_1_1));
     this.url = console.url().replaceFirst("/\\?.*", "");
   }
 
@@ -40,7 +40,7 @@ final class Visitor implements AutoCloseable {
 
   /** {@code headers} are names and values in turn. */
   HttpResponse<String> get(String path, String... headers) {
-    return send(request(path, headers), BodyHandlers.ofString());
+    return http.send(request(path, headers).build());
   }
 
   /** Posts as the console's pages do. Single quotes stand for double ones. */
@@ -49,17 +49,15 @@ final class Visitor implements AutoCloseable {
   }
 
   HttpResponse<String> postWith(String name, String json, String... headers) {
-    HttpRequest.Builder request =
-        request("/api/" + name, headers)
-            .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
-    HttpResponse<String> response = send(request, BodyHandlers.ofString());
+    HttpRequest.Builder request = request("/api/" + name, headers).POST(Http.json(json));
+    HttpResponse<String> response = http.send(request.build());
     session = JsonMapper.shared().readTree(response.body()).path("session").asString(session);
     return response;
   }
 
   /** The lines of a stream of events. */
   HttpResponse<Stream<String>> follow(String request) {
-    return send(request("/api/" + request), BodyHandlers.ofLines());
+    return http.stream(request("/api/" + request).build());
   }
 
   String session() {
@@ -67,19 +65,16 @@ final class Visitor implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path, String... headers) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + path));
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url + path)).timeout(Duration.ofMinutes(1));
     if (!session.isEmpty()) {
       request.header("Ordinal-Session", session);
     }
     return headers.length == 0 ? request : request.headers(headers);
   }
 
-  private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
-    return http.sendAsync(request.build(), body).orTimeout(1, TimeUnit.MINUTES).join();
-  }
-
   @Override
   public void close() {
-    http.shutdownNow();
+    http.close();
   }
 }

@@ -11,13 +11,13 @@ import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testbed.Http;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class ComposeCommandsIT {
   @TempDir private static Path folder;
   private static TestManager manager;
   private static ServiceScheduler scheduler;
-  private static HttpClient http;
+  private static Http http;
   private static Agent agent;
 
   @BeforeAll
@@ -47,10 +47,10 @@ class ComposeCommandsIT {
     var atOnce = new ServiceScheduler.Pace(Duration.ZERO, Duration.ZERO);
     scheduler = ServiceScheduler.start(manager.storeAddresses(), manager.realm(), atOnce);
     URI endpoint = URI.create("http://127.0.0.1:" + manager.port());
-    http = HttpClient.newHttpClient();
+    http = new Http();
     agent =
         new Agent(
-            new ManagerClient(http, List.of(endpoint)),
+            new ManagerClient(http.client(), List.of(endpoint)),
             LocalMachine.USUAL.in("default", 0, "t2.micro"),
             new ProcessRuntime(folder.resolve("instance"), Duration.ofSeconds(5)),
             Optional.empty());
@@ -68,7 +68,7 @@ class ComposeCommandsIT {
   @AfterAll
   static void stop() {
     agent.close();
-    http.shutdownNow();
+    http.close();
     scheduler.close();
     manager.close();
   }

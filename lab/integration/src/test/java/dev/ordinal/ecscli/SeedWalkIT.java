@@ -2,9 +2,9 @@ package dev.ordinal.ecscli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.local.Launcher;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testbed.Ordinal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -68,9 +68,7 @@ class SeedWalkIT {
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output, true);
     CommandLine command =
-        EcsCliMain.commandLine(
-            folder.resolve("home"),
-            () -> Launcher.ofThisJvm(EcsCliMain.class.getName(), List.of("-Xmx128m")).words());
+        EcsCliMain.commandLine(folder.resolve("home"), () -> Ordinal.command("ecs-cli").command());
     int code = command.setOut(out).setErr(out).execute(words.toArray(String[]::new));
     return code + "\n" + output;
   }

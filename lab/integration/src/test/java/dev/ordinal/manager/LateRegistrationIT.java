@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -43,9 +42,8 @@ class LateRegistrationIT {
             .header("amz-sdk-invocation-id", new UUID(1, 1).toString())
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
-    try (HttpClient http = HttpClient.newHttpClient()) {
-      return EcsClient.json(http.send(request, HttpResponse.BodyHandlers.ofString()).body())
-          .required("containerInstance");
+    try (Http http = new Http()) {
+      return EcsClient.json(http.send(request).body()).required("containerInstance");
     }
   }
 }

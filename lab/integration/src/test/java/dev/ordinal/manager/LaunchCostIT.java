@@ -21,12 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Prints the processor time that the manager's own code takes for RunTask of 10, without HTTP and
- * store, while the cluster grows from 1,000 to 10,000 instances with 10 running tasks each.
+ * store, while the cluster grows tenfold, to {@code -Dordinal.instances} with 10 running tasks
+ * each.
  */
-@Tag("speed")
+@Tag("benchmarks")
+@Tag("long")
 class LaunchCostIT {
-  private static final int INSTANCES = Integer.getInteger("ordinal.instances", 10_000);
-  private static final int CALLS = 300;
+  private static final int INSTANCES = Integer.getInteger("ordinal.instances", 200);
+  private static final int CALLS = Integer.getInteger("ordinal.calls", 10);
   private static final String RANDOM = "'taskDefinition': 'app', 'count': 10";
   private static final String PACKED =
       RANDOM
@@ -43,7 +45,7 @@ class LaunchCostIT {
       api.call("CreateCluster", "{}");
       api.call("CreateCluster", "{'clusterName': 'large'}");
       api.define("app", 10);
-      fill(api, "default", 1_000);
+      fill(api, "default", INSTANCES / 10);
       measure(api, "default");
       fill(api, "large", INSTANCES);
       measure(api, "large");

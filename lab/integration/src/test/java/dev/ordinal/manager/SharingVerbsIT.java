@@ -8,12 +8,9 @@ import dev.ordinal.manager.catalog.ClusterCounter;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
-import java.io.IOException;
-import java.io.InputStream;
+import dev.ordinal.testbed.Http;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -162,18 +159,15 @@ class SharingVerbsIT {
   }
 
   @Test
-  void metricsShowQuotasAndPauses() throws IOException {
+  void metricsShowQuotasAndPauses() {
     run(0, "quota a --guarantee gpu=0.5 --ceiling cpu=500");
     run(0, "pause mine");
     run(0, "shares"); // The manager has seen both changes now.
-    try (InputStream page =
-        URI.create("http://127.0.0.1:" + manager.port() + "/metrics").toURL().openStream()) {
-      assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8).replace("\"", ""))
-          .contains(
-              "ordinal_share_used{cluster=default,resource=cpu,share=a} 250",
-                  "ordinal_share_guarantee{cluster=default,resource=gpu,share=a} 0.5",
-              "ordinal_share_ceiling{cluster=default,resource=cpu,share=a} 500",
-                  "ordinal_scheduler_paused{cluster=default,scheduler=mine} 1");
-    }
+    assertThat(Http.get("http://127.0.0.1:" + manager.port() + "/metrics").replace("\"", ""))
+        .contains(
+            "ordinal_share_used{cluster=default,resource=cpu,share=a} 250",
+                "ordinal_share_guarantee{cluster=default,resource=gpu,share=a} 0.5",
+            "ordinal_share_ceiling{cluster=default,resource=cpu,share=a} 500",
+                "ordinal_scheduler_paused{cluster=default,scheduler=mine} 1");
   }
 }

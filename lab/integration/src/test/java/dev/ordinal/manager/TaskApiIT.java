@@ -13,10 +13,9 @@ import dev.ordinal.manager.placement.PlacementRules;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.FakeInstance;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Path;
 import java.util.List;
@@ -243,11 +242,11 @@ class TaskApiIT {
   @Test
   void amazonsAgentReportsHealthOnItsTelemetrySocket() {
     String arn = checkedTask();
-    HttpClient http = HttpClient.newHttpClient();
+    Http http = new Http();
     try {
       URI uri = URI.create("ws://127.0.0.1:%d/tcs/ws".formatted(manager.port()));
       WebSocket socket =
-          http.newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
+          http.client().newWebSocketBuilder().buildAsync(uri, new WebSocket.Listener() {}).join();
       for (String health : List.of("HEALTHY", "UNHEALTHY")) {
         String frame =
             """
@@ -260,7 +259,7 @@ class TaskApiIT {
         Awaitility.await().until(() -> task(arn).path("healthStatus").asString().equals(health));
       }
     } finally {
-      http.shutdownNow();
+      http.close();
     }
   }
 
@@ -375,14 +374,10 @@ class TaskApiIT {
 
   @Test
   void answersHaveADate() throws Exception {
-    try (HttpClient http = HttpClient.newHttpClient()) {
+    try (Http http = new Http()) {
       HttpRequest request =
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + manager.port())).build();
-      assertThat(
-              http.send(request, HttpResponse.BodyHandlers.discarding())
-                  .headers()
-                  .firstValue("Date")
-                  .orElseThrow())
+      assertThat(http.send(request).headers().firstValue("Date").orElseThrow())
           .matches("\\w{3}, \\d\\d \\w{3} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT");
     }
   }

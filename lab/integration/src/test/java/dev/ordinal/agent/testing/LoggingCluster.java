@@ -17,9 +17,9 @@ import dev.ordinal.manager.logs.LogReader;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import java.util.Optional;
 /** An agent that runs processes, its manager, and a second manager through which tests read. */
 public final class LoggingCluster implements AutoCloseable {
   private final Path folder;
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final TestManager manager;
   private final Manager other;
   private final EcsClient ecs;
@@ -65,7 +65,7 @@ public final class LoggingCluster implements AutoCloseable {
   }
 
   public ManagerClient calls() {
-    return new ManagerClient(http, List.of(uri(manager.port())));
+    return new ManagerClient(http.client(), List.of(uri(manager.port())));
   }
 
   public void stopAgent() {
@@ -94,7 +94,7 @@ public final class LoggingCluster implements AutoCloseable {
     return uri(other.port());
   }
 
-  public HttpClient http() {
+  public Http http() {
     return http;
   }
 
@@ -133,7 +133,8 @@ public final class LoggingCluster implements AutoCloseable {
   }
 
   public LogReader open(LogQuery query) throws IOException, InterruptedException {
-    return LogReader.open(new ManagerChannels(http, List.of(endpoint()), Optional.empty()), query);
+    return LogReader.open(
+        new ManagerChannels(http.client(), List.of(endpoint()), Optional.empty()), query);
   }
 
   /** All entries, each as its source and its bytes. */
@@ -156,6 +157,6 @@ public final class LoggingCluster implements AutoCloseable {
     agent.close();
     other.close();
     manager.close();
-    http.shutdownNow();
+    http.close();
   }
 }

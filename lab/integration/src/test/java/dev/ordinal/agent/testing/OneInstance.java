@@ -10,11 +10,11 @@ import dev.ordinal.manager.exec.ExecSession;
 import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +27,7 @@ import tools.jackson.databind.JsonNode;
 
 /** A manager and one agent, with the means to run commands in its tasks. */
 public final class OneInstance implements AutoCloseable {
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final Path folder;
   private final Supplier<ContainerRuntime> runtime;
   private final TestManager manager;
@@ -49,7 +49,7 @@ public final class OneInstance implements AutoCloseable {
   private void startAgent() {
     agent =
         new Agent(
-            new ManagerClient(http, channels(manager.port()).managers()),
+            new ManagerClient(http.client(), channels(manager.port()).managers()),
             new Agent.Machine("default", 4_096, 4_000, List.of()),
             runtime.get(),
             Optional.of(folder.resolve("instance")));
@@ -80,7 +80,7 @@ public final class OneInstance implements AutoCloseable {
 
   public ManagerChannels channels(int port) {
     return new ManagerChannels(
-        http, List.of(URI.create("http://127.0.0.1:" + port)), Optional.empty());
+        http.client(), List.of(URI.create("http://127.0.0.1:" + port)), Optional.empty());
   }
 
   /** Registers {@code definition}, and returns the ARN of a running task that allows commands. */
@@ -141,6 +141,6 @@ public final class OneInstance implements AutoCloseable {
   public void close() {
     agent.close();
     manager.close();
-    http.shutdownNow();
+    http.close();
   }
 }

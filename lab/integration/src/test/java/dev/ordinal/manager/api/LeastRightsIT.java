@@ -35,10 +35,10 @@ import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
+import dev.ordinal.testbed.Http;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
@@ -84,7 +84,7 @@ class LeastRightsIT {
   private static OrdinalClient client;
   private static ManagerCore core;
   private static HttpListener server;
-  private static HttpClient http;
+  private static Http http;
   private static URI url;
   private static String instance = "";
   private static String task = "";
@@ -123,7 +123,7 @@ class LeastRightsIT {
     server = core.handlers().listen(any);
     url = URI.create("http://127.0.0.1:" + server.port());
     core.start(url);
-    http = HttpClient.newHttpClient();
+    http = new Http();
     createClusters();
   }
 
@@ -147,7 +147,7 @@ class LeastRightsIT {
 
   @AfterAll
   static void stop() {
-    http.shutdownNow();
+    http.close();
     server.close();
     core.close();
     client.close();
@@ -256,7 +256,7 @@ class LeastRightsIT {
           "Authorization",
           "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }
-    HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer = http.send(request.build());
     assertThat(answer.statusCode()).isEqualTo(status);
     assertThat(answer.body()).contains(text);
     assertThat(answer.body().contains("prod")).isEqualTo(login.equals("reader:secret"));
@@ -506,7 +506,7 @@ class LeastRightsIT {
   }
 
   private static ManagerClient as(String key) {
-    return new ManagerClient(http, List.of(url), Optional.of(signer(key)));
+    return new ManagerClient(http.client(), List.of(url), Optional.of(signer(key)));
   }
 
   private static JsonNode ok(String key, String operation, String body) throws Exception {
@@ -536,14 +536,13 @@ class LeastRightsIT {
             .header("X-Amz-Target", target)
             .POST(HttpRequest.BodyPublishers.ofString(json));
     signer(key).sign(url.resolve(path), json, request::header);
-    return EcsClient.json(http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body());
+    return EcsClient.json(http.send(request.build()).body());
   }
 
   private static String firstLine(String key, String path) throws Exception {
     HttpRequest.Builder request = HttpRequest.newBuilder(url.resolve(path));
     signer(key).sign(url.resolve(path), request::header);
-    try (Stream<String> lines =
-        http.send(request.build(), HttpResponse.BodyHandlers.ofLines()).body()) {
+    try (Stream<String> lines = http.stream(request.build()).body()) {
       return lines.findFirst().orElseThrow();
     }
   }

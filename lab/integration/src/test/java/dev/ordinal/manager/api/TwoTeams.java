@@ -32,15 +32,14 @@ import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testbed.Http;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +62,7 @@ final class TwoTeams implements AutoCloseable {
   private final ManagerCore core;
   private final HttpListener server;
   private final URI url;
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final BatchScheduler jobs;
   private final ServiceScheduler services;
   private final Agent agent;
@@ -185,14 +184,11 @@ final class TwoTeams implements AutoCloseable {
 
   /** Sends a request, whose {@code line} has the method and the path. */
   String send(String key, String line, String operation, String body) throws Exception {
-    return http.send(request(key, line, operation, body), HttpResponse.BodyHandlers.ofString())
-        .body();
+    return http.send(request(key, line, operation, body)).body();
   }
 
   Stream<String> events(String key) throws Exception {
-    return http.send(
-            request(key, "GET /events?after=0", "", ""), HttpResponse.BodyHandlers.ofLines())
-        .body();
+    return http.stream(request(key, "GET /events?after=0", "", "")).body();
   }
 
   private HttpRequest request(String key, String line, String operation, String body) {
@@ -209,7 +205,7 @@ final class TwoTeams implements AutoCloseable {
 
   private ManagerClient as(String key) {
     return new ManagerClient(
-        http, List.of(url), Optional.of(new Signer(key, "secret", REALM.region())));
+        http.client(), List.of(url), Optional.of(new Signer(key, "secret", REALM.region())));
   }
 
   @Override
@@ -217,7 +213,7 @@ final class TwoTeams implements AutoCloseable {
     agent.close();
     services.close();
     jobs.close();
-    http.shutdownNow();
+    http.close();
     server.close();
     core.close();
     client.close();

@@ -8,7 +8,7 @@ import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.testing.AwsClient;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
-import java.net.http.HttpClient;
+import dev.ordinal.testbed.Http;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ class AwsServicesIT {
   @TempDir private static Path folder;
   private static TestManager first;
   private static Manager second;
-  private static HttpClient http;
+  private static Http http;
   private static EcsClient ecs;
   private static AwsClient aws;
   private static AwsClient other;
@@ -40,7 +40,7 @@ class AwsServicesIT {
   static void start() {
     first = TestManager.start(folder);
     second = first.another();
-    http = HttpClient.newHttpClient();
+    http = new Http();
     ecs = new EcsClient(first.port());
     aws = new AwsClient(http, first.port(), "any", "any");
     other = new AwsClient(http, second.port(), "any", "any");
@@ -49,7 +49,7 @@ class AwsServicesIT {
 
   @AfterAll
   static void stop() {
-    http.shutdownNow();
+    http.close();
     second.close();
     first.close();
   }

@@ -33,12 +33,11 @@ import dev.ordinal.manager.testing.AwsClient;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testbed.Http;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -67,7 +66,7 @@ class DirectoryIT {
         'services': [{'portName': 'http', 'clientAliases': [{'dnsName': 'Web', 'port': 80}]}]}
       """;
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private TestManager manager;
   private Manager second;
   private ServiceScheduler scheduler;
@@ -93,7 +92,7 @@ class DirectoryIT {
 
   @AfterEach
   void stop() {
-    http.shutdownNow();
+    http.close();
     scheduler.close();
     store.close();
     second.close();
@@ -399,7 +398,7 @@ class DirectoryIT {
     HttpRequest scrape =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:%d/metrics".formatted(manager.port())))
             .build();
-    assertThat(http.send(scrape, HttpResponse.BodyHandlers.ofString()).body())
+    assertThat(http.send(scrape).body())
         .contains("ordinal_instance_broken_path{cause=\"loses_large_packets\"");
     assertThat(
             new AwsClient(http, manager.port(), "any", "any")

@@ -10,8 +10,8 @@ import dev.ordinal.manager.network.MachineReport;
 import dev.ordinal.manager.protocol.Frame;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.testing.EcsClient;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,9 +62,10 @@ final class ScriptedAgent implements WebSocket.Listener {
     return Realm.name(Realm.Kind.CONTAINER_INSTANCE, arn);
   }
 
-  void connect(HttpClient http, int port) {
+  void connect(Http http, int port) {
     socket =
-        http.newWebSocketBuilder()
+        http.client()
+            .newWebSocketBuilder()
             .buildAsync(
                 URI.create(
                     ("ws://127.0.0.1:%d/acs/ws?clusterArn=default"

@@ -12,6 +12,7 @@ import dev.ordinal.manager.program.Signer;
 import dev.ordinal.manager.stream.LineStream;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -20,7 +21,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
@@ -52,13 +52,13 @@ class DoorsIT {
   private static Manager guarded;
   private static EcsClient ecs;
   private static String instance;
-  private static HttpClient http;
+  private static Http http;
 
   @BeforeAll
   static void start() {
     open = TestManager.start(folder);
     guarded = open.another(Map.of(KNOWN.accessKey(), KNOWN.secret()));
-    http = HttpClient.newHttpClient();
+    http = new Http();
     ecs = new EcsClient(open.port());
     ecs.call("CreateCluster", "{}");
     instance = register();
@@ -75,7 +75,7 @@ class DoorsIT {
 
   @AfterAll
   static void stop() {
-    http.shutdownNow();
+    http.close();
     guarded.close();
     open.close();
   }
@@ -83,7 +83,7 @@ class DoorsIT {
   private static HttpResponse<Stream<String>> get(URI uri, Signer signer) throws Exception {
     HttpRequest.Builder request = HttpRequest.newBuilder(uri);
     signer.sign(uri, request::header);
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofLines());
+    return http.stream(request.build());
   }
 
   @Test
@@ -168,7 +168,7 @@ class DoorsIT {
   }
 
   private static CompletableFuture<WebSocket> connect(URI uri, Signer signer) {
-    WebSocket.Builder socket = http.newWebSocketBuilder();
+    WebSocket.Builder socket = http.client().newWebSocketBuilder();
     signer.sign(uri, socket::header);
     URI address = URI.create(uri.toString().replaceFirst("http", "ws"));
     return socket.buildAsync(address, new WebSocket.Listener() {});
@@ -261,7 +261,7 @@ class DoorsIT {
                 HttpRequest.BodyPublishers.ofString(
                     "{\"containerInstances\":[\"%s\"]}".formatted(arn)))
             .build();
-    return EcsClient.json(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+    return EcsClient.json(http.send(request).body());
   }
 
   @ParameterizedTest

@@ -11,8 +11,8 @@ import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -62,13 +62,13 @@ class TaskSecretsIT {
   private final class Connection implements WebSocket.Listener, AutoCloseable {
     private final BlockingQueue<JsonNode> tasks = new LinkedBlockingQueue<>();
     private final StringBuilder text = new StringBuilder();
-    private final HttpClient http = HttpClient.newHttpClient();
+    private final Http http = new Http();
 
     Connection(String instance) {
       String uri =
           "ws://127.0.0.1:%d/acs/ws?clusterArn=%s&containerInstanceArn=%s"
               .formatted(manager.port(), cluster, instance);
-      var _ = http.newWebSocketBuilder().buildAsync(URI.create(uri), this).join();
+      var _ = http.client().newWebSocketBuilder().buildAsync(URI.create(uri), this).join();
     }
 
     @Override
@@ -88,7 +88,7 @@ class TaskSecretsIT {
 
     @Override
     public void close() {
-      http.shutdownNow();
+      http.close();
     }
   }
 

@@ -1,11 +1,9 @@
 package dev.ordinal.manager.testing;
 
 import dev.ordinal.manager.cloudwatch.CloudWatchLogs;
-import java.io.IOException;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import software.amazon.awssdk.http.ContentStreamProvider;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
@@ -13,14 +11,14 @@ import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 
 /** Calls the services beside ECS, each in its protocol. */
-public record AwsClient(HttpClient http, int port, String key, String secret) {
+public record AwsClient(Http http, int port, String key, String secret) {
   /**
    * Returns the body of the answer.
    *
    * @param name such as {@code ec2:DescribeVpcs}
    * @param parameters JSON in which ' may stand for ", or else a form
    */
-  public String call(String name, String parameters) throws IOException, InterruptedException {
+  public String call(String name, String parameters) {
     String[] parts = name.split(":", 2);
     URI uri = URI.create("http://127.0.0.1:" + port + "/");
     boolean isJson = parameters.startsWith("{");
@@ -34,7 +32,7 @@ public record AwsClient(HttpClient http, int port, String key, String secret) {
       request.header("Content-Type", "application/x-www-form-urlencoded");
     }
     sign(request, parts[0], body);
-    return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+    return http.send(request.build()).body();
   }
 
   /** Adds the headers of a signature for this service. */

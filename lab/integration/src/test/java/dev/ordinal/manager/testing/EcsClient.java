@@ -1,8 +1,7 @@
 package dev.ordinal.manager.testing;
 
-import java.io.IOException;
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -14,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class EcsClient {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
 
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final URI endpoint;
 
   public EcsClient(int port) {
@@ -47,26 +46,26 @@ public final class EcsClient {
   }
 
   /** The stream of events, line by line; closing it ends it. */
-  public Stream<String> events(String query) throws IOException, InterruptedException {
+  public Stream<String> events(String query) {
     HttpRequest request = HttpRequest.newBuilder(endpoint.resolve("/events?" + query)).build();
-    return http.send(request, HttpResponse.BodyHandlers.ofLines()).body();
+    return http.stream(request).body();
   }
 
   /** The JSON that answers a request beside the API; in {@code body} ' may stand for ". */
   public JsonNode ask(String method, String path, String body) {
     return MAPPER.readTree(
-        exchange(
+        http.send(
                 HttpRequest.newBuilder(URI.create(endpoint + path))
-                    .method(method, text(body))
+                    .method(method, Http.json(body))
                     .build())
             .body());
   }
 
   /** The status of a plain GET. */
-  public int status(String path) throws IOException, InterruptedException {
+  public int status(String path) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(endpoint + path)).timeout(Duration.ofMinutes(1)).build();
-    return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    return http.send(request).statusCode();
   }
 
   public static JsonNode json(String line) {
@@ -74,26 +73,6 @@ public final class EcsClient {
   }
 
   private HttpResponse<String> send(String operation, String body) {
-    return exchange(
-        HttpRequest.newBuilder(endpoint)
-            .header("X-Amz-Target", "AmazonEC2ContainerServiceV20141113." + operation)
-            .header("Content-Type", "application/x-amz-json-1.1")
-            .POST(text(body))
-            .build());
-  }
-
-  private static HttpRequest.BodyPublisher text(String body) {
-    return HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'));
-  }
-
-  private HttpResponse<String> exchange(HttpRequest request) {
-    try {
-      return http.send(request, HttpResponse.BodyHandlers.ofString());
-    } catch (IOException e) {
-      throw new AssertionError(request + " was not answered", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AssertionError("interrupted", e);
-    }
+    return http.callAws(endpoint, "AmazonEC2ContainerServiceV20141113." + operation, body);
   }
 }

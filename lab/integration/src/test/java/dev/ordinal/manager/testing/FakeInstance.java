@@ -1,13 +1,13 @@
 package dev.ordinal.manager.testing;
 
+import dev.ordinal.testbed.Http;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import org.awaitility.Awaitility;
 
 /** A connected container instance that runs nothing: the test sends its agent's reports. */
 public final class FakeInstance implements AutoCloseable {
-  private final HttpClient http = HttpClient.newHttpClient();
+  private final Http http = new Http();
   private final String arn;
 
   /**
@@ -36,7 +36,8 @@ public final class FakeInstance implements AutoCloseable {
     String query =
         "clusterArn=%s&containerInstanceArn=%s&agentVersion=1.105.1".formatted(cluster, arn);
     WebSocket _ =
-        http.newWebSocketBuilder()
+        http.client()
+            .newWebSocketBuilder()
             .buildAsync(
                 URI.create("ws://127.0.0.1:%d/acs/ws?%s".formatted(port, query)),
                 new WebSocket.Listener() {})
@@ -55,6 +56,6 @@ public final class FakeInstance implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
+    http.close();
   }
 }

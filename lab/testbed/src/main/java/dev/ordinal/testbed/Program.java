@@ -1,5 +1,6 @@
-package dev.ordinal.compatibility;
+package dev.ordinal.testbed;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
@@ -8,39 +9,45 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Programs of this machine, started as a user without any settings would start them. */
-final class Program {
+public final class Program {
   private static final String PATH = "/usr/local/bin:/usr/bin:/bin";
 
   private Program() {}
 
   /** A process whose environment has a search path and nothing else. */
-  static ProcessBuilder of(Path folder, String... words) {
+  public static ProcessBuilder of(Path folder, String... words) {
     ProcessBuilder process = new ProcessBuilder(words).directory(folder.toFile());
     process.environment().clear();
     process.environment().put("PATH", PATH);
     return process.redirectErrorStream(true);
   }
 
-  /** What it says; fails unless it ends with {@code code}. */
-  static String run(int code, ProcessBuilder process) throws IOException, InterruptedException {
+  /** Returns its standard output; fails unless it ends with {@code code}. */
+  public static String run(int code, ProcessBuilder process)
+      throws IOException, InterruptedException {
     Process running = process.start();
+    CompletableFuture<String> errors =
+        CompletableFuture.supplyAsync(
+            () -> running.errorReader(StandardCharsets.UTF_8).lines().collect(joining("\n")),
+            Thread.ofPlatform().daemon()::start);
     String said = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(code, running.waitFor(), () -> process.command() + " said: " + said);
+    assertEquals(
+        code, running.waitFor(), () -> process.command() + " said: " + said + errors.join());
     return said;
   }
 
   /** Writes an executable shell script that stands for a program. */
-  static void script(Path file, String body) throws IOException {
+  public static void script(Path file, String body) throws IOException {
     Files.writeString(file, "#!/bin/sh\n" + body + "\n");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
   /** Installs what the {@code package.json} in {@code folder} names, from the user's registry. */
-  static void installNodeModules(Path folder) throws IOException, InterruptedException {
+  public static void installNodeModules(Path folder) throws IOException, InterruptedException {
     run(
         0,
         new ProcessBuilder(
@@ -50,29 +57,11 @@ final class Program {
   }
 
   /** Skips the test where {@code program} is not installed, unless {@code variable} requires it. */
-  static void require(String program, String variable) {
+  public static void require(String program, String variable) {
     boolean found =
         Stream.of(PATH.split(":")).anyMatch(dir -> Files.isExecutable(Path.of(dir, program)));
     if (!found && !"required".equals(System.getenv(variable))) {
       abort("skipped: " + program + " is not installed");
     }
-  }
-
-  /** The newest file in {@code packaging/release/target} whose name begins and ends so. */
-  static Path built(String begin, String end) throws IOException {
-    Path folder = Page.PROJECT.resolve("packaging/release").resolve("target");
-    if (Files.isDirectory(folder)) {
-      try (Stream<Path> files = Files.list(folder)) {
-        List<Path> found =
-            files
-                .filter(file -> file.getFileName().toString().matches(begin + "[0-9].*" + end))
-                .sorted()
-                .toList();
-        if (!found.isEmpty()) {
-          return found.getLast();
-        }
-      }
-    }
-    throw new AssertionError("run 'mvn package -Ppackages': there are no packages in " + folder);
   }
 }

@@ -1,4 +1,4 @@
-package dev.ordinal.cloud;
+package dev.ordinal.testbed;
 
 import dev.ordinal.local.EndedOnce;
 import dev.ordinal.local.HostCommand;
@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.TimeUnit;
 
 /** The programs of a test. They end with it, the newest first. */
-final class ChildProcesses implements AutoCloseable {
+public final class ChildProcesses implements AutoCloseable {
   /** The firewall knows the packets of a process by this group, which no user has. */
   private static final String MARK = "47000";
 
@@ -18,12 +18,12 @@ final class ChildProcesses implements AutoCloseable {
   private final Deque<Process> started = new ConcurrentLinkedDeque<>();
   private final EndedOnce end = EndedOnce.by(() -> started.forEach(ChildProcesses::stop));
 
-  ChildProcesses(Path folder) {
+  public ChildProcesses(Path folder) {
     this.folder = folder;
   }
 
   /** Its output goes to {@code NAME.log}. */
-  Process start(String name, ProcessBuilder program) throws IOException {
+  public Process start(String name, ProcessBuilder program) throws IOException {
     Process process =
         program
             .redirectErrorStream(true)
@@ -35,13 +35,13 @@ final class ChildProcesses implements AutoCloseable {
   }
 
   /** Pauses a process until the result is closed. Its connections stay open and silent. */
-  static AutoCloseable freeze(Process process) {
+  public static AutoCloseable freeze(Process process) {
     HostCommand.run("kill", "-STOP", String.valueOf(process.pid()));
     return () -> HostCommand.run("kill", "-CONT", String.valueOf(process.pid()));
   }
 
   /** Prepares a program for {@link #cutMarkedOff}. */
-  static ProcessBuilder marked(ProcessBuilder program) {
+  public static ProcessBuilder marked(ProcessBuilder program) {
     program.command().addAll(0, List.of("setpriv", "--regid", MARK, "--clear-groups"));
     return program;
   }
@@ -50,7 +50,7 @@ final class ChildProcesses implements AutoCloseable {
    * Drops the packets of marked programs to one port of loopback, until the result is closed. A
    * proxy would not do, because a client learns the addresses of the store.
    */
-  static AutoCloseable cutMarkedOff(int port) {
+  public static AutoCloseable cutMarkedOff(int port) {
     String rule =
         "OUTPUT -o lo -p tcp --dport " + port + " -m owner --gid-owner " + MARK + " -j DROP";
     HostCommand.run(("iptables --wait --insert " + rule).split(" "));
