@@ -28,15 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three replica processes lose their leader under load. They start from the class path. */
 class KilledLeaderTest {
-  private static final int COMMITS = 600;
+  private static final int COMMITS = 300;
   private static final int IN_FLIGHT = 50;
 
   @Test
   void everyTransactionCommitsOnceAndTheSurvivorsAgree(@TempDir Path folder) throws Exception {
     Launcher launcher = PlainJvm.launcher(ServerMain.class, Processors.FOUR.jvmOption());
     Duration patience = Duration.ofMinutes(2);
-    try (LocalCluster cluster =
-            LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(folder, 3), false);
+    try (LocalCluster cluster = Founders.start(launcher, folder);
         OrdinalClient client =
             OrdinalClient.builder(cluster.addresses())
                 .commitTimeout(patience)

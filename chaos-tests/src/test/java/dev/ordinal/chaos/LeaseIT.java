@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Leases, locks and elections of real clients, with real processes that are killed. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class LeaseIT {
   private static final Duration TTL = Duration.ofSeconds(10);
   private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -17,8 +17,6 @@ import java.util.List;
 
 /** Three replicas, each a process of its own, started from the archive. */
 public final class Servers {
-  private static final int NODES = 3;
-
   private Servers() {}
 
   /** Its JVMs see these processors. In a run for figures, they see those of the machine. */
@@ -41,7 +39,7 @@ public final class Servers {
     Launcher launcher =
         Ordinal.launcher("-Xmx192m", announced(processors))
             .serving("--election-ticks-min", "300", "--election-ticks-max", "400");
-    return LocalCluster.start(launcher, LocalCluster.Layout.onFreePorts(folder, NODES), false);
+    return Founders.start(launcher, folder);
   }
 
   /** Its replicas have disks that can be made to fail. */
@@ -50,8 +48,7 @@ public final class Servers {
   }
 
   static LocalCluster start(Path folder, Processors processors) throws InterruptedException {
-    return LocalCluster.start(
-        launcher(processors), LocalCluster.Layout.onFreePorts(folder, NODES), false);
+    return Founders.start(launcher(processors), folder);
   }
 
   /** A client that waits for a commit as long as a busy machine may need. */

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.openqa.selenium.By;
@@ -32,6 +33,14 @@ import org.openqa.selenium.logging.LogType;
 /** A headless Chromium on the console. It downloads nothing, and reaches only loopback. */
 final class Chromium implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("ordinal.patience", 90));
+
+  /** Each look costs the browser a layout, and so delays the page that the test waits for. */
+  static final ConditionFactory WAIT =
+      await()
+          .atMost(PATIENCE)
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofMillis(150))
+          .pollInSameThread();
 
   private static final Path BROWSER = Path.of("/usr/bin/chromium");
   private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
@@ -126,15 +135,11 @@ final class Chromium implements AutoCloseable {
 
   /** Waits until the page has loaded, and shows all of these texts. */
   void see(String... texts) {
-    await()
-        .atMost(PATIENCE)
-        .pollInSameThread()
-        .untilAsserted(() -> {
-          String shown = text();
-          Stream.of(texts).forEach(each -> assertThat(shown).contains(each));
-          assertThat(run("return document.querySelector('[aria-busy=true]') === null"))
-              .isEqualTo(true);
-        });
+    WAIT.untilAsserted(() -> {
+      String shown = text();
+      Stream.of(texts).forEach(each -> assertThat(shown).contains(each));
+      assertThat(run("return document.querySelector('[aria-busy=true]') === null")).isEqualTo(true);
+    });
   }
 
   /** The visible text, with single blanks. */
@@ -175,11 +180,7 @@ final class Chromium implements AutoCloseable {
 
   /** Live pages replace elements, so it tries until the element is there and takes the action. */
   private void onElement(By element, Consumer<WebElement> action) {
-    await()
-        .atMost(PATIENCE)
-        .pollInSameThread()
-        .ignoreExceptions()
-        .untilAsserted(() -> action.accept(driver.findElement(element)));
+    WAIT.ignoreExceptions().untilAsserted(() -> action.accept(driver.findElement(element)));
   }
 
   /** Runs a function body in the page; if it returns a promise, this waits for it. */

@@ -1,7 +1,5 @@
 package dev.ordinal.browser;
 
-import static org.awaitility.Awaitility.await;
-
 import dev.ordinal.agent.SimulatedFleet;
 import dev.ordinal.agent.runtime.ContainerLifetime;
 import java.io.IOException;
@@ -77,10 +75,7 @@ class ConsolePicturesIT {
     photograph(browser, "schedulers", "/schedulers", "Who beat whom", " beat ");
     browser.open("/cluster", "Instances");
     browser.clickFirst("canvas");
-    await()
-        .atMost(Chromium.PATIENCE)
-        .pollInSameThread()
-        .until(() -> browser.page().contains("instance="));
+    Chromium.WAIT.until(() -> browser.page().contains("instance="));
     photograph(browser, "cluster", browser.page(), "attributes");
     photograph(browser, "fit", "/cluster?fit=worker&by=type", "worker fits on");
     photograph(browser, "cards", "/cluster?text=a1", "Instances");

@@ -1,7 +1,6 @@
 package dev.ordinal.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
@@ -66,12 +65,9 @@ class ConsoleWalkIT {
     assertThat(browser.text()).doesNotContain("hunter2", "undefined", "NaN", "[object");
     assertThat(browser.accessibilityFindings()).as(browser.page()).isEmpty();
     browser.use(Chromium.Device.PHONE, "dark");
-    await()
-        .atMost(Chromium.PATIENCE)
-        .pollInSameThread()
-        .until(() ->
-            "dark".equals(browser.run("return document.documentElement.dataset.theme"))
-                && !browser.scrollsSideways());
+    Chromium.WAIT.until(() ->
+        "dark".equals(browser.run("return document.documentElement.dataset.theme"))
+            && !browser.scrollsSideways());
     assertThat(browser.accessibilityFindings()).as(browser.page()).isEmpty();
     browser.use(Chromium.Device.DESKTOP, "light");
   }
@@ -92,13 +88,10 @@ class ConsoleWalkIT {
 
   /** Kills the replica again whenever it is restarted. */
   private static void killUntilShown(int node, String... texts) {
-    await()
-        .atMost(Chromium.PATIENCE)
-        .pollInSameThread()
-        .untilAsserted(() -> {
-          cloud.replica(node).ifPresent(ProcessHandle::destroyForcibly);
-          assertThat(browser.text()).contains(texts);
-        });
+    Chromium.WAIT.untilAsserted(() -> {
+      cloud.replica(node).ifPresent(ProcessHandle::destroyForcibly);
+      assertThat(browser.text()).contains(texts);
+    });
   }
 
   @Test
@@ -133,12 +126,9 @@ class ConsoleWalkIT {
     browser.see("No service differs", "Clear the search, or move");
     browser.open("/service?name=web&at=" + before, "2 of 2 running");
     assertThat(browser.text()).doesNotContain("Scale…");
-    await()
-        .atMost(Chromium.PATIENCE)
-        .pollInSameThread()
-        .until(
-            () -> browser.run("return document.querySelector('[type=range]').max > " + before),
-            Boolean.TRUE::equals);
+    Chromium.WAIT.until(
+        () -> browser.run("return document.querySelector('[type=range]').max > " + before),
+        Boolean.TRUE::equals);
     browser.press("input[type=range]", Keys.END);
     browser.see("3 of 3 running", "Scale…");
   }

@@ -36,6 +36,8 @@ final class LabScript {
     environment.put("ORDINAL_BUILT", "1");
     environment.put("ORDINAL", Ordinal.script().toString());
     environment.putAll(Ordinal.variables());
+    // Programs in Go then collect garbage less often.
+    environment.put("GOGC", "300");
     return Program.run(0, script);
   }
 }

@@ -39,7 +39,7 @@ class PythonClientIT {
     Program.script(python, Python.EXPORT + "exec '%s' \"$@\"".formatted(Python.recent()));
     String said =
         LabScript.run(
-            "ordinal",
+            Ordinal.script().toString(),
             "chaos",
             "--python=" + python,
             "--seed=1",

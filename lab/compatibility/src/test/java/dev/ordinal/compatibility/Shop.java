@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.compatibility.Lan.Computer;
 import dev.ordinal.testbed.Program;
+import dev.ordinal.testbed.Tofu;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,7 @@ final class Shop {
   final List<Computer> workers;
   final Computer client;
   private final Path answers;
+  private final String tofu;
   private int checked;
   private long visits;
 
@@ -48,6 +50,10 @@ final class Shop {
   Shop(Lan lan, Path folder) throws Exception {
     LabScript.requireFolder("TOFU_PLUGINS", "ORDINAL_TERRAFORM");
 
+    this.tofu =
+        Tofu.variables(folder).entrySet().stream()
+            .map(variable -> "%s='%s' ".formatted(variable.getKey(), variable.getValue()))
+            .collect(Collectors.joining("", "", "'" + System.getenv("TOFU") + "'"));
     this.server = lan.add("s1");
     this.workers = List.of(lan.add("w1"), lan.add("w2"));
     this.client = lan.add("client");
@@ -95,8 +101,8 @@ final class Shop {
   String type(String command) throws Exception {
     return server.asAdmin(
         ("cd shop; export TF_CLI_ARGS=-no-color TF_VAR_max_tasks=2"
-                + " TF_CLI_ARGS_init=-plugin-dir='%s'; tofu() { '%s' \"$@\"; }; %s")
-            .formatted(System.getenv("TOFU_PLUGINS"), System.getenv("TOFU"), command));
+                + " TF_CLI_ARGS_init=-plugin-dir='%s'; tofu() { %s \"$@\"; }; %s")
+            .formatted(System.getenv("TOFU_PLUGINS"), tofu, command));
   }
 
   /** Returns the worker that has the database, or the other one. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 @EnabledIf(
     value = "dev.ordinal.agent.testing.AwsCli#isHere",
     disabledReason = "skipped: no AWS CLI here; install Debian's package awscli")
+@Tag("programs")
 class AwsCliIT {
   private static final JsonMapper MAPPER = JsonMapper.builder().build();
   private static final String FIND =

@@ -24,8 +24,6 @@ import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.testbed.Http;
 import java.net.ServerSocket;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -153,13 +151,7 @@ class DockerRunIT {
   }
 
   private static void awaitHello(int port) {
-    await()
-        .ignoreExceptions()
-        .until(() -> {
-          try (var page = URI.create("http://127.0.0.1:" + port).toURL().openStream()) {
-            return new String(page.readAllBytes(), StandardCharsets.UTF_8).equals("hello\n");
-          }
-        });
+    await().ignoreExceptions().until(() -> Http.get("http://127.0.0.1:" + port).equals("hello\n"));
   }
 
   @Test

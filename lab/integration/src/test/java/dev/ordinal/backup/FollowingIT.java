@@ -26,12 +26,10 @@ import dev.ordinal.proto.backup.v1.BackupGrpc;
 import dev.ordinal.proto.backup.v1.BackupHold;
 import dev.ordinal.proto.backup.v1.TrackRequest;
 import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -258,9 +256,6 @@ class FollowingIT {
   private static String metricsOf(Following following) throws IOException {
     int port = Ports.free(1).getFirst();
     following.metrics().serve(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    URI address = URI.create("http://127.0.0.1:%d/metrics".formatted(port));
-    try (InputStream in = address.toURL().openStream()) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    return Http.get("http://127.0.0.1:%d/metrics".formatted(port));
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 @EnabledIf(
     value = "dev.ordinal.agent.testing.AwsCli#isHere",
     disabledReason = "skipped: no AWS CLI here; install Debian's package awscli")
+@Tag("programs")
 class AwsCliServiceIT {
   /** The time that tasks have otherwise is not what this is about. */
   private static final ServiceScheduler.Pace AT_ONCE =

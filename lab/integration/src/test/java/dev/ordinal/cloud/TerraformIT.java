@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
 import dev.ordinal.services.ServiceScheduler;
+import dev.ordinal.testbed.Tofu;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -34,17 +36,18 @@ class TerraformIT {
 
   @Test
   void aConfigurationIsAppliedAndDestroyed() throws Exception {
-    assertThat(run("--short", "worker")).contains("good: apply", "good: destroy");
+    assertThat(run(Tofu.variables(folder), "--short", "worker"))
+        .contains("good: apply", "good: destroy");
   }
 
   @Test
   @Tag("long")
   void allConfigurationsAreAppliedChangedImportedAndDestroyed() throws Exception {
-    assertThat(run()).contains("good: import", "good: destroy");
+    assertThat(run(Map.of())).contains("good: import", "good: destroy");
   }
 
-  private String run(String... arguments) throws Exception {
-    try (TestManager manager = TestManager.start(folder);
+  private String run(Map<String, String> variables, String... arguments) throws Exception {
+    try (TestManager manager = TestManager.start(folder.resolve("store"));
         ServiceScheduler _ =
             ServiceScheduler.start(manager.storeAddresses(), manager.realm(), AT_ONCE)) {
       EcsClient ecs = new EcsClient(manager.port());
@@ -58,6 +61,7 @@ class TerraformIT {
               .redirectOutput(output.toFile());
       command.command().addAll(List.of(arguments));
       command.environment().put("ENDPOINT", "http://127.0.0.1:" + manager.port());
+      command.environment().putAll(variables);
       Process run = command.start();
       try {
         int exit = run.waitFor();

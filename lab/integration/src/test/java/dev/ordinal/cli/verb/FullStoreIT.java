@@ -29,16 +29,23 @@ import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas on small disks, and a writer that never stops. */
+@Tag("store")
 class FullStoreIT {
   private static final int REPLICAS = 3;
   private static final long DISK_BYTES = 128L << 20;
   private static final int VALUE_BYTES = 128 << 10;
+
+  /** A look runs a command or writes a large value. */
+  private static final ConditionFactory WAIT =
+      await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(250));
 
   private final AtomicLong leastFreeBytes = new AtomicLong(DISK_BYTES);
   private final Random random = new Random(1);
@@ -87,7 +94,7 @@ class FullStoreIT {
 
     assertThat(run("delete", "--prefix", "data/", "--timeout=60")).as(printed).isZero();
     assertThat(run("journal", "floor", "--set", "last")).as(printed).isZero();
-    await().until(() -> spaceAtLeader().usedBytes() < 4L << 20);
+    WAIT.until(() -> spaceAtLeader().usedBytes() < 4L << 20);
     assertThat(run("put", "k", "v")).as(printed).isZero();
     assertThat(leastFreeBytes).hasPositiveValue();
   }
@@ -95,19 +102,18 @@ class FullStoreIT {
   @Test
   void aQuotaThatThePastFillsIsLeftByRaisingItOrByKeepingLess() {
     assertThat(run("journal", "quota", "--mib", "15")).isEqualTo(ExitCode.USAGE.code());
-    await().until(() -> run("journal", "quota", "--mib", "16") == 0);
+    WAIT.until(() -> run("journal", "quota", "--mib", "16") == 0);
     assertThat(printed).contains("of a quota of 16 MiB, set by an operator");
     // A full store compacts, and may then take a little more.
-    await()
-        .until(
-            () -> fill(_ -> "report") == 0 && run("put", "k", "v") == ExitCode.STORE_FULL.code());
+    WAIT.until(
+        () -> fill(_ -> "report") == 0 && run("put", "k", "v") == ExitCode.STORE_FULL.code());
     assertThat(printed).contains("ordinal journal retention --mib", "ordinal journal quota --mib");
     try (OrdinalClient unary = OrdinalClient.builder(store.addresses()).unary(true).build()) {
-      await().until(() -> isStoreFull(unary.commit(put("report"))));
+      WAIT.until(() -> isStoreFull(unary.commit(put("report"))));
     }
 
     assertThat(run("journal", "retention", "--mib", "2")).isZero();
-    await().until(() -> spaceAtLeader().usedBytes() < 8L << 20);
+    WAIT.until(() -> spaceAtLeader().usedBytes() < 8L << 20);
     assertThat(run("put", "k", "v")).as(printed).isZero();
     assertThat(run("journal", "quota", "--mib", "0")).isZero();
     assertThat(printed).contains("given by the disk of node");
@@ -120,8 +126,8 @@ class FullStoreIT {
     client.commit(settings.build()).orThrow();
     IntStream.range(0, 160).forEach(i -> client.commit(put("reports/" + i)).orThrow());
     assertThat(run("journal", "floor", "--set", "last")).isZero();
-    await().until(() -> run("journal", "quota", "--mib", "16") == 0);
-    await().until(() -> isStoreFull(client.commit(put("k"))));
+    WAIT.until(() -> run("journal", "quota", "--mib", "16") == 0);
+    WAIT.until(() -> isStoreFull(client.commit(put("k"))));
 
     assertThat(run("journal", "hold", "backup")).isZero();
     assertThat(run("delete", "--prefix", "reports/", "--timeout=60")).as(printed).isZero();
@@ -136,8 +142,8 @@ class FullStoreIT {
     assertThat(run("journal", "floor", "--set", "last")).isZero();
     store.stop(follower);
     store.start(follower);
-    await().until(() -> spaceAtLeader().usedBytes() < 8L << 20);
-    await().until(() -> run("put", "k", "v") == 0);
+    WAIT.until(() -> spaceAtLeader().usedBytes() < 8L << 20);
+    WAIT.until(() -> run("put", "k", "v") == 0);
   }
 
   /** Writes, eight at a time, until the store is full. Returns how many writes committed. */

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Schedulers on a real store: its replicas run in this process and are reached on loopback. */
+@Tag("demo")
 class SchedulerGroupIT {
   private static final SchedulerListener SILENT = new SchedulerListener() {};
   private static final NodePool ONE_NODE =
