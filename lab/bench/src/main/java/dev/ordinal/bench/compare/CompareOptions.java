@@ -246,7 +246,7 @@ final class CompareOptions {
     return Set.copyOf(systems).equals(Set.of(OrdinalSystem.NAME));
   }
 
-  /** In the order of the table: by their keys, which only grow. Schedulers add keys too. */
+  /** In the order of the table: by their keys, which only grow. Schedulers come last. */
   List<BenchRow> rows() {
     return Arrays.stream(BenchRow.values())
         .filter(row -> rows.isEmpty() ? row != BenchRow.PUT_10M : rows.contains(row.id()))

@@ -83,12 +83,13 @@ final class Comparison implements AutoCloseable {
         .multipliedBy(options.windows())
         .plus(trial.multipliedBy(options.trials(row).size()))
         .plusSeconds(options.rowWarmUpSeconds())
+        .plusSeconds(row.places() ? options.warmUpSeconds() : 0)
         .multipliedBy(systems);
   }
 
-  /** The rows that follow a warm-up at full load. */
+  /** The rows that share their replicas, and one warm-up at full load. */
   private List<BenchRow> fullRows() {
-    return options.rows().stream().filter(row -> !row.isSteady()).toList();
+    return options.rows().stream().filter(row -> !row.isSteady() && !row.places()).toList();
   }
 
   private List<Contender> contenders(BenchRow row) {
@@ -101,27 +102,37 @@ final class Comparison implements AutoCloseable {
       results.addAll(measureSteadyRows());
     }
     if (!fullRows().isEmpty()) {
-      warmUp(options.randomRows(fullRows().getFirst()));
+      for (Contender contender : contenders) {
+        warmUp(contender, options.randomRows(fullRows().getFirst()));
+      }
     }
     for (BenchRow row : fullRows()) {
       results.addAll(measure(row));
     }
+    // The endings are of the replicas that have run the other rows, if there were any.
+    boolean hasOtherRows = !results.isEmpty();
+    if (hasOtherRows) {
+      examineAll();
+    }
+    for (BenchRow row : options.rows().stream().filter(BenchRow::places).toList()) {
+      results.addAll(measure(row));
+    }
+    if (!hasOtherRows) {
+      examineAll();
+    }
     Map<String, String> versions = new LinkedHashMap<>();
     for (Contender contender : contenders) {
       versions.put(contender.name(), contender.system().version());
-      examine(contender.name(), contender.system());
     }
     List<Ratio> ratios =
         options.rows().stream().flatMap(row -> Ratio.of(row, results).stream()).toList();
     return new ComparisonReport(versions, options.conditions(), results, ratios, endings, notes);
   }
 
-  private void warmUp(RandomRows rows) throws InterruptedException {
-    for (Contender contender : contenders) {
-      contender.growTo(rows);
-      contender.warmUp(
-          rows, options.tuning(BenchRow.PUT), options.warmUpSeconds(), options.priorCommits());
-    }
+  private void warmUp(Contender contender, RandomRows rows) throws InterruptedException {
+    contender.growTo(rows);
+    contender.warmUp(
+        rows, options.tuning(BenchRow.PUT), options.warmUpSeconds(), options.priorCommits());
   }
 
   /** The cold row needs the warm-up too, so that its clients are warm for every system. */
@@ -170,6 +181,11 @@ final class Comparison implements AutoCloseable {
     for (Contender contender : contenders(row)) {
       Course course = new Course(contender, row, written, options.tuning(row));
       try {
+        if (row.places()) {
+          // etcd keeps the revisions of earlier rows, and gets slower with them.
+          contender.renew(options, delay);
+          warmUp(contender, stored);
+        }
         contender.growTo(stored);
         if (row == BenchRow.PUT_4K) {
           contender.add(written);
@@ -226,6 +242,12 @@ final class Comparison implements AutoCloseable {
         .children()
         .flatMap(replica -> replica.info().totalCpuDuration().stream())
         .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private void examineAll() throws InterruptedException {
+    for (Contender contender : contenders) {
+      examine(contender.name(), contender.system());
+    }
   }
 
   private void examine(String name, RunningSystem system) throws InterruptedException {

@@ -15,13 +15,14 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
-/** A running system of a comparison. It is started and warmed once, and its keys only grow. */
+/** A running system of a comparison. Its keys only grow, until its replicas are replaced. */
 final class Contender {
   private static final int PROGRESS_SECONDS = 10;
 
   private final TestedSystem tested;
-  private final RunningSystem system;
   private final PrintWriter progress;
+  private RunningSystem system;
+  private boolean isUsed;
   private int keys;
   private long saidNanos;
 
@@ -44,6 +45,18 @@ final class Contender {
     return new Contender(tested, tested.start(options.setup(tested.workloads(), delay)), progress);
   }
 
+  /** Replaces replicas that have had any load. The old ones stay if the new ones do not start. */
+  void renew(CompareOptions options, PeerDelay delay) throws InterruptedException {
+    if (isUsed) {
+      progress.println(name() + ": starting new replicas");
+      RunningSystem old = system;
+      system = startAnother(options, delay).system();
+      keys = 0;
+      isUsed = false;
+      old.close();
+    }
+  }
+
   boolean does(BenchRow row) {
     return tested.workloads().contains(row);
   }
@@ -62,6 +75,7 @@ final class Contender {
   }
 
   private void fill(RandomRows rows, int present) {
+    isUsed = true;
     try {
       fillWithProgress(rows, present);
     } catch (CompletionException failure) {
