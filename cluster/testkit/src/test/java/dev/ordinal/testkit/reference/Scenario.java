@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,25 @@ public record Scenario(long seed, List<Step> steps) {
     return new Scenario(seed, steps);
   }
 
+  /** Reads what {@link #stepsText} has written. */
+  static Scenario parse(long seed, String text) {
+    return new Scenario(
+        seed,
+        Stream.of(text.strip().split("\\s+", -1))
+            .map(step -> step.split(":", 2))
+            .map(parts -> new Step(Operation.valueOf(parts[0]), Long.parseLong(parts[1])))
+            .toList());
+  }
+
+  /** Returns indented lines of words {@code OPERATION:SEED}. */
+  String stepsText() {
+    return steps.stream()
+        .map(step -> step.operation + ":" + step.seed)
+        .gather(Gatherers.windowFixed(4))
+        .map(line -> "  " + String.join(" ", line) + "\n")
+        .collect(Collectors.joining());
+  }
+
   Result run() {
     try (World world = new World(seed)) {
       Throwable failure = null;
@@ -86,10 +107,31 @@ public record Scenario(long seed, List<Step> steps) {
 
   /** Says which promise the product breaks with a seed; empty if none. */
   public static final class BrokenPromise implements LongFunction<String> {
+    private final LongFunction<Scenario> scenarios;
+
+    /** Generates the steps of each seed. */
+    public BrokenPromise() {
+      scenarios = Scenario::of;
+    }
+
+    /** Runs recorded steps. The seed then chooses only the cluster and its timing. */
+    public BrokenPromise(String steps) {
+      scenarios = seed -> parse(seed, steps);
+    }
+
     @Override
     public String apply(long seed) {
-      Result result = of(seed).run();
+      Result result = scenarios.apply(seed).run();
       return result.failure == null ? "" : result.kind() + ": " + result.failure.getMessage();
+    }
+  }
+
+  /** Returns the steps that a failing seed needs, as text. */
+  public static final class ShrunkSteps implements LongFunction<String> {
+    @Override
+    public String apply(long seed) {
+      Scenario whole = of(seed);
+      return whole.shrunkTo(whole.run()).stepsText();
     }
   }
 
@@ -100,13 +142,10 @@ public record Scenario(long seed, List<Step> steps) {
       return result;
     }
 
-    Result shortest =
-        new Scenario(seed, steps.subList(0, result.steps))
-            .shrunk(part -> part.run().kind().equals(result.kind()))
-            .run();
+    Result shortest = shrunkTo(result).run();
     throw new AssertionError(
-        ("seed %d fails with %s%n%d steps are enough:%n%s%n%s%nRepeat it with: .ci/check ReferenceSweepIT"
-                + " -Dsweep.seeds=1 -Dsweep.first=%1$d")
+        ("seed %d fails with %s%n%d steps are enough:%n%s%n%s%nRepeat it with:"
+                + " .ci/check --long ReferenceSweepIT#unusedSeedsAgree -Dordinal.seed=%1$d")
             .formatted(
                 seed,
                 result.failure,
@@ -114,6 +153,11 @@ public record Scenario(long seed, List<Step> steps) {
                 String.join("\n", shortest.transcript),
                 shortest.failure),
         shortest.failure);
+  }
+
+  private Scenario shrunkTo(Result failed) {
+    return new Scenario(seed, steps.subList(0, failed.steps))
+        .shrunk(part -> part.run().kind().equals(failed.kind()));
   }
 
   /** Leaves out ever smaller blocks of steps, as long as the rest still fails. */

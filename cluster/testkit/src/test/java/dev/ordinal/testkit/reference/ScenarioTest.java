@@ -73,6 +73,11 @@ class ScenarioTest {
   }
 
   @Test
+  void recordedStepsAreReadBack() {
+    assertThat(Scenario.parse(8, Scenario.of(8).stepsText())).isEqualTo(Scenario.of(8));
+  }
+
+  @Test
   void aFailingScenarioShrinksToTheStepsThatItNeeds() {
     Scenario whole = Scenario.of(1);
     List<Scenario.Step> needed = Stream.of(7, 90, 91, 160).map(whole.steps()::get).toList();

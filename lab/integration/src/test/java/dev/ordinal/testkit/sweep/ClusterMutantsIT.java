@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.simulation.mutants.Mutant;
 import dev.ordinal.simulation.mutants.MutantHunt;
+import dev.ordinal.simulation.mutants.MutantLoader;
 import dev.ordinal.simulation.mutants.Mutants;
 import dev.ordinal.testkit.reference.Scenario;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("cluster")
 class ClusterMutantsIT {
 
+  private static final Path CHECKOUT = Path.of("..", "..");
   private static final List<Mutant> ALL = Mutants.read(SeededRun.class, "cluster.diff");
 
   /** One each of a scheduler, the manager and the agent. */
@@ -73,12 +75,33 @@ class ClusterMutantsIT {
   @MethodSource("ofWaitingWork")
   @Tag("long")
   void theReferenceFindsEachBugOfWaitingWork(Mutant mutant) {
-    hunt(mutant, Scenario.BrokenPromise.class);
+    assertThat(
+            mutant.steps().isEmpty()
+                ? ""
+                : new Scenario.BrokenPromise(mutant.steps()).apply(mutant.knownSeed()))
+        .as("the recorded steps without the bug")
+        .isEmpty();
+    assertThat(
+            MutantHunt.ifOutdated(mutant, CHECKOUT, Scenario.BrokenPromise.class)
+                .map(ClusterMutantsIT::withShrunkSteps))
+        .as("the recorded steps do not show the bug")
+        .isEmpty();
+  }
+
+  private static String withShrunkSteps(MutantHunt hunt) {
+    if (hunt.survived()) {
+      return hunt.toString();
+    }
+    return "%s, and these lines after 'breaks':%nsteps:%n%s"
+        .formatted(
+            hunt,
+            MutantLoader.plant(hunt.mutant(), CHECKOUT, Scenario.ShrunkSteps.class)
+                .apply(hunt.seeds()));
   }
 
   private static void hunt(Mutant mutant, Class<? extends LongFunction<String>> run) {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), run);
-    System.out.println(hunt + "\n" + hunt.violation());
-    assertThat(hunt.survived()).as("%s", hunt).isFalse();
+    assertThat(MutantHunt.ifOutdated(mutant, CHECKOUT, run))
+        .as("the recorded seed does not show the bug")
+        .isEmpty();
   }
 }

@@ -9,10 +9,12 @@ import java.util.List;
  *
  * @param seedsMax within how many seeds the simulator must find it; 0: only runs of real replicas
  *     do
- * @param knownSeed a seed that has shown it, which tests try first; 0: none is noted
+ * @param knownSeed the seed that shows it; 0: none is recorded
  * @param breaks the name of the invariant that it breaks
+ * @param steps replace those that the known seed generates; empty if none are recorded
  */
-public record Mutant(String name, int seedsMax, long knownSeed, String breaks, List<Edit> edits) {
+public record Mutant(
+    String name, int seedsMax, long knownSeed, String breaks, String steps, List<Edit> edits) {
   /** {@code file} is the path behind {@code src/main/java/dev/ordinal/}, or in the checkout. */
   public record Edit(String file, String find, String replace) {}
 

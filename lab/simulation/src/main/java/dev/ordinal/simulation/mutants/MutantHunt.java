@@ -1,6 +1,8 @@
 package dev.ordinal.simulation.mutants;
 
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -24,19 +26,20 @@ public record MutantHunt(Mutant mutant, long seeds, String violation) {
   }
 
   /**
-   * Like {@link #of}, but tries the known seed first. If a change of the simulation has outdated
-   * that seed, the search takes as long as without it.
+   * Runs the recorded seed, with the recorded steps if there are any. Returns empty if that shows
+   * the bug. Otherwise the record is outdated, and this returns the search for a new seed.
    */
-  public static MutantHunt knownSeedFirst(
+  public static Optional<MutantHunt> ifOutdated(
       Mutant mutant, Path checkout, Class<? extends LongFunction<String>> checkType) {
-    return knownSeedFirst(mutant, MutantLoader.plant(mutant, checkout, checkType));
+    return ifOutdated(mutant, steps -> MutantLoader.plant(mutant, checkout, checkType, steps));
   }
 
-  static MutantHunt knownSeedFirst(Mutant mutant, LongFunction<String> check) {
-    String violation = mutant.knownSeed() == 0 ? "" : check.apply(mutant.knownSeed());
-    return mutant.isShownBy(violation)
-        ? new MutantHunt(mutant, mutant.knownSeed(), violation)
-        : search(mutant, check);
+  static Optional<MutantHunt> ifOutdated(
+      Mutant mutant, Function<String, LongFunction<String>> checkOfSteps) {
+    return mutant.knownSeed() != 0
+            && mutant.isShownBy(checkOfSteps.apply(mutant.steps()).apply(mutant.knownSeed()))
+        ? Optional.empty()
+        : Optional.of(search(mutant, checkOfSteps.apply("")));
   }
 
   private static MutantHunt search(Mutant mutant, LongFunction<String> check) {
@@ -64,7 +67,7 @@ public record MutantHunt(Mutant mutant, long seeds, String violation) {
       return "%s: none of %s seeds violates '%s'; found instead: %s"
           .formatted(mutant, seeds, mutant.breaks(), violation.isEmpty() ? "nothing" : violation);
     }
-    String advice = seeds == mutant.knownSeed() ? "" : "; record this seed in its title";
-    return "%s: seed %s violates '%s'%s".formatted(mutant, seeds, mutant.breaks(), advice);
+    return "%s: seed %s violates '%s'; write 'try %s' in its title"
+        .formatted(mutant, seeds, mutant.breaks(), seeds);
   }
 }

@@ -11,7 +11,7 @@ import java.util.function.LongFunction;
  * What runs in one thread, with one mutant in it: loads all classes of these modules anew, those
  * that the mutant changed as {@link PlantedClasses} made them.
  */
-final class MutantLoader extends ClassLoader {
+public final class MutantLoader extends ClassLoader {
   private static final List<String> OF_STORE =
       List.of(
           "dev.ordinal.consensus.",
@@ -35,13 +35,22 @@ final class MutantLoader extends ClassLoader {
   }
 
   /** A {@code check} of its own, by a number, with {@code mutant} planted in what it uses. */
+  public static LongFunction<String> plant(
+      Mutant mutant, Path checkout, Class<? extends LongFunction<String>> checkType) {
+    return plant(mutant, checkout, checkType, "");
+  }
+
+  /** Passes {@code steps} to the constructor of the check, unless they are empty. */
   @SuppressWarnings("unchecked")
   static LongFunction<String> plant(
-      Mutant mutant, Path checkout, Class<? extends LongFunction<String>> checkType) {
+      Mutant mutant, Path checkout, Class<? extends LongFunction<String>> checkType, String steps) {
     MutantLoader loader = new MutantLoader(PlantedClasses.compile(mutant, checkout));
     try {
       Class<?> check = loader.loadClass(checkType.getName());
-      return (LongFunction<String>) check.getConstructor().newInstance();
+      return (LongFunction<String>)
+          (steps.isEmpty()
+              ? check.getConstructor().newInstance()
+              : check.getConstructor(String.class).newInstance(steps));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("the mutant does not load: " + mutant.name(), e);
     }

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /** Reads planted bugs from resources that look like diffs. */
 public final class Mutants {
   private static final Pattern TITLE =
-      Pattern.compile("(.+?)(?: \\((\\d+) seeds(?:, try (\\d+))?\\))?\nbreaks: (.+)");
+      Pattern.compile(
+          "(.+?)(?: \\((\\d+) seeds(?:, try (\\d+))?\\))?\nbreaks: (.+)(?:\nsteps:)?((?:\n .+)*)");
 
   private Mutants() {}
 
@@ -55,6 +56,7 @@ public final class Mutants {
         seedsMax,
         knownSeed,
         title.group(4),
+        title.group(5).strip(),
         Stream.of(parts).skip(1).map(Mutants::edit).toList());
   }
 

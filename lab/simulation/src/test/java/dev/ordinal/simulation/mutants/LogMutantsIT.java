@@ -18,9 +18,8 @@ class LogMutantsIT {
   @ParameterizedTest
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), DamagedLog.class);
-    System.out.println(hunt);
-    assertThat(mutant.knownSeed()).as("the recorded seed; %s", hunt).isPositive();
-    assertThat(hunt.survived()).as("%s", hunt).isFalse();
+    assertThat(MutantHunt.ifOutdated(mutant, Path.of("..", ".."), DamagedLog.class))
+        .as("the recorded seed does not show the bug")
+        .isEmpty();
   }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A planted bug counts as found only by the invariant that it breaks. */
 class MutantHuntTest {
-  private static final Mutant BUG = new Mutant("a bug", 5, 4, "I1 agreement", List.of());
+  private static final Mutant BUG = new Mutant("a bug", 5, 4, "I1 agreement", "A:1", List.of());
   private static final String EXPECTED = "I1 agreement: two values";
   private static final String OTHER = "I4 pointers: a long tail";
 
@@ -22,22 +22,26 @@ class MutantHuntTest {
         "the simulator itself works: java.lang.IllegalStateException: " + EXPECTED
       })
   void aCrashOrAnotherViolationDoesNotFindIt(String finding) {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(BUG, _ -> finding);
+    MutantHunt hunt = MutantHunt.ifOutdated(BUG, _ -> _ -> finding).orElseThrow();
     assertThat(hunt.survived()).isTrue();
     assertThat(hunt.toString()).contains("violates 'I1 agreement'; found instead: " + finding);
   }
 
   @Test
-  void theRecordedSeedComesFirst() {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(BUG, _ -> EXPECTED);
-    assertThat(hunt.survived()).isFalse();
-    assertThat(hunt.seeds()).isEqualTo(4);
+  void theRecordedSeedRunsWithTheRecordedSteps() {
+    assertThat(
+            MutantHunt.ifOutdated(
+                BUG, steps -> seed -> seed == 4 && steps.equals("A:1") ? EXPECTED : OTHER))
+        .isEmpty();
   }
 
   @Test
-  void theSearchGoesOnIfTheRecordedSeedShowsSomethingElse() {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(BUG, seed -> seed == 3 ? EXPECTED : OTHER);
+  void anOutdatedRecordIsReportedWithASeedOfTheGenerator() {
+    MutantHunt hunt =
+        MutantHunt.ifOutdated(BUG, steps -> seed -> seed == 3 && steps.isEmpty() ? EXPECTED : OTHER)
+            .orElseThrow();
+
     assertThat(hunt.survived()).isFalse();
-    assertThat(hunt.toString()).contains("seed 3 violates", "record this seed");
+    assertThat(hunt.toString()).contains("write 'try 3' in its title");
   }
 }

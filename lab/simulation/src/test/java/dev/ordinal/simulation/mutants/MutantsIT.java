@@ -19,9 +19,8 @@ class MutantsIT {
   @ParameterizedTest
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
-    MutantHunt hunt = MutantHunt.knownSeedFirst(mutant, Path.of("..", ".."), SeedCheck.class);
-    System.out.println(hunt);
-    assertThat(mutant.knownSeed()).as("the recorded seed; %s", hunt).isPositive();
-    assertThat(hunt.survived()).as("%s", hunt).isFalse();
+    assertThat(MutantHunt.ifOutdated(mutant, Path.of("..", ".."), SeedCheck.class))
+        .as("the recorded seed does not show the bug")
+        .isEmpty();
   }
 }
