@@ -4,16 +4,13 @@ import dev.ordinal.chaos.history.History;
 import dev.ordinal.simulation.trace.Fingerprint;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /** What many seeds showed, each of which was run on its own. */
 public final class SystemSweep {
   private final List<SystemRun> wrong = new ArrayList<>();
-  private final Set<RareEvent> sights = EnumSet.noneOf(RareEvent.class);
   private long runs;
   private long events;
   private long operations;
@@ -42,7 +39,6 @@ public final class SystemSweep {
     operations += history.operations().size();
     orders += history.journal().size();
     digest += Fingerprint.mix(run.seed(), run.digest());
-    sights.addAll(run.sights());
     if (!run.wrong().isEmpty()) {
       wrong.add(run);
     }
@@ -57,11 +53,6 @@ public final class SystemSweep {
   /** The runs in which something did not hold, by seed. */
   public List<SystemRun> wrong() {
     return wrong;
-  }
-
-  /** What none of the runs came across. */
-  public Set<RareEvent> missing() {
-    return EnumSet.complementOf(EnumSet.copyOf(sights));
   }
 
   /** The result as text, with the command that repeats each violation. */

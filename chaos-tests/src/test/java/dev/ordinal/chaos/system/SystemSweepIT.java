@@ -2,55 +2,68 @@ package dev.ordinal.chaos.system;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.simulation.mutants.Mutant;
+import dev.ordinal.testbed.PlainJvm;
+import dev.ordinal.testsupport.Seeds;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole system, unharmed, in many different surroundings. */
 @Tag("system")
 class SystemSweepIT {
-  private static final int SEEDS_MAX = 1_000;
-  private static final int STEP = 25;
+  /** Together with those of the planted bugs, these seeds reach every rare event. */
+  private static final List<Long> RARE_SEEDS = List.of(192L, 304L);
+
+  private static final int SEARCHED_MAX = 1_000;
 
   @Test
   void everyHistoryIsSoundUntilEverythingRareHasOccurred() {
     Set<RareEvent> missing = EnumSet.allOf(RareEvent.class);
-    for (int done = 0; !missing.isEmpty(); done += STEP) {
-      assertThat(done).as("seeds without %s", missing).isLessThan(SEEDS_MAX);
-      missing.retainAll(sweep(done + 1, STEP).missing());
-    }
+    Stream.concat(RARE_SEEDS.stream(), SystemCheck.mutants().stream().map(Mutant::knownSeed))
+        .distinct()
+        .forEach(seed -> missing.removeAll(check(seed)));
+
+    assertThat(missing).withFailMessage(() -> advice(missing)).isEmpty();
   }
 
-  @Tag("long")
   @Test
-  void everyHistoryIsSoundInAThousandOtherRuns() {
-    assertThat(sweep(SEEDS_MAX + 1, SEEDS_MAX).missing()).isEmpty();
+  @Tag("sweep")
+  void everyHistoryIsSoundForUnusedSeeds() {
+    Seeds.sweep(SystemSweepIT::check);
   }
 
-  private static SystemSweep sweep(long from, long seeds) {
-    long start = System.nanoTime();
-    SystemSweep sweep = SystemSweep.run(from, seeds, _ -> {});
-    String text = sweep.text((System.nanoTime() - start) / 1e9);
-    assertThat(sweep.wrong()).as(text).isEmpty();
-    return sweep;
+  /** Returns the rare events of a sound run. */
+  private static Set<RareEvent> check(long seed) {
+    SystemRun run = SystemRun.of(seed, null);
+    assertThat(run.wrong()).as("repeat it with: ./ordinal sim system --seed %s", seed).isEmpty();
+    return run.sights();
+  }
+
+  private static String advice(Set<RareEvent> missing) {
+    Set<RareEvent> left = EnumSet.copyOf(missing);
+    List<Long> found = new ArrayList<>();
+    for (long seed = 1; seed <= SEARCHED_MAX && !left.isEmpty(); seed++) {
+      if (left.removeAll(check(seed))) {
+        found.add(seed);
+      }
+    }
+    return left.isEmpty()
+        ? "no fixed seed reaches %s; add %s to RARE_SEEDS".formatted(missing, found)
+        : "none of %s seeds reaches %s; let the simulator cause it".formatted(SEARCHED_MAX, left);
   }
 
   @Test
   void anotherJavaMachineWithOtherHashCodesSeesTheSame() throws Exception {
     List<String> command =
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:+UnlockExperimentalVMOptions",
-            "-XX:hashCode=2",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            SystemMain.class.getName(),
-            "--seeds=5");
+        PlainJvm.launcher(
+                SystemMain.class, "-Xmx1g", "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2")
+            .command(List.of("--seeds=5"));
     Process process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

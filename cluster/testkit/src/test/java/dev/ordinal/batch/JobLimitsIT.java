@@ -19,12 +19,14 @@ import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
  * Jobs that are large for a transaction or for their cluster. Two instances take two tasks each.
  */
+@Tag("cluster")
 class JobLimitsIT {
   private final SimulatedCluster cluster = SimulatedCluster.start();
   private final Jobs jobs = new Jobs(cluster.store(), cluster::now);

@@ -25,7 +25,6 @@ import dev.ordinal.manager.history.EarlyDeletion;
 import dev.ordinal.manager.inspect.TaskSelection;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.Moment;
-import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.WorkOption;
@@ -44,6 +43,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +54,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Runs keep their identity and their outcome. A task runs until the test ends it, and stops in 20
  * s.
  */
+@Tag("cluster")
 class RunsIT {
   @AutoClose
   private final SimulatedCluster cluster =
@@ -537,7 +538,11 @@ class RunsIT {
     cluster.jobs().submit("a", JobSpec.of("work", 1).withOption(option.field(), "true"));
     cluster.call(
         "RunTask",
-        Map.of("taskDefinition", "work", "tags", List.of(new Tag(option.tag(), "true"))));
+        Map.of(
+            "taskDefinition",
+            "work",
+            "tags",
+            List.of(Map.of("key", option.tag(), "value", "true"))));
     cluster.schedule(
         "mine",
         _ ->

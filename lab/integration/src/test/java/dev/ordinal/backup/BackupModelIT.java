@@ -1,11 +1,11 @@
 package dev.ordinal.backup;
 
+import dev.ordinal.testsupport.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,19 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** The seed fixes the steps of a {@link BackupRun}. Threads decide how they meet the follower. */
 @Tag("backup")
 class BackupModelIT {
-  private static final long SEED = Long.getLong("ordinal.seed", 1);
-
   @TempDir private Path folder;
 
   @Test
   void everyListedMomentRestoresAfterEveryStep() {
-    run(SEED, 2);
+    run(1, 2);
   }
 
   @Test
-  @Tag("long")
+  @Tag("sweep")
   void theSameHoldsForMoreSeedsAndSteps() {
-    LongStream.range(SEED, SEED + 4).forEach(seed -> run(seed, 5));
+    Seeds.sweep(seed -> run(seed, 5));
   }
 
   private void run(long seed, int rounds) {

@@ -2,6 +2,7 @@ package dev.ordinal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.testsupport.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,16 @@ class SweepIT {
     assertThat(report.runs()).isEqualTo(seeds);
   }
 
+  @Test
+  @Tag("sweep")
+  void everyInvariantHoldsForUnusedSeeds() {
+    Seeds.sweep(seed -> {
+      SweepReport report = Sweep.run(Recipe.seeds(seed, 1), 1, _ -> {});
+      assertThat(report.violations()).as(() -> new SweepText(report, 0).table()).isEmpty();
+    });
+  }
+
+  /** Coverage needs many seeds, so their number does not depend on the time of a sweep. */
   @Test
   @Tag("long")
   void everythingRareOccursInThousandsOfRunsAndEveryInvariantHolds() {

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Compares the queue of jobs with EASY backfill. {@code -Dswf=FILE} takes the jobs from a trace,
  * and {@code -Dswf.jobs=N} only its first ones.
  */
+@Tag("demo")
 class BackfillIT {
 
   private static final int NODES = 32;

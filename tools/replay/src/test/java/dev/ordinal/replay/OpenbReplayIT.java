@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.ordinal.demo.workload.CsvRow;
 import dev.ordinal.demo.workload.CsvTable;
 import dev.ordinal.replay.measure.Report;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class OpenbReplayIT {
   @Test
-  void theWaitsEqualThoseOfTheReference(@TempDir Path folder) throws IOException {
+  void theWaitsEqualThoseOfTheReference(@TempDir Path folder) throws Exception {
     String variable = System.getenv("ORDINAL_OPENB");
     assumeTrue(variable != null, "skipped: ORDINAL_OPENB does not name the openb trace");
     Path openb = Path.of(variable);
@@ -36,7 +35,8 @@ class OpenbReplayIT {
             Files.readString(openb.resolve(reference.text("pods"))).replace("qos", "unused"));
 
     Report.Tasks tasks =
-        ReplayCommand.run(
+        ReplayCommand.runInOwnJvm(
+                folder,
                 Stream.of(
                     "--nodes=" + openb.resolve(reference.text("nodes")),
                     "--pods=" + pods,

@@ -57,12 +57,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ended work leaves memory, and everything that asks for it still finds it. */
+@Tag("cluster")
 class ArchiveIT {
   private static final String CLUSTER = "default";
   private static final Choice ANYWHERE = Choice.by(new Strategy.FirstFit());
@@ -107,11 +109,26 @@ class ArchiveIT {
                 .mapToLong(task -> 1_024 * (task.stoppedMillis() - task.createdAt().millis()))
                 .sum());
 
+    assertThatASearchLeavesFewTasksInMemory();
+
     cluster.advance(Duration.ofDays(3));
     assertThat(cluster.tasks()).isEmpty();
     assertThat(Archive.size(cluster.catalog(), ArchiveKeys.BYTES)).isZero();
     assertThat(archivedKeys()).allMatch(key -> key.contains("/usage/"));
     assertThat(usage()).isEqualTo(used);
+  }
+
+  private void assertThatASearchLeavesFewTasksInMemory() {
+    // A few tasks stay in memory, so that they expire from there.
+    new TaskRemoval(DirectStore.beside(cluster.store()))
+        .archive(EndedTask.in(cluster.catalog(), CLUSTER).skip(10).toList());
+    cluster.advance(Duration.ofSeconds(1));
+    Set<Task> parsed = Sets.newIdentityHashSet();
+    parsed.addAll(cluster.tasks());
+
+    assertThat(parsed).hasSize(1_500);
+    assertThat(cluster.tasks().stream().filter(parsed::contains).count())
+        .isLessThanOrEqualTo(1_024 + 10);
   }
 
   @Test
@@ -402,17 +419,6 @@ class ArchiveIT {
     assertThat(usage().attempts()).isEqualTo(2);
     assertThat(UsageReport.of(UsageRows.read(cluster.catalog(), CLUSTER, now(), 7)).days())
         .allMatch(day -> day.waitSeconds() < 120);
-  }
-
-  @Test
-  void aSearchOfTheArchiveLeavesFewTasksInMemory() {
-    cluster.jobs().submit("sweep", JobSpec.of("short", 1_500));
-    finish("sweep");
-    archiveAll();
-    Set<Task> parsed = Sets.newIdentityHashSet();
-    parsed.addAll(cluster.tasks());
-    assertThat(cluster.tasks().stream().filter(parsed::contains).count())
-        .isLessThanOrEqualTo(1_024);
   }
 
   @Test

@@ -6,14 +6,14 @@ import dev.ordinal.testkit.Amounts;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedManager;
 import dev.ordinal.testkit.TaskBehavior;
+import dev.ordinal.testkit.sweep.Repeatable;
+import dev.ordinal.testsupport.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Services that scale by themselves. Each of two managers sees only the tasks of its agent. */
 @Tag("cluster")
@@ -84,10 +84,15 @@ class ScalingIT {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  @Tag("long")
-  void afterEachStepTheCountMovesOneWayAndSettles(long seed) {
+  @Test
+  @Tag("sweep")
+  void afterEachStepTheCountMovesOneWayAndSettles() {
+    Seeds.sweep(seed ->
+        Repeatable.run(
+            "ScalingIT#afterEachStepTheCountMovesOneWayAndSettles", seed, ScalingIT::followSteps));
+  }
+
+  private static void followSteps(long seed) {
     Random random = new Random(seed);
     try (SimulatedCluster cluster = start(seed)) {
       ScaledService web = new ScaledService(cluster);

@@ -1,32 +1,28 @@
 package dev.ordinal.testkit.reference;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.testsupport.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code -Dsweep.first=N -Dsweep.seeds=1} repeats one seed. */
+/** The product agrees with the reference, on other seeds than those of {@code ScenarioTest}. */
 @Tag("cluster")
 class ReferenceSweepIT {
-  private static final int PROGRESS_SEEDS = 50;
-
-  @Test
-  void theProductAgreesWithTheReferenceOnSomeSeeds() {
-    sweep(Long.getLong("sweep.first", 3), Integer.getInteger("sweep.seeds", 4));
+  @ParameterizedTest
+  @ValueSource(longs = {3, 4, 5, 6})
+  void aSeedAgrees(long seed) {
+    assertThat(Scenario.of(seed).check().transcript()).isNotEmpty();
   }
 
   @Test
-  @Tag("long")
-  void theProductAgreesWithTheReferenceOnTwoThousandSeeds() {
-    sweep(1, 2_000);
-  }
-
-  private static void sweep(long first, int seeds) {
-    long comparisons = 0;
-    for (int done = 1; done <= seeds; done++) {
-      comparisons += Scenario.of(first + done - 1).check().comparisons();
-      if (done % PROGRESS_SEEDS == 0 || done == seeds) {
+  @Tag("sweep")
+  void unusedSeedsAgree() {
+    Seeds.sweep(seed ->
         System.out.printf(
-            "%d seeds passed, with %d checks of the order between schedulers%n", done, comparisons);
-      }
-    }
+            "seed %s has %s checks of the order between schedulers%n",
+            seed, Scenario.of(seed).check().comparisons()));
   }
 }

@@ -2,37 +2,33 @@ package dev.ordinal.testkit.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.common.base.Throwables;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.LongFunction;
+import dev.ordinal.testsupport.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code -Dsweep.first=N -Dsweep.seeds=1} repeats one seed. */
+/**
+ * The fixed seeds are those that neither {@code ClusterSweepTest} nor {@code SameJournalIT} has.
+ */
 @Tag("cluster")
 class ClusterSweepIT {
-
-  private static final int FAILURES_MAX = 10;
-  private static final int PROGRESS_SEEDS = 50;
-
-  @Test
-  void someSeedsBreakNoRule() {
-    sweep(SeededRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 4));
+  @ParameterizedTest
+  @ValueSource(longs = {7, 8})
+  void requestsBreakNoRule(long seed) {
+    Repeatable.run("ClusterSweepIT#unusedRequests", seed, SeededRun::run);
   }
 
   @Test
-  @Tag("long")
-  void aThousandSeedsBreakNoRule() {
-    sweep(SeededRun::run, 1, 1_000);
+  @Tag("sweep")
+  void unusedRequests() {
+    Seeds.sweep(this::requestsBreakNoRule);
   }
 
-  @Test
-  void someContestsBreakNoRule() {
-    sweep(ContestRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 2));
+  @ParameterizedTest
+  @ValueSource(longs = 1)
+  void aContestBreaksNoRule(long seed) {
+    Repeatable.run("ClusterSweepIT#unusedContests", seed, ContestRun::run);
   }
 
   /** In these seeds, several owners want the room of one victim that is slow to stop. */
@@ -43,52 +39,20 @@ class ClusterSweepIT {
   }
 
   @Test
-  @Tag("long")
-  void aThousandContestsBreakNoRule() {
-    sweep(ContestRun::run, 1, 1_000);
+  @Tag("sweep")
+  void unusedContests() {
+    Seeds.sweep(this::aContestBreaksNoRule);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void attemptsLoseNoWork(long seed) {
+    Repeatable.run("ClusterSweepIT#unusedAttempts", seed, AttemptRun::run);
   }
 
   @Test
-  void someSeedsLoseNoWork() {
-    sweep(AttemptRun::run, Long.getLong("sweep.first", 1), Integer.getInteger("sweep.seeds", 2));
-  }
-
-  @Test
-  @Tag("long")
-  void aThousandSeedsLoseNoWork() {
-    sweep(AttemptRun::run, 1, 1_000);
-  }
-
-  private static void sweep(LongFunction<SeededRun.Summary> run, long first, int seeds) {
-    List<SeededRun.Summary> passed = new ArrayList<>();
-    List<Long> failed = new ArrayList<>();
-    for (long seed = first; seed < first + seeds && failed.size() < FAILURES_MAX; seed++) {
-      try {
-        passed.add(run.apply(seed));
-      } catch (AssertionError | RuntimeException failure) {
-        failed.add(seed);
-        System.out.printf("seed %s fails: %s%n", seed, Throwables.getStackTraceAsString(failure));
-      }
-      if (seed % PROGRESS_SEEDS == 0 || seed == first + seeds - 1) {
-        print(passed);
-      }
-    }
-    assertThat(failed)
-        .as(
-            "failed seeds; repeat one with: .ci/check ClusterSweepIT -Dsweep.seeds=1 -Dsweep.first=SEED")
-        .isEmpty();
-  }
-
-  private static void print(List<SeededRun.Summary> runs) {
-    System.out.printf(
-        "%s seeds passed: %s transactions, %s tasks, %s faults and restarts, %s virtual minutes%n",
-        runs.size(),
-        runs.stream().mapToLong(SeededRun.Summary::transactions).sum(),
-        runs.stream().mapToLong(SeededRun.Summary::tasks).sum(),
-        runs.stream().mapToLong(SeededRun.Summary::faults).sum(),
-        runs.stream()
-            .map(SeededRun.Summary::time)
-            .reduce(Duration.ZERO, Duration::plus)
-            .toMinutes());
+  @Tag("sweep")
+  void unusedAttempts() {
+    Seeds.sweep(this::attemptsLoseNoWork);
   }
 }

@@ -6,15 +6,16 @@ import dev.ordinal.manager.SimulatedBackup;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.SimulatedInstance;
+import dev.ordinal.testsupport.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Store and machines converge after restores, clones and forced deregistrations among random
@@ -25,18 +26,19 @@ class ConvergenceIT {
   private static final int ROUNDS = 2;
   private static final int STEPS = 3;
 
-  static LongStream few() {
-    long first = Long.getLong("sweep.first", 1);
-    return LongStream.range(first, first + Integer.getInteger("sweep.seeds", 3));
-  }
-
-  static LongStream many() {
-    return LongStream.rangeClosed(1, 60);
-  }
-
-  @ParameterizedTest(name = "-Dsweep.seeds=1 -Dsweep.first={0}")
-  @MethodSource("few")
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
   void inTheEndExactlyTheStoredTasksRun(long seed) {
+    Repeatable.run("ConvergenceIT#unusedSeedsConverge", seed, ConvergenceIT::converge);
+  }
+
+  @Test
+  @Tag("sweep")
+  void unusedSeedsConverge() {
+    Seeds.sweep(this::inTheEndExactlyTheStoredTasksRun);
+  }
+
+  private static void converge(long seed) {
     RandomGenerator random = new SplittableRandom(~seed);
     try (SimulatedCluster cluster =
         SimulatedCluster.builder()
@@ -61,13 +63,6 @@ class ConvergenceIT {
             assertSameTasks(cluster, seen);
           });
     }
-  }
-
-  @ParameterizedTest(name = "-Dsweep.seeds=1 -Dsweep.first={0}")
-  @MethodSource("many")
-  @Tag("long")
-  void alsoForManySeeds(long seed) {
-    inTheEndExactlyTheStoredTasksRun(seed);
   }
 
   private static void disturb(SimulatedCluster cluster, Work work, RandomGenerator random) {

@@ -2,18 +2,19 @@ package dev.ordinal.testkit.sweep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.testsupport.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A seed that fails on one machine fails alike on another. The other JVM has other identity hashes,
- * caches, language and time zone, and runs the seeds in the opposite order.
+ * caches, language and time zone, and does the runs in the opposite order.
  */
 @Tag("cluster")
 class SameJournalIT {
@@ -21,23 +22,29 @@ class SameJournalIT {
   @TempDir private Path folder;
 
   @Test
-  void anotherJvmWritesTheSameJournals() throws Exception {
-    compare(Integer.getInteger("sweep.seeds", 2));
+  void anotherJvmWritesTheSameJournals() {
+    check(2);
   }
 
   @Test
-  @Tag("long")
-  void alsoForManySeeds() throws Exception {
-    compare(50);
+  @Tag("sweep")
+  void unusedSeedsRepeat() {
+    Seeds.sweep(this::check);
   }
 
-  private void compare(int count) throws Exception {
+  private void check(long seed) {
+    Repeatable.run("SameJournalIT#unusedSeedsRepeat", seed, this::compare);
+  }
+
+  private void compare(long seed) throws Exception {
     Path theirs = folder.resolve("summaries");
     Path log = folder.resolve("log");
     Process other =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xms256m",
                 "-Xmx256m",
+                "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:ActiveProcessorCount=1",
                 "-Duser.language=tr",
@@ -46,12 +53,12 @@ class SameJournalIT {
                 System.getProperty("java.class.path"),
                 SameJournalIT.class.getName(),
                 theirs.toString(),
-                Integer.toString(count))
+                Long.toString(seed))
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
     try {
-      List<String> ours = summaries(seeds(count));
+      List<String> ours = summaries(runs(seed));
       assertThat(other.waitFor()).as("%s", Files.readString(log)).isZero();
       assertThat(Files.readAllLines(theirs)).containsExactlyElementsOf(ours);
     } finally {
@@ -59,20 +66,21 @@ class SameJournalIT {
     }
   }
 
-  /** The other JVM. Its arguments are the file to write, and the number of seeds. */
+  /** The other JVM. Its arguments are the file to write, and the seed. */
   public static void main(String[] arguments) throws IOException {
     Files.write(
-        Path.of(arguments[0]),
-        summaries(seeds(Integer.parseInt(arguments[1])).reversed()).reversed());
+        Path.of(arguments[0]), summaries(runs(Long.parseLong(arguments[1])).reversed()).reversed());
   }
 
-  private static List<Long> seeds(int count) {
-    return LongStream.rangeClosed(1, count).boxed().toList();
+  /** A contest costs much more than a run of the sweep, so each seed has two of these. */
+  private static List<Supplier<SeededRun.Summary>> runs(long seed) {
+    return List.of(
+        () -> SeededRun.run(2 * seed - 1),
+        () -> ContestRun.run(seed),
+        () -> SeededRun.run(2 * seed));
   }
 
-  private static List<String> summaries(List<Long> seeds) {
-    return seeds.stream()
-        .map(seed -> "seed " + seed + ": " + SeededRun.run(seed) + ContestRun.run(seed))
-        .toList();
+  private static List<String> summaries(List<Supplier<SeededRun.Summary>> runs) {
+    return runs.stream().map(run -> run.get().toString()).toList();
   }
 }
