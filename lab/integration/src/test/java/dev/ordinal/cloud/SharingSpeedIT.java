@@ -67,7 +67,7 @@ class SharingSpeedIT {
                   "low",
                   new JobRequest(
                       CLUSTER, "quarter", List.of(), 5 * INSTANCES, false, 0, "default", 0, 0));
-      await().until(() -> store.latest().count(CLUSTER, ClusterCounter.RUNNING) == 4 * INSTANCES);
+      await().until(() -> store.latest().count(CLUSTER, ClusterCounter.RUNNING) == 4L * INSTANCES);
       // When this JVM first saw each number of tasks.
       Map<Integer, Long> victimsLeft = new ConcurrentHashMap<>();
       Map<Integer, Long> successors = new ConcurrentHashMap<>();
