@@ -42,7 +42,8 @@ class ConsoleSpeedIT {
   private static final int WARM_UP_ROUNDS = Ordinal.isMeasured() ? 3 : 0;
 
   private static final int STOPPED_AN_INSTANCE = 5;
-  private static final int LOADS = 3;
+  private static final int LOADS = Ordinal.isMeasured() ? 3 : 1;
+  private static final int REPEATS = Ordinal.isMeasured() ? 7 : 1;
   private static final int EARLIER_REPLACEMENTS = 200;
   private static final long REPLACEMENT_MILLIS = 200;
   private static final Duration LOAD_WARM_UP = Duration.ofSeconds(Ordinal.isMeasured() ? 60 : 1);
@@ -121,7 +122,8 @@ class ConsoleSpeedIT {
     browser.leave();
     browser.open("/");
     String interactions =
-        "return stopwatch.interactions(%d, %d)".formatted(cluster.orderAt(1), cluster.orderAt(95));
+        "return stopwatch.interactions(%d, %d, %d)"
+            .formatted(REPEATS, cluster.orderAt(1), cluster.orderAt(95));
     // The JVMs compile meanwhile. Each round jumps to other moments, so that none is cached.
     for (int round = 0; round < WARM_UP_ROUNDS; round++) {
       Object _ = browser.run(interactions);

@@ -1,6 +1,5 @@
 // Times pages and interactions inside the browser, until the frame that shows their result.
 {
-  const REPEATS = 7;
   const PAUSE_MILLIS = 200;
   const FRAMES_MAX = 5000;
   const find = (selector) => document.querySelector(selector);
@@ -75,7 +74,7 @@
   ];
 
   /** `span` has the first and the last order ID to jump to. */
-  async function interactions(...span) {
+  async function interactions(repeats, ...span) {
     stopwatch.span = span;
     const results = [];
     for (const [page, name, act, undo] of INTERACTIONS) {
@@ -83,7 +82,7 @@
       await painted();
       await settled();
       const times = [];
-      for (let turn = 0; turn < REPEATS; turn++) {
+      for (let turn = 0; turn < repeats; turn++) {
         await new Promise((done) => setTimeout(done, PAUSE_MILLIS));
         const start = performance.now();
         await act(turn);
