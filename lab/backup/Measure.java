@@ -36,6 +36,9 @@ final class Measure {
   @Option(names = "--seconds", description = "Of each run of commits; 0 skips them.")
   private int seconds = 20;
 
+  @Option(names = "--warm-up", description = "Seconds of commits before each run.")
+  private int warmUp = 10;
+
   @Option(names = "--rounds")
   private int rounds = 3;
 
@@ -227,7 +230,8 @@ final class Measure {
 
   /** The lag is the age of the oldest order ID that was seen in the store and not in the backup. */
   private Rate commitRate(String addresses, OrdinalClient client, Path saved) throws Exception {
-    Process bench = start(ORDINAL, "bench", addresses, "--seconds=" + seconds, "--json");
+    Process bench =
+        start(ORDINAL, "bench", addresses, "--seconds=" + seconds, "--warm-up=" + warmUp, "--json");
     TreeMap<Long, Long> seenNanos = new TreeMap<>();
     long before = client.snapshot().order().value();
     long lagNanos = 0;

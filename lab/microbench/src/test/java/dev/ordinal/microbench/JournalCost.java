@@ -40,11 +40,11 @@ public final class JournalCost {
   private static final int SLOT_COMMANDS = 64;
   private static final int LOADED_KEYS = 250;
   private static final int PAGE_ROWS = 500;
-  private static final int READ_ROWS = 100_000;
 
   private final int keys = Integer.getInteger("keys", 1_000_000);
   private final int valueBytes = Integer.getInteger("valueBytes", 256);
   private final int writes = Integer.getInteger("writes", 1_000_000);
+  private final int reads = Integer.getInteger("reads", 100_000);
   private final boolean churns = Boolean.getBoolean("churn");
   private final SplittableRandom random = new SplittableRandom(1);
   private final byte[] noise = new byte[(1 << 20) + valueBytes];
@@ -167,7 +167,7 @@ public final class JournalCost {
     long nanos = 0;
     for (int half = 0; half < 2; half++) {
       nanos = 0;
-      for (int rows = 0; rows < READ_ROWS; ) {
+      for (int rows = 0; rows < reads; ) {
         writeSlot();
         long began = threadNanos();
         for (int until = rows + PAGE_ROWS; rows < until; ) {
@@ -176,7 +176,7 @@ public final class JournalCost {
         nanos += threadNanos() - began;
       }
     }
-    print("%s: %.1f us a row", name, nanos / 1e3 / READ_ROWS);
+    print("%s: %.1f us a row", name, nanos / 1e3 / reads);
   }
 
   private static long threadNanos() {

@@ -1,0 +1,122 @@
+package dev.ordinal.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordinal.local.Ports;
+import dev.ordinal.testbed.Program;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The scripts that measure run at a tiny size, and report the work that they were given. */
+@Tag("benchmarks")
+@Tag("long")
+@Tag("heavy")
+class BenchmarksIT {
+  private static final String TRACE = " examples/replay/nodes.csv examples/replay/pods.csv";
+
+  /** As {@code PORTS} in lab/queue/rig.py. */
+  private static final int QUEUE_PORTS = 300;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ordinal", "python"})
+  void aQueueIsPlaced(String system) throws Exception {
+    List<JsonNode> rounds =
+        queue(
+            "queue-place.py %s \"$ORDINAL\" %s --every 40 --rounds 1 --port %s"
+                .formatted(system, TRACE, Ports.consecutive(QUEUE_PORTS)));
+
+    assertThat(numbers(rounds, "jobs")).containsExactly(3);
+    assertThat(numbers(rounds, "placed")).containsExactly(3);
+  }
+
+  @Test
+  void oneChangeIsMeasuredInTwoClusters() throws Exception {
+    List<JsonNode> rounds =
+        queue("one-change.py \"$ORDINAL\" --divide 50 --port " + Ports.consecutive(QUEUE_PORTS));
+
+    assertThat(numbers(rounds, "jobs")).containsExactly(20, 200, 20, 200, 20, 200);
+    assertThat(numbers(rounds, "median_bytes")).allMatch(bytes -> bytes > 0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ordinal \"$ORDINAL\" --clients 2",
+        "ordinal \"$ORDINAL\" --docker bridge",
+        "docker"
+      })
+  void tasksRunToTheirEnd(String system) throws Exception {
+    assumeTrue(
+        "required".equals(System.getenv("ORDINAL_NAMESPACES"))
+            || "root".equals(System.getProperty("user.name")),
+        "skipped: task-life.py needs root");
+    Program.require("docker", "ORDINAL_DOCKER");
+
+    List<JsonNode> rounds = queue("task-life.py " + system + " --tasks 4 --slots 2 --rounds 1");
+
+    assertThat(numbers(rounds, "tasks")).containsExactly(4);
+    assertThat(rounds.getFirst().propertyNames()).contains("per_second", "mib");
+  }
+
+  @Test
+  void backupsAreSavedRestoredAndFollowed() throws Exception {
+    LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
+
+    assertThat(
+            shell(
+                "\"$ORDINAL\" run lab/backup/Measure.java --etcd \"$ETCD_BIN\""
+                    + " --keys 1000 --rounds 1 --seconds 1 --warm-up 0"))
+        .containsPattern("ordinal backup save .* MiB written")
+        .containsPattern("ordinal backup restore .* MiB written")
+        .containsPattern("snapshot restore .* MiB written")
+        .containsPattern("commits a second: [\\d,]+ alone, [\\d,]+ with --follow");
+  }
+
+  @Test
+  void anIdleNodeIsMeasured() throws Exception {
+    Program.require("aws", "ORDINAL_AWS");
+
+    assertThat(shell("lab/node/idle.sh 2 1"))
+        .containsPattern("replica +[1-9]\\d* MiB resident +\\d+ ms")
+        .containsPattern("programs +[1-9]\\d* MiB resident +\\d+ ms");
+  }
+
+  @Test
+  void twoSchedulersOfKubernetesBindTheirPods() throws Exception {
+    LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
+    LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
+
+    List<JsonNode> result =
+        jsonLines("lab/kubernetes/kube-place.sh" + TRACE + " --pods 6 --schedulers 2");
+
+    assertThat(numbers(result, "bound")).containsExactly(6);
+    assertThat(result.getFirst().required("bound_by_scheduler").toString()).isEqualTo("[3,3]");
+  }
+
+  private static List<JsonNode> queue(String command) throws Exception {
+    Python.requireDebian();
+    return jsonLines(Python.EXPORT + Python.DEBIAN + " lab/queue/" + command);
+  }
+
+  private static List<JsonNode> jsonLines(String command) throws Exception {
+    return shell(command)
+        .lines()
+        .filter(line -> line.startsWith("{"))
+        .map(JsonMapper.shared()::readTree)
+        .toList();
+  }
+
+  private static List<Integer> numbers(List<JsonNode> results, String field) {
+    return results.stream().map(each -> (int) each.required(field).asDouble()).toList();
+  }
+
+  private static String shell(String command) throws Exception {
+    return LabScript.run("-c", command);
+  }
+}
