@@ -40,7 +40,7 @@ class BackupModelIT {
       }
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
-          ("after %s; repeat with: .ci/check --long BackupModelIT -Dordinal.seed=%d")
+          "after %s; repeat with: .ci/check --long BackupModelIT -Dordinal.seed=%d"
               .formatted(taken, seed),
           e);
     }
