@@ -22,7 +22,7 @@ import java.util.SortedSet;
 /** The forms of all campaigns, with their jobs, and how they stood when the run began. */
 public final class Campaigns {
   /** The campaign of the integration tests that have no tag of another. */
-  static final String UNTAGGED = "integration";
+  private static final String UNTAGGED = "integration";
 
   /** What a form is expected to cost before its first run. */
   private static final Duration UNKNOWN_COST = Duration.ofMinutes(5);
@@ -149,13 +149,17 @@ public final class Campaigns {
   }
 
   SortedSet<String> inputsOf(Form form) {
+    return inputs.of(form.campaign(), testsOf(form));
+  }
+
+  List<TestClass> testsOf(Form form) {
     List<TestClass> tests = new ArrayList<>();
     for (Job job : jobsOf(form)) {
       if (job instanceof Job.Tests ofClass) {
         tests.add(ofClass.type());
       }
     }
-    return inputs.of(form.campaign(), tests);
+    return tests;
   }
 
   private boolean isCurrent(Form form) {

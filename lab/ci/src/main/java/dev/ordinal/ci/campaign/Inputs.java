@@ -54,7 +54,7 @@ final class Inputs {
   }
 
   /** Returns the files that belong to no module, and that no section names. */
-  SortedSet<String> unassigned() {
+  private SortedSet<String> unassigned() {
     SortedSet<String> files = new TreeSet<>(project.files());
     files.removeIf(file -> project.modules().ownerOf(file).isPresent());
     campaigns.sections().stream()
@@ -112,7 +112,7 @@ final class Inputs {
     }
   }
 
-  private Set<String> matching(String path) {
+  Set<String> matching(String path) {
     if (path.startsWith("*")) {
       String end = path.substring(1);
       return project.files().stream().filter(file -> file.endsWith(end)).collect(toSet());

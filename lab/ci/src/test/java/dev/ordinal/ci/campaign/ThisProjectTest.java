@@ -1,0 +1,105 @@
+package dev.ordinal.ci.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.ordinal.ci.project.Project;
+import dev.ordinal.ci.project.Tags;
+import dev.ordinal.ci.project.TestClass;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The tests and campaigns of Ordinal keep the rules of CONTRIBUTING.md. */
+class ThisProjectTest {
+  private static final Path ROOT = Path.of("..", "..");
+  private static final Pattern PATH =
+      Pattern.compile("\"(?:\\.\\./)*((?:docs|examples|lab|packaging|client)/[\\w./-]+)\"");
+
+  private static Project project;
+  private static Campaigns campaigns;
+
+  @BeforeAll
+  static void read() throws IOException {
+    assumeTrue(Files.exists(ROOT.resolve(".git")), "skipped: needs a checkout of Git");
+    project = Project.read(ROOT);
+    campaigns = new Campaigns(project);
+  }
+
+  @Test
+  void surefireOrTheRunnerFindsEveryTest() {
+    assertThat(project.tests())
+        .isNotEmpty()
+        .extracting(TestClass::file)
+        .allMatch(file -> file.matches(".*(Test|IT)\\.java"));
+  }
+
+  @Test
+  void onlyIntegrationTestsHaveTags() {
+    assertThat(having(tags -> !tags.names().isEmpty())).allMatch(name -> name.endsWith("IT"));
+  }
+
+  @Test
+  void everyLongTestBelongsToACampaign() {
+    assertThat(having(tags -> tags.isLong() && !tags.onlyMeasures() && tags.campaigns().isEmpty()))
+        .isEmpty();
+  }
+
+  @Test
+  void noShortTestTakesTheWholeMachine() {
+    assertThat(having(tags -> tags.isAlone() && !tags.isLong() && !tags.onlyMeasures())).isEmpty();
+  }
+
+  @Test
+  void everyCampaignHasAShortForm() {
+    assertThat(campaigns.forms())
+        .filteredOn(form -> !form.isLong())
+        .extracting(Form::campaign)
+        .isEqualTo(new CampaignFile(project.checkout().read(CampaignFile.FILE)).campaigns());
+  }
+
+  @Test
+  void everyPathOfACampaignExists() {
+    assertThat(campaigns.inputs().deadPaths()).isEmpty();
+  }
+
+  @Test
+  void theFilesThatATestNamesAreInputsOfItsCampaign() {
+    Set<String> missing = new TreeSet<>();
+    for (Form form :
+        campaigns.forms().stream().filter(each -> !campaigns.alwaysRuns(each)).toList()) {
+      Set<String> inputs = campaigns.inputsOf(form);
+      campaigns.testsOf(form).stream()
+          .flatMap(test -> PATH.matcher(project.checkout().read(test.file())).results())
+          .map(match -> match.group(1))
+          .flatMap(path -> campaigns.inputs().matching(path).stream())
+          .filter(file -> !inputs.contains(file))
+          .forEach(file -> missing.add(form.campaign() + " uses " + file));
+    }
+    assertThat(missing).as("what .ci/campaigns lacks").isEmpty();
+  }
+
+  @Test
+  void theEngineIsAnInputOfTheCampaignsThatRunIt() {
+    String engine = "cluster/engine/src/main/java/dev/ordinal/engine/Round.java";
+
+    assertThat(campaigns.forms())
+        .filteredOn(form -> !form.isLong() && campaigns.inputsOf(form).contains(engine))
+        .extracting(Form::campaign)
+        .contains("application", "browser", "cluster", "demo", "machines", "programs", "terraform")
+        .doesNotContain("journal", "simulation", "store");
+  }
+
+  private static Stream<String> having(Predicate<Tags> tags) {
+    return project.tests().stream()
+        .filter(test -> test.groups().stream().anyMatch(tags))
+        .map(TestClass::name);
+  }
+}
