@@ -119,8 +119,9 @@
     <checkstyle.version>12.3.1</checkstyle.version>
     <googlejavaformat.version>2.0.0</googlejavaformat.version>
 
-    <!-- The javac of proto leaves its own classes in a CDS archive for those that follow. Without it they only start slower. -->
-    <javac.sharing>-XX:SharedArchiveFile=${maven.multiModuleProjectDirectory}/proto/target/javac.jsa</javac.sharing>
+    <!-- The javac of lab/test-support leaves an AOT cache for those that follow. Without it they only start slower. -->
+    <javac.cache>${maven.multiModuleProjectDirectory}/lab/test-support/target/javac.aot</javac.cache>
+    <javac.sharing>-XX:AOTCache=${javac.cache}</javac.sharing>
 
     <!-- Most test JVMs end before the optimising compiler has paid for itself. Modules with long computations choose level 4. -->
     <integration.jit>1</integration.jit>

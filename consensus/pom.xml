@@ -11,11 +11,6 @@
   <name>Ordinal: consensus</name>
   <description>Prefix Multi-Paxos: orders opaque batches into slots</description>
 
-  <properties>
-    <!-- Compiled beside proto, whose archive may be half written. -->
-    <javac.sharing>-Xshare:auto</javac.sharing>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -86,9 +86,6 @@
             <arg>-Xlint:none</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-XX:+AutoCreateSharedArchive</arg>
-            <arg>-J${javac.sharing}</arg>
-            <arg>-J-Xlog:disable</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>
         </configuration>

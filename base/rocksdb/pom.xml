@@ -13,7 +13,7 @@
   <description>What consensus and the journal both know of RocksDB's files and errors</description>
 
   <properties>
-    <!-- Compiled beside proto, whose archive may be half written. -->
+    <!-- Compiled beside lab/test-support, whose AOT cache may be half written. -->
     <javac.sharing>-Xshare:auto</javac.sharing>
   </properties>
 

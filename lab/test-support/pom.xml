@@ -15,8 +15,7 @@
   <properties>
     <!-- The tests of the client are compiled for Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
-    <!-- Compiled beside proto, whose archive may be half written. -->
-    <javac.sharing>-Xshare:auto</javac.sharing>
+    <javac.sharing>-XX:AOTCacheOutput=${javac.cache}</javac.sharing>
   </properties>
 
   <dependencies>
