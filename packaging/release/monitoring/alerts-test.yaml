@@ -1,6 +1,6 @@
 # Run with: promtool test rules alerts-test.yaml
 rule_files: [alerts.yaml]
-evaluation_interval: 30s
+evaluation_interval: 1m
 tests:
   - name: a healthy store with one election and one restart
     interval: 1m

@@ -16,6 +16,7 @@ import japicmp.config.Options;
 import japicmp.filter.AnnotationBehaviorFilter;
 import japicmp.filter.AnnotationFieldFilter;
 import japicmp.filter.BehaviorFilter;
+import japicmp.filter.ClassFilter;
 import japicmp.model.JApiClass;
 import japicmp.output.OutputFilter;
 import japicmp.output.stdout.StdoutOutputGenerator;
@@ -51,6 +52,8 @@ class ApiTest {
     BehaviorFilter gone = member -> withdrawn.contains(member.getLongName());
     JarArchiveComparatorOptions how = new JarArchiveComparatorOptions();
     how.getFilters().getExcludes().add(gone);
+    ClassFilter notPromised = type -> !api.contains(type.getName());
+    how.getFilters().getExcludes().add(notPromised);
     String internal = "@" + Internal.class.getName();
     how.getFilters().getExcludes().add(new AnnotationBehaviorFilter(internal));
     how.getFilters().getExcludes().add(new AnnotationFieldFilter(internal));
@@ -61,13 +64,10 @@ class ApiTest {
             .toList();
     JApiCmpArchive now = new JApiCmpArchive(archive(api).toFile(), "this build");
     List<JApiClass> compared = new JarArchiveComparator(how).compare(before, List.of(now));
+    assertThat(compared).extracting(JApiClass::getFullyQualifiedName).containsAll(api);
     // Drops members that no program can call. japicmp counts some package-private constructors.
     new OutputFilter(Options.newDefault()).filter(compared);
-    List<JApiClass> broken =
-        compared.stream()
-            .filter(type -> api.contains(type.getFullyQualifiedName()))
-            .filter(type -> !type.isBinaryCompatible())
-            .toList();
+    List<JApiClass> broken = compared.stream().filter(type -> !type.isBinaryCompatible()).toList();
     Options shown = Options.newDefault();
     shown.setOutputOnlyBinaryIncompatibleModifications(true);
     assertThat(broken)

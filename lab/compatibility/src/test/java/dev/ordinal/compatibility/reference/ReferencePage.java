@@ -33,7 +33,10 @@ record ReferencePage(String name) {
     String present = text();
     String start = "<!-- generated: %s -->\n".formatted(part);
     String end = "<!-- end of %s -->\n".formatted(part);
-    assertThat(present).as(name).containsSubsequence(start, end);
+    // AssertJ's search of a subsequence takes quadratic time: 25 s for the page of the commands.
+    assertThat(present.indexOf(start))
+        .as("%s of %s", start, name)
+        .isBetween(0, present.indexOf(end));
     expect(
         present.substring(0, present.indexOf(start) + start.length())
             + "\n"
