@@ -21,6 +21,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whoever waits for a client that is closed is told, whatever it waits for. */
 @Timeout(60)
+@Tag("store")
 class ClosingIT {
   private static final Key KEY = Key.of("key");
 

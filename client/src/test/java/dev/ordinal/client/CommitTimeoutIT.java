@@ -7,10 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a commit when the timeout of an attempt, or its own, really passes. */
+/** What becomes of a commit when the timeout of an attempt, or its own, passes. */
+@Tag("store")
 class CommitTimeoutIT {
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  private final SkippingTransport time = new SkippingTransport();
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore first = new ScriptedStore(journal);
   private final ScriptedStore second = new ScriptedStore(journal);
@@ -22,7 +27,7 @@ class CommitTimeoutIT {
   }
 
   private OrdinalClient client() {
-    return OrdinalClient.connect(List.of(first.address(), second.address()));
+    return OrdinalClient.builder(List.of(first.address(), second.address())).build(time);
   }
 
   private static Transaction put(String key) {
@@ -73,7 +78,7 @@ class CommitTimeoutIT {
 
   @Test
   void aReplicaThatFallsSilentIsLeftForAnother() {
-    first.follow(Script.always(Script.commitInSilence()));
+    first.follow(Script.always(time.lasting(TIMEOUT, Script.commitInSilence())));
     try (OrdinalClient client = client()) {
       assertThat(client.commit(put("a"))).isInstanceOf(Outcome.Committed.class);
     }
@@ -103,13 +108,14 @@ class CommitTimeoutIT {
       }
       assertThat(first.received())
           .allSatisfy(each -> assertThat(each.getTransaction().getAcknowledgedThrough()).isZero());
+      time.skip(TIMEOUT);
       assertThat(stuck.join()).isInstanceOf(Outcome.Unknown.class);
     }
   }
 
   @Test
   void afterAnUnknownOutcomeANewSessionGoesOnAndTheOldKeepsIt() {
-    first.follow(Script.first(Script.commitInSilence()));
+    first.follow(Script.first(time.lasting(TIMEOUT, Script.commitInSilence())));
     try (OrdinalClient client = impatient()) {
       Outcome.Unknown unknown = (Outcome.Unknown) client.commit(put("a"));
       client.commit(put("b")).orThrow();
@@ -128,7 +134,7 @@ class CommitTimeoutIT {
 
   @Test
   void silenceUntilTheDeadlineIsUnknownAndCanBeAskedForLater() {
-    first.follow(Script.always(Script.commitInSilence()));
+    first.follow(Script.always(time.lasting(TIMEOUT, Script.commitInSilence())));
     try (OrdinalClient client = impatient()) {
       Outcome outcome = client.commit(put("a"));
       assertThat(outcome).isInstanceOf(Outcome.Unknown.class);
@@ -156,8 +162,6 @@ class CommitTimeoutIT {
   }
 
   private OrdinalClient impatient() {
-    return OrdinalClient.builder(List.of(first.address()))
-        .commitTimeout(Duration.ofSeconds(3))
-        .build();
+    return OrdinalClient.builder(List.of(first.address())).commitTimeout(TIMEOUT).build(time);
   }
 }

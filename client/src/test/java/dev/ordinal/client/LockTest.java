@@ -19,11 +19,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A lock speaks for its own acquisition, and for no other of the same key. */
 class LockTest {
   private static final Key KEY = Key.of("printer");
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
+  private final SkippingTransport time = new SkippingTransport();
   private final OrdinalClient client =
-      OrdinalClient.builder(List.of(store.address())).commitTimeout(Duration.ofSeconds(3)).build();
+      OrdinalClient.builder(List.of(store.address())).commitTimeout(TIMEOUT).build(time);
   private final Lease lease = client.lease(Duration.ofMinutes(5));
 
   @AfterEach
@@ -196,7 +198,7 @@ class LockTest {
 
   @Test
   void whatMayHaveBeenTakenInSilenceIsGivenBack() {
-    store.follow(Script.first(Script.commitInSilence()));
+    store.follow(Script.first(time.lasting(TIMEOUT, Script.commitInSilence())));
     assertThatThrownBy(() -> client.lock(KEY, lease))
         .isInstanceOfSatisfying(
             OrdinalException.class,
@@ -208,7 +210,7 @@ class LockTest {
   @Test
   void itIsReleasedEvenIfTheStoreIsSilentAtFirst() throws InterruptedException {
     Lock lock = client.lock(KEY, lease);
-    store.follow(Script.first(Script.silence()));
+    store.follow(Script.first(time.lasting(TIMEOUT, Script.silence())));
     lock.close();
     await().until(() -> journal.value("printer").isEmpty());
   }

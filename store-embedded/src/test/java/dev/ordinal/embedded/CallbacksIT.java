@@ -34,12 +34,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a callback does, nothing is lost in silence. */
+@Tag("store")
 class CallbacksIT {
   private static final Key KEY = Key.of("key");
   private static final Transaction PUT = Transaction.blind().put(KEY, Value.of("v")).build();

@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The owner of a lock learns when it has lost it, and harms no later owner. */
+@Tag("store")
 class LostLockIT {
   private static final Key KEY = Key.of("leader");
   private static final Value PROPOSAL = Value.of("host-7");

@@ -23,11 +23,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transaction on a mirror sees the whole store, whatever the mirror holds. */
+@Tag("store")
 class MirrorTransactionIT {
   private static final Key TOTAL = Key.of("totals/placed");
   private static final List<Key> NODES = List.of(Key.of("nodes/"));

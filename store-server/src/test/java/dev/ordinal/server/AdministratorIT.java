@@ -30,12 +30,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas with mutual TLS and roles, from the first administrator on. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class AdministratorIT {
   private static final Duration DAY = Duration.ofDays(1);
 

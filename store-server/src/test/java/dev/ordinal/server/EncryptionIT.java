@@ -41,6 +41,7 @@ import org.assertj.core.api.AbstractStringAssert;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import picocli.CommandLine;
 
 /** Two replicas that refuse plaintext, with one authority for clients and another for peers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class EncryptionIT {
   private static final Duration DAY = Duration.ofDays(1);
   private static final CertificateSubject NODE = new CertificateSubject.Node(List.of("127.0.0.1"));

@@ -48,10 +48,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas with rules, under an authority whose certificates all allow every usage. */
+@Tag("store")
 class NodeAdmissionIT {
   private static final Transaction PUT =
       Transaction.blind().put(Key.of("private"), Value.of("v")).build();

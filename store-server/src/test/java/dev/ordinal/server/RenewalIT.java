@@ -33,6 +33,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client outlives the certificate or token that it began with, if that is renewed in time. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class RenewalIT {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Duration SHORT = Duration.ofSeconds(20);

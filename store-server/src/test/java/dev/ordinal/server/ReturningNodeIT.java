@@ -20,10 +20,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One of three nodes loses what it had on its disk, and is a full member again by itself. */
+@Tag("store")
 class ReturningNodeIT {
 
   @TempDir private Path folder;

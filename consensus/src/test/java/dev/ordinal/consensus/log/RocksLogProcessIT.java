@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a log keeps after its process was killed or its disk filled up. */
+@Tag("store")
 class RocksLogProcessIT {
   @TempDir private Path temporary;
   private Path dir = Path.of("");

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A wrong byte in any file of a replica changes no answer and no verdict: the replica says what is
  * wrong, and then it heals itself, or ends if it is alone with what was lost.
  */
+@Tag("store")
 class FlippedBytesIT {
   private static final int LOCKS = 60;
   private static final int LOCK_CHARS = 500;

@@ -27,10 +27,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower hears and logs everything, and cannot write its state for a while. */
+@Tag("store")
 class LateStateIT {
   /** What is written to the state waits for this. */
   private final HeldState disk = new HeldState();

@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the last of three replicas says to those who read: what it knows, and why it is no more. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class LoneReplicaIT {
   private static final long BEYOND = 1_000_000;
 

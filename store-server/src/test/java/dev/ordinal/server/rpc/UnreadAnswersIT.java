@@ -40,12 +40,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One client asks for everything and reads nothing, or many ask for it at once. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class UnreadAnswersIT {
   private static final long MIB = 1 << 20;
   private static final int VALUES = 12;

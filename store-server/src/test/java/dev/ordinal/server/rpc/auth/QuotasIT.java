@@ -70,12 +70,14 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One identity cannot take from the others what there is once for all. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("store")
 class QuotasIT {
   private static final int THREADS = 256;
   private static final long HOUR = 3_600_000;

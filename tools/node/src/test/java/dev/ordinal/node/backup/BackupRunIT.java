@@ -31,9 +31,11 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("backup")
 class BackupRunIT {
   @AutoClose private static final EmbeddedStore STORE = EmbeddedStore.start();
 

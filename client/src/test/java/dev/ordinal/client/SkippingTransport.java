@@ -1,0 +1,81 @@
+package dev.ordinal.client;
+
+import dev.ordinal.client.tls.TlsCredentials;
+import dev.ordinal.common.Host;
+import io.grpc.ClientInterceptor;
+import io.grpc.Deadline;
+import io.grpc.ManagedChannel;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The real threads and channels of one client, with a monotonic clock that a test can move forward.
+ * The timeouts of commits follow that clock.
+ */
+final class SkippingTransport implements Transport {
+  private final Transport real = new NettyTransport();
+  private final AtomicLong skippedNanos = new AtomicLong();
+
+  void skip(Duration time) {
+    skippedNanos.addAndGet(time.toNanos());
+  }
+
+  /** Returns a step after which {@code time} has passed for the client. */
+  Script.Step lasting(Duration time, Script.Step step) {
+    return (journal, transaction, answers) -> {
+      boolean result = step.act(journal, transaction, answers);
+      skip(time);
+      return result;
+    };
+  }
+
+  @Override
+  public Host host() {
+    return (Host)
+        Proxy.newProxyInstance(
+            Host.class.getClassLoader(),
+            new Class<?>[] {Host.class},
+            (proxy, method, arguments) -> onHost(method, arguments));
+  }
+
+  private Object onHost(Method method, Object[] arguments) throws Throwable {
+    if (method.getName().equals("nanoTime")) {
+      return real.host().nanoTime() + skippedNanos.get();
+    }
+    try {
+      return method.invoke(real.host(), arguments);
+    } catch (InvocationTargetException e) {
+      throw Objects.requireNonNull(e.getCause());
+    }
+  }
+
+  @Override
+  public SerialExecutor loop() {
+    return real.loop();
+  }
+
+  @Override
+  public SerialExecutor newThread(String name) {
+    return real.newThread(name);
+  }
+
+  @Override
+  public ManagedChannel open(
+      String hostName,
+      int port,
+      @Nullable TlsCredentials tls,
+      List<ClientInterceptor> interceptors) {
+    return real.open(hostName, port, tls, interceptors);
+  }
+
+  @Override
+  public Deadline deadline(Duration after) {
+    return real.deadline(after);
+  }
+}
