@@ -9,8 +9,8 @@ on:
   workflow_dispatch:
     inputs:
       what:
-        description: --all, or the name of a campaign
-        default: --all
+        description: the arguments of .ci/run
+        default: --for 100m
 
 permissions:
   contents: read
@@ -34,13 +34,27 @@ jobs:
       - name: Install what the actions need
         run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v5
+        with:
+          # The linter compares with the commit of its last pass.
+          fetch-depth: 0
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
       - name: Test
         env:
-          WHAT: ${{ github.event_name == 'schedule' && '--all' || inputs.what }}
-        run: .ci/run ${WHAT:+"$WHAT"}
+          WHAT: ${{ github.event_name == 'schedule' && '--for 100m' || inputs.what }}
+        shell: bash
+        run: |
+          git config --global --add safe.directory "$PWD"
+          read -ra arguments <<<"$WHAT"
+          .ci/run "${arguments[@]}"
+      # The next run takes other turns only if somebody commits this ledger.
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: ledger
+          path: .ci/ledger
+          include-hidden-files: true
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
