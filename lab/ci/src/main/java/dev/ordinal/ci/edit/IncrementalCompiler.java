@@ -95,7 +95,8 @@ final class IncrementalCompiler {
     if (set.staleUnits().equals(units)) {
       throw new IOException(
           set.sourceOf(units.getFirst())
-              + " stays newer than its class; it must declare that class, and not date from the future");
+              + " stays newer than its class; it must declare that class,"
+              + " and not date from the future");
     }
     return Outcome.COMPILED;
   }

@@ -22,7 +22,7 @@ import org.xml.sax.SAXException;
 /** The modules of all profiles of the build, and their dependencies on each other. */
 public final class ModuleGraph {
   private static final String OURS =
-      "(/project|//profile)/dependencies/dependency[groupId='dev.ordinal'][%s]/artifactId";
+      "(/project|//profile)/dependencies/dependency[groupId='dev.ordinal']";
 
   private final Map<String, MavenModule> modules = new LinkedHashMap<>();
 
@@ -95,7 +95,7 @@ public final class ModuleGraph {
 
   private static List<String> declared(
       Document pom, String condition, Map<String, String> folders) {
-    return texts(pom, OURS.formatted(condition)).stream()
+    return texts(pom, OURS + "[" + condition + "]/artifactId").stream()
         .map(artifact -> folders.getOrDefault(artifact, artifact))
         .toList();
   }

@@ -135,7 +135,8 @@ class TestQueueIT {
         "a",
         "SweepIT",
         """
-          @Test void sweeps() { dev.ordinal.testsupport.Seeds.sweep(seed -> { assert seed != 10001; }); }
+          @Test void sweeps() {
+            dev.ordinal.testsupport.Seeds.sweep(seed -> { assert seed != 10001; }); }
         """,
         "chaos",
         "sweep");
