@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Chooses and runs the campaigns for {@code .ci/run}, whose help describes the arguments. */
 final class RunCommand {
@@ -26,9 +28,10 @@ final class RunCommand {
   private final Optional<String> builtCommit;
 
   private final List<Form> forms;
-  private final List<Form> skipped = new ArrayList<>();
+  private final Map<Form, String> skipped = new LinkedHashMap<>();
 
-  RunCommand(Project project, Arguments arguments, PrintStream out) throws IOException {
+  RunCommand(Project project, Arguments arguments, Set<String> variables, PrintStream out)
+      throws IOException {
     this.project = project;
     this.out = out;
     onlyPlan = arguments.flag("--plan");
@@ -42,14 +45,20 @@ final class RunCommand {
     campaigns = new Campaigns(project);
     List<Form> offered = names.isEmpty() ? campaigns.forms() : campaigns.named(names);
     if (time.isPresent()) {
-      forms = campaigns.stalestFirst(offered);
+      offered.stream()
+          .filter(form -> !variables.containsAll(campaigns.needsOf(form)))
+          .forEach(form -> skipped.put(form, "set " + String.join(", ", campaigns.needsOf(form))));
+      forms =
+          campaigns.stalestFirst(offered).stream()
+              .filter(form -> !skipped.containsKey(form))
+              .toList();
     } else if (all || !names.isEmpty()) {
       forms = offered;
     } else {
       forms = campaigns.due();
       offered.stream()
           .filter(form -> !form.isLong() && !forms.contains(form))
-          .forEach(skipped::add);
+          .forEach(form -> skipped.put(form, campaigns.standing(form)));
     }
   }
 
@@ -85,6 +94,6 @@ final class RunCommand {
   }
 
   private void printSkipped() {
-    skipped.forEach(form -> out.printf("skipped %s: %s%n", form, campaigns.standing(form)));
+    skipped.forEach((form, reason) -> out.printf("skipped %s: %s%n", form, reason));
   }
 }

@@ -31,7 +31,9 @@ public final class RunnerMain {
       Project project = Project.read(root);
       boolean passed =
           switch (args.getFirst()) {
-            case "run" -> new RunCommand(project, arguments, out).run(jobs(variables, Job.MACHINE));
+            case "run" ->
+                new RunCommand(project, arguments, variables.keySet(), out)
+                    .run(jobs(variables, Job.MACHINE));
             // Most of its tests compute, so more of them at a time would only delay the nearest.
             case "check" -> new CheckCommand(project, arguments, out).run(jobs(variables, 2));
             default -> throw new IllegalArgumentException("give run or check as the first word");

@@ -33,6 +33,9 @@ class RunCommandTest {
           uses blue.txt
           short echo $LAST_PASS >a/target/last; bash blue.txt
           long true
+        outside
+          needs SOME_PROGRAM
+          long false
         """);
   }
 
@@ -105,7 +108,10 @@ class RunCommandTest {
     assertThat(project.run("--for", "1h")).isZero();
     assertThat(project.jobs())
         .containsExactly("red (long)", "blue (long)", "red (short)", "blue (short)");
-    assertThat(project.printed()).contains("skipped chaos (short): it takes about 9000 s");
+    assertThat(project.printed())
+        .contains(
+            "skipped chaos (short): it takes about 9000 s",
+            "skipped outside (long): set SOME_PROGRAM");
     assertThat(project.path(".ci/ledger")).content().doesNotContain("gone", "2002-");
 
     project.run("--for", "1h");

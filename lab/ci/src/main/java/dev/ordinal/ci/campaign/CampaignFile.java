@@ -19,7 +19,8 @@ final class CampaignFile {
   static final String ALL = "*";
 
   private static final Pattern HEAD = Pattern.compile("(\\*|\\+\\S+|[a-z][a-z-]*)(?: .*)?");
-  private static final Pattern FIELD = Pattern.compile(" +(uses|without|short|long) +(\\S.*)");
+  private static final Pattern FIELD =
+      Pattern.compile(" +(uses|without|needs|short|long) +(\\S.*)");
 
   /** The values by section and field. */
   private final Map<String, Map<String, List<String>>> sections = new LinkedHashMap<>();
@@ -41,7 +42,8 @@ final class CampaignFile {
             FILE
                 + " has the line '"
                 + line
-                + "'; write a new name, or indent one of uses, without, short, long and always");
+                + "'; write a new name, or indent one of uses, without,"
+                + " needs, short, long and always");
       }
     }
   }
@@ -60,6 +62,10 @@ final class CampaignFile {
 
   List<String> without(String campaign) {
     return words(campaign, "without");
+  }
+
+  List<String> needs(String campaign) {
+    return words(campaign, "needs");
   }
 
   boolean always(String campaign) {

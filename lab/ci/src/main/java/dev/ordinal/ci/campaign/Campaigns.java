@@ -119,6 +119,11 @@ public final class Campaigns {
         .orElse("it has no pass");
   }
 
+  /** Returns the variables without which the tests of a form would be skipped. */
+  public List<String> needsOf(Form form) {
+    return file.needs(form.campaign());
+  }
+
   public boolean alwaysRuns(Form form) {
     return !form.isLong() && file.always(form.campaign());
   }

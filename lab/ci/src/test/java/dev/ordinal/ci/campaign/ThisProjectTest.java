@@ -58,11 +58,13 @@ class ThisProjectTest {
   }
 
   @Test
-  void everyCampaignHasAShortForm() {
+  void everyCampaignHasAShortFormIfCiCanRunIt() {
+    CampaignFile file = new CampaignFile(project.checkout().read(CampaignFile.FILE));
+
     assertThat(campaigns.forms())
         .filteredOn(form -> !form.isLong())
         .extracting(Form::campaign)
-        .isEqualTo(new CampaignFile(project.checkout().read(CampaignFile.FILE)).campaigns());
+        .containsAll(file.campaigns().stream().filter(name -> file.needs(name).isEmpty()).toList());
   }
 
   @Test
