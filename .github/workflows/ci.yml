@@ -40,6 +40,13 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      # Weekly runs hand their ledger on, so that each takes other turns and seeds.
+      - uses: actions/cache@v4
+        if: github.event_name == 'schedule'
+        with:
+          path: .ci/ledger
+          key: ledger-${{ hashFiles('.ci/ledger') }}-${{ github.run_id }}
+          restore-keys: ledger-${{ hashFiles('.ci/ledger') }}-
       - name: Test
         env:
           WHAT: ${{ github.event_name == 'schedule' && '--for 100m' || inputs.what }}
@@ -48,13 +55,6 @@ jobs:
           git config --global --add safe.directory "$PWD"
           read -ra arguments <<<"$WHAT"
           .ci/run "${arguments[@]}"
-      # The next run takes other turns only if somebody commits this ledger.
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with:
-          name: ledger
-          path: .ci/ledger
-          include-hidden-files: true
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

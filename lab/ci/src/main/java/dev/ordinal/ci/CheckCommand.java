@@ -83,7 +83,7 @@ final class CheckCommand {
     }
     Instant deadline = Instant.now().plus(time.orElse(USUAL_TIME));
     for (Job job : jobs) {
-      queue.awaitFreeSlot();
+      queue.awaitSlotFor(job);
       if (results.stream().anyMatch(Result::failed) || Instant.now().isAfter(deadline)) {
         break;
       }

@@ -64,6 +64,10 @@ final class RunCommand {
 
   /** Returns whether no test has failed. The last line of a run is its tally. */
   boolean run(int maxJobs) throws IOException, InterruptedException {
+    if (forms.isEmpty()) {
+      printSkipped();
+      throw new IllegalArgumentException("nothing is left to run");
+    }
     if (onlyPlan) {
       forms.forEach(this::printChosen);
       printSkipped();

@@ -1,6 +1,5 @@
 package dev.ordinal.ci;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -53,13 +52,6 @@ class LintSourcesTest {
   }
 
   private List<String> sources(String commit) throws Exception {
-    Process script =
-        new ProcessBuilder(Path.of("../lint/sources").toAbsolutePath().toString(), commit)
-            .directory(project.path(".").toFile())
-            .redirectErrorStream(true)
-            .start();
-    List<String> lines = script.inputReader(UTF_8).lines().toList();
-    assertThat(script.waitFor()).as("%s", lines).isZero();
-    return lines;
+    return project.script("lab/lint/sources", commit);
   }
 }

@@ -124,6 +124,7 @@ class RunCommandTest {
     "run --for 20, give a time such as",
     "run --for, --for needs a value",
     "run --all red, --all runs everything",
+    "run --for 1m outside, set SOME_PROGRAM",
     "run --quick, is unknown",
     "check NoTest, no test is named",
     "check --long, --long needs the name"

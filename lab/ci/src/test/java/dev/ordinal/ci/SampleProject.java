@@ -144,6 +144,16 @@ public final class SampleProject {
             .toArray(String[]::new));
   }
 
+  /** Runs a script of Ordinal in this project, and returns its lines. */
+  List<String> script(String file, String... arguments) throws IOException, InterruptedException {
+    ProcessBuilder command = new ProcessBuilder(Path.of("../..", file).toAbsolutePath().toString());
+    command.command().addAll(List.of(arguments));
+    Process script = command.directory(checkout.root().toFile()).redirectErrorStream(true).start();
+    List<String> lines = script.inputReader(UTF_8).lines().toList();
+    assertThat(script.waitFor()).as("%s", lines).isZero();
+    return lines;
+  }
+
   /** Returns a stream whose text replaces {@link #printed}. */
   public PrintStream out() {
     printed.reset();

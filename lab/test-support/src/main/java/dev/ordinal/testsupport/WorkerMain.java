@@ -116,7 +116,7 @@ public final class WorkerMain {
 
   /** Returns the limit for a method without a timeout of its own. */
   private static Duration limit(Request request) {
-    boolean isShort = Collections.disjoint(request.tags(), Set.of("long", "speed"));
+    boolean isShort = Collections.disjoint(request.tags(), Set.of("long", "sweep", "speed"));
     return Duration.ofMinutes(isShort ? 20 : 60).plus(request.sweepTime());
   }
 

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -23,8 +24,11 @@ import java.util.Set;
 
 /** One run of campaigns. Sweeps come last, so that they can take the time that is left. */
 public final class CampaignRun {
-  /** The time of a class's sweeps, unless the run has a deadline. With one, it is set aside. */
+  /** The time of a class's sweeps, unless the run has a deadline. */
   private static final Duration SWEEP_TIME = Duration.ofMinutes(2);
+
+  /** With a deadline, a class's sweeps get at least the run's time divided by this. */
+  private static final int SWEEP_DIVISOR = 20;
 
   private final Campaigns campaigns;
   private final Durations durations;
@@ -71,11 +75,16 @@ public final class CampaignRun {
    */
   public Tally within(Duration time, List<Form> forms) throws IOException, InterruptedException {
     Instant deadline = clock.instant().plus(time);
+    Duration leastForSweeps = time.dividedBy(SWEEP_DIVISOR);
     for (Form form : forms) {
-      queue.awaitFreeSlot();
-      int sweeps = sweeps(chosen).size() + sweeps(campaigns.jobsOf(form)).size();
+      List<Job> jobs = campaigns.jobsOf(form);
+      int sweeps = sweeps(chosen).size() + sweeps(jobs).size();
+      Instant end = deadline.minus(leastForSweeps.multipliedBy(rounds(sweeps)));
       Duration cost = campaigns.costOf(form);
-      Duration left = until(deadline.minus(SWEEP_TIME.multipliedBy(rounds(sweeps))));
+      if (cost.compareTo(until(end)) < 0) {
+        queue.awaitSlotFor(Collections.max(jobs, comparing(Job::weight)));
+      }
+      Duration left = until(end);
       String figures =
           "it takes about %d s, of %d s left".formatted(cost.toSeconds(), left.toSeconds());
       if (chosen.isEmpty() || cost.compareTo(left) < 0) {
@@ -88,10 +97,13 @@ public final class CampaignRun {
     Deque<Job> sweeps = new ArrayDeque<>(sweeps(chosen));
     long rounds = rounds(sweeps.size());
     for (int begun = 0; !sweeps.isEmpty(); begun++) {
-      queue.awaitFreeSlot();
       Job job = sweeps.remove();
+      queue.awaitSlotFor(job);
       Duration share = until(deadline).dividedBy(rounds - begun / maxJobs);
-      queue.add(job, new SweepBudget(campaigns.nextSeedOf(job), share));
+      queue.add(
+          job,
+          new SweepBudget(
+              campaigns.nextSeedOf(job), Collections.max(List.of(share, leastForSweeps))));
     }
     return queue.finish();
   }

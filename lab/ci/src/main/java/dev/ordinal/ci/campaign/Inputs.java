@@ -88,7 +88,11 @@ final class Inputs {
     Set<String> own = tests.stream().map(TestClass::file).collect(toSet());
     files.removeIf(file -> Collections.disjoint(usersOfTests.getOrDefault(file, own), own));
     addUses(campaign, seen, files);
-    campaigns.without(campaign).forEach(path -> files.removeAll(matching(path)));
+    campaigns.without(campaign).stream()
+        .flatMap(path -> matching(path).stream())
+        // Every POM has a say in which libraries the programs load.
+        .filter(file -> !file.endsWith("/pom.xml"))
+        .forEach(files::remove);
     files.addAll(own);
     files.addAll(ofAll);
     files.removeAll(RECORDS);

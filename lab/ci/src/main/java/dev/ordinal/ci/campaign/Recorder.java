@@ -15,9 +15,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -31,6 +33,7 @@ final class Recorder implements TestQueue.Listener {
   private final InstantSource clock;
   private final PrintStream out;
   private final Map<Job, Result> results = new HashMap<>();
+  private final Set<Form> failed = new HashSet<>();
 
   Recorder(
       Checkout checkout,
@@ -65,6 +68,7 @@ final class Recorder implements TestQueue.Listener {
   }
 
   private void erasePasses(Job job) throws IOException {
+    failed.addAll(formsWith(job));
     if (isClean()) {
       for (Form form : formsWith(job)) {
         update(form, old -> new Ledger.Entry(Optional.empty(), old.cost(), old.nextSeed()));
@@ -75,7 +79,7 @@ final class Recorder implements TestQueue.Listener {
   private void finish(Form form, List<Result> ended) throws IOException {
     Tally tally = ended.stream().map(each -> each.reply().tally()).reduce(Tally.NONE, Tally::plus);
     String verdict;
-    if (tally.failed() > 0) {
+    if (failed.contains(form)) {
       verdict = "FAILED";
     } else if (tally.skipped() > 0 || tally.passed() == 0) {
       verdict = "not recorded, because tests were skipped";

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What other sources can see of classes. While it stays the same, they need not be compiled. */
 final class Abi {
@@ -32,6 +33,17 @@ final class Abi {
       }
     }
     return lines;
+  }
+
+  /** Returns the units of the types that the classes extend or implement. */
+  static Set<String> parents(List<Path> classFiles) throws IOException {
+    Set<String> units = new HashSet<>();
+    for (Path file : classFiles) {
+      ClassModel type = ClassFile.of().parse(file);
+      Stream.concat(type.superclass().stream(), type.interfaces().stream())
+          .forEach(parent -> units.add(parent.asInternalName().replaceFirst("\\$.*", "")));
+    }
+    return units;
   }
 
   private static List<String> describe(ClassModel type) {

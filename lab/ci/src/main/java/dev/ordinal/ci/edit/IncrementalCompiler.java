@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ final class IncrementalCompiler {
   private final ModuleGraph modules;
   private final List<SourceSet> sets;
   private final PrintStream out;
+
+  /** The units whose ABI has changed in this run, also by what they inherit. */
+  private final Set<String> allChanged = new HashSet<>();
 
   /** Takes the source sets in the order of the build. */
   IncrementalCompiler(ModuleGraph modules, List<SourceSet> sets, PrintStream out) {
@@ -120,8 +124,11 @@ final class IncrementalCompiler {
     Set<String> changed = new HashSet<>();
     for (String unit : units) {
       List<Path> before = old.getOrDefault(unit, List.of());
-      if (!before.isEmpty()
-          && !Abi.of(before).equals(Abi.of(fresh.getOrDefault(unit, List.of())))) {
+      List<Path> after = fresh.getOrDefault(unit, List.of());
+      boolean inheritsChange =
+          !allChanged.contains(unit) && !Collections.disjoint(Abi.parents(after), allChanged);
+      if (!before.isEmpty() && (inheritsChange || !Abi.of(before).equals(Abi.of(after)))) {
+        allChanged.add(unit);
         changed.add(unit);
       }
     }

@@ -12,20 +12,16 @@ final class Slots {
     this.maxJobs = maxJobs;
   }
 
-  /** Counts the job as running, if it fits. Two heavy jobs never run together. */
+  /** Counts the job as running, if it fits. */
   boolean tryTake(Job job) {
-    boolean fits =
-        fits(job.weight())
-            && !(job.tags().isHeavy() && running.stream().anyMatch(each -> each.tags().isHeavy()));
-    if (fits) {
-      running.add(job);
-    }
-    return fits;
+    return fits(job) && running.add(job);
   }
 
-  boolean fits(int weight) {
+  /** Two heavy jobs never run together. */
+  boolean fits(Job job) {
     return running.size() < maxJobs
-        && running.stream().mapToInt(Job::weight).sum() + weight <= Job.MACHINE;
+        && running.stream().mapToInt(Job::weight).sum() + job.weight() <= Job.MACHINE
+        && !(job.tags().isHeavy() && running.stream().anyMatch(each -> each.tags().isHeavy()));
   }
 
   void release(Job job) {

@@ -66,9 +66,9 @@ public final class TestQueue {
     startWhatFits();
   }
 
-  /** Waits until all jobs have started, and a further one could start. */
-  public void awaitFreeSlot() throws IOException, InterruptedException {
-    while (!waiting.isEmpty() || !slots.fits(1) || !results.isEmpty()) {
+  /** Waits until all jobs have started, and {@code next} could start. */
+  public void awaitSlotFor(Job next) throws IOException, InterruptedException {
+    while (!waiting.isEmpty() || !slots.fits(next) || !results.isEmpty()) {
       awaitResult();
     }
   }
@@ -79,13 +79,17 @@ public final class TestQueue {
       awaitResult();
     }
     pool.stopIdle();
-    for (Worker worker : crashed) {
+    reportCrashes();
+    return progress.finish();
+  }
+
+  private void reportCrashes() throws IOException {
+    for (Worker worker = crashed.poll(); worker != null; worker = crashed.poll()) {
       progress.crashed(worker);
       for (Job job : worker.served()) {
         listener.crashedAfter(job);
       }
     }
-    return progress.finish();
   }
 
   private void awaitResult() throws IOException, InterruptedException {
@@ -93,6 +97,7 @@ public final class TestQueue {
     slots.release(result.job());
     progress.ended(result, waiting.size() + slots.running());
     startWhatFits();
+    reportCrashes();
     listener.ended(result);
   }
 

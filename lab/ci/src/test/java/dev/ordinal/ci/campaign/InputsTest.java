@@ -51,7 +51,7 @@ class InputsTest {
   @CsvSource({
     "store/src/main/java/Log.java, journal cluster manual etcd",
     "engine/src/main/resources/table.txt, cluster manual",
-    "engine/pom.xml, cluster manual",
+    "engine/pom.xml, cluster manual etcd",
     "engine/src/test/java/Fixture.java, ''",
     "kit/src/test/java/Fixture.java, cluster",
     "tools/src/test/resources/data.zip, manual etcd",

@@ -3,12 +3,16 @@ package dev.ordinal.ci.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.ordinal.ci.edit.TestChoice;
 import dev.ordinal.ci.project.Project;
 import dev.ordinal.ci.project.Tags;
 import dev.ordinal.ci.project.TestClass;
+import dev.ordinal.ci.queue.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The tests and campaigns of Ordinal keep the rules of CONTRIBUTING.md. */
 class ThisProjectTest {
   private static final Path ROOT = Path.of("..", "..");
+  private static final Pattern IMPORT = Pattern.compile("\nimport (dev[\\w.]+);");
   private static final Pattern PATH =
       Pattern.compile("\"(?:\\.\\./)*((?:docs|examples|lab|packaging|client)/[\\w./-]+)\"");
 
@@ -97,6 +102,34 @@ class ThisProjectTest {
         .extracting(Form::campaign)
         .contains("application", "browser", "cluster", "demo", "machines", "programs", "terraform")
         .doesNotContain("journal", "simulation", "store");
+  }
+
+  @Test
+  void noTestImportsWhatItsCampaignIsSaidToDoWithout() {
+    Map<String, String> sources = new HashMap<>();
+    project.files().stream()
+        .filter(file -> file.contains("/src/main/java/"))
+        .forEach(
+            file -> sources.put(file.replaceAll(".*/java/|\\.java$", "").replace('/', '.'), file));
+    for (Form form : campaigns.forms()) {
+      Set<String> inputs = campaigns.inputsOf(form);
+      for (TestClass test : campaigns.testsOf(form)) {
+        assertThat(
+                IMPORT
+                    .matcher(project.checkout().read(test.file()))
+                    .results()
+                    .map(match -> sources.getOrDefault(match.group(1), test.file())))
+            .as("the imports of %s, as inputs of %s", test.simpleName(), form)
+            .allMatch(inputs::contains);
+      }
+    }
+  }
+
+  @Test
+  void aTestOfThePackagesIsKnownToNeedThem() throws IOException {
+    TestChoice choice = new TestChoice(project, new Durations(ROOT));
+
+    assertThat(choice.named("PackagesIT", false)).allMatch(choice::needsPackages);
   }
 
   private static Stream<String> having(Predicate<Tags> tags) {

@@ -65,6 +65,18 @@ class BuildIT {
   }
 
   @Test
+  void aChangeReachesTheUsersOfASubclass() throws Exception {
+    project.source("a", "Base", "class Base { int size; }");
+    project.source("a", "Child", "class Child extends Base {}");
+    project.source("b", "Caller", "class Caller { int size = new Child().size; }");
+    assertThat(project.compile()).isTrue();
+    project.source("a", "Base", "class Base {}");
+
+    assertThat(project.compile()).isFalse();
+    assertThat(project.printed()).contains("Caller.java");
+  }
+
+  @Test
   void aDeletedSourceLeavesNoClassForItsUsers() throws Exception {
     Files.delete(project.path(row));
 
