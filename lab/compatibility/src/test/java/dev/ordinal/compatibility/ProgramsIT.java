@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Unmodified outside programs use a node with TLS and access rules; see lab/programs. */
-@Tag("programs")
 @Tag("heavy")
 class ProgramsIT {
   private static final String ENVIRONMENT = "PROGRAMS_ENV";
@@ -30,6 +29,7 @@ class ProgramsIT {
   @TempDir private Path folder;
 
   @Test
+  @Tag("programs")
   void boto3RunsWorkAndTraefikRoutesWithAKeyThatOnlyReads() throws Exception {
     String programs = programsOfTraefikPage();
     try (Lan lan = new Lan(folder)) {
@@ -63,6 +63,7 @@ class ProgramsIT {
 
   @Test
   @Tag("long")
+  @Tag("programs")
   void traefikRunsAsADaemonInDocker() throws Exception {
     String programs = programsOfTraefikPage();
     try (Lan lan = new Lan(folder)) {
@@ -86,12 +87,14 @@ class ProgramsIT {
 
   @Test
   @Tag("long")
+  @Tag("programs")
   void luigiChainsATaskAndAJob() throws Exception {
     assertThat(onANode(programs() + python("with_luigi.py"))).contains("result: True through both");
   }
 
   @Test
   @Tag("long")
+  @Tag("programs")
   void torchxRunsAJobOfTwoNodesAndShowsItsOutput() throws Exception {
     String run =
         "timeout 600 torchx run -s aws_batch -cfg queue=default --workspace '' --wait --log"
@@ -105,6 +108,7 @@ class ProgramsIT {
 
   @Test
   @Tag("long")
+  @Tag("pipelines")
   void airflowPassesTheOutputOfATaskToAJob() throws Exception {
     String run =
         """
@@ -121,6 +125,7 @@ class ProgramsIT {
 
   @Test
   @Tag("long")
+  @Tag("pipelines")
   void prefectRunsAFlowAndSeesACrash() throws Exception {
     String start =
         """
@@ -140,6 +145,7 @@ class ProgramsIT {
 
   @Test
   @Tag("long")
+  @Tag("pipelines")
   void daskComputesOnTasks() throws Exception {
     assertThat(onANode(activate("DASK_ENV") + python("with_dask.py")))
         .contains("result: [0, 1, 4, 9, 16]");
@@ -151,6 +157,7 @@ class ProgramsIT {
    */
   @Test
   @Tag("long")
+  @Tag("pipelines")
   void daskComputesInDockerOnTwoWorkers() throws Exception {
     String dask = activate("DASK_ENV");
     try (Lan lan = new Lan(folder)) {

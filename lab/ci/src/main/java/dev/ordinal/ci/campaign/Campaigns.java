@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /** The forms of all campaigns, with their jobs, and how they stood when the run began. */
 public final class Campaigns {
@@ -49,7 +50,12 @@ public final class Campaigns {
   }
 
   private Optional<Job> scriptOf(Form form) {
-    String lastPass = ledger.get(form).pass().map(Ledger.Pass::commit).orElse("");
+    String lastPass =
+        Stream.of(false, true)
+            .flatMap(isLong -> ledger.get(new Form(form.campaign(), isLong)).pass().stream())
+            .max(comparing(Ledger.Pass::at))
+            .map(Ledger.Pass::commit)
+            .orElse("");
     Tags tags = new Tags(form.isLong() ? Set.of("long") : Set.of());
     return file.command(form)
         .map(command -> command.replace("$LAST_PASS", lastPass).strip())
