@@ -906,6 +906,8 @@
                     <testInclude>**/*IT.java</testInclude>
                   </testIncludes>
                   <proc>none</proc>
+                  <!-- The plugin empties this folder, so it must not be that of the other tests. -->
+                  <generatedTestSourcesDirectory>${project.build.directory}/generated-integration-sources</generatedTestSourcesDirectory>
                 </configuration>
               </execution>
             </executions>

@@ -76,7 +76,7 @@ final class Inputs {
 
   /** Returns the inputs of a form of {@code campaign} that runs {@code tests}. */
   SortedSet<String> of(String campaign, List<TestClass> tests) {
-    SortedSet<String> files = new TreeSet<>();
+    TreeSet<String> files = new TreeSet<>();
     Set<MavenModule> seen = new HashSet<>();
     for (MavenModule home : tests.stream().map(TestClass::module).collect(toSet())) {
       addModule(home, seen, files);
