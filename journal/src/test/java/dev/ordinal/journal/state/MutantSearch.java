@@ -29,9 +29,7 @@ final class MutantSearch {
     return seed -> new JournalRun(seed, variant, new JournalCoverage(), stores).run();
   }
 
-  /**
-   * Starts at {@code knownSeed}. If that seed is outdated, the search goes on and prints a new one.
-   */
+  /** Starts at {@code knownSeed}. If that seed is outdated, it fails and names a new one. */
   void assertBreaks(Check check, long knownSeed, LongConsumer mutant) {
     long seed = seedThatBreaks(check, knownSeed, mutant);
     if (!passedByControl.contains(seed)) {
@@ -41,7 +39,7 @@ final class MutantSearch {
       passedByControl.add(seed);
     }
     if (seed != knownSeed) {
-      System.out.println(check + ": replace the known seed " + knownSeed + " with " + seed);
+      throw new AssertionError(check + ": replace the known seed " + knownSeed + " with " + seed);
     }
   }
 

@@ -14,8 +14,10 @@ final class MutantSearchTest {
   private final MutantSearch search = new MutantSearch(controlSeeds::add);
 
   @Test
-  void theSearchPassesOtherFailuresAndTheControlRunsOnlyTheSeedFound() {
-    search.assertBreaks(Check.CLOCK, 1, seed -> violate(seed == 3 ? Check.CLOCK : Check.CLAIMS));
+  void anOutdatedSeedFailsWithTheNextOneThatBreaksTheSameCheck() {
+    LongConsumer mutant = seed -> violate(seed == 3 ? Check.CLOCK : Check.CLAIMS);
+    assertThatThrownBy(() -> search.assertBreaks(Check.CLOCK, 1, mutant))
+        .hasMessageContaining("replace the known seed 1 with 3");
     assertThat(controlSeeds).containsExactly(3L);
   }
 
