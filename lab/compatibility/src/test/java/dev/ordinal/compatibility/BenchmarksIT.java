@@ -82,7 +82,7 @@ class BenchmarksIT {
   void anIdleNodeIsMeasured() throws Exception {
     Program.require("aws", "ORDINAL_AWS");
 
-    assertThat(shell("lab/node/idle.sh 2 1"))
+    assertThat(shell("PORT=$(python3 -B lab/etcd/free_ports.py) lab/node/idle.sh 2 1"))
         .containsPattern("replica +[1-9]\\d* MiB resident +\\d+ ms")
         .containsPattern("programs +[1-9]\\d* MiB resident +\\d+ ms");
   }

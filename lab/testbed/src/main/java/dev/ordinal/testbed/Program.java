@@ -1,15 +1,17 @@
 package dev.ordinal.testbed;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
 /** Programs of this machine, started as a user without any settings would start them. */
@@ -30,14 +32,30 @@ public final class Program {
   public static String run(int code, ProcessBuilder process)
       throws IOException, InterruptedException {
     Process running = process.start();
-    CompletableFuture<String> errors =
-        CompletableFuture.supplyAsync(
-            () -> running.errorReader(StandardCharsets.UTF_8).lines().collect(joining("\n")),
-            Thread.ofPlatform().daemon()::start);
-    String said = new String(running.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(
-        code, running.waitFor(), () -> process.command() + " said: " + said + errors.join());
-    return said;
+    try {
+      Future<String> errors = read(running.getErrorStream());
+      String said = read(running.getInputStream()).get();
+      if (running.waitFor() != code) {
+        assertEquals(
+            code, running.exitValue(), process.command() + " said: " + said + errors.get());
+      }
+      return said;
+    } catch (ExecutionException e) {
+      throw new IOException("cannot read the output of " + process.command(), e);
+    } finally {
+      if (running.isAlive()) {
+        running.descendants().forEach(ProcessHandle::destroy);
+        running.destroy();
+      }
+    }
+  }
+
+  /** Reads in another thread, because the interrupt at a test's timeout ends no read. */
+  private static Future<String> read(InputStream stream) {
+    FutureTask<String> text =
+        new FutureTask<>(() -> new String(stream.readAllBytes(), StandardCharsets.UTF_8));
+    Thread.ofPlatform().daemon().start(text);
+    return text;
   }
 
   /** Writes an executable shell script that stands for a program. */

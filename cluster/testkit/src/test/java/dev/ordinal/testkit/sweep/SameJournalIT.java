@@ -75,8 +75,8 @@ class SameJournalIT {
   /** A contest costs much more than a run of the sweep, so each seed has two of these. */
   private static List<Supplier<SeededRun.Summary>> runs(long seed) {
     return List.of(
-        () -> SeededRun.run(2 * seed - 1),
         () -> ContestRun.run(seed),
+        () -> SeededRun.run(2 * seed - 1),
         () -> SeededRun.run(2 * seed));
   }
 
