@@ -26,6 +26,11 @@ public final class Archive {
 
   private Archive() {}
 
+  /** Makes the caches before any test runs. Beside tests, that takes several times as long. */
+  public static void main(String[] args) {
+    System.out.println("the programs of tests are in " + home());
+  }
+
   /** Returns the archive for production. */
   public static Path product() throws IOException {
     return built("ordinal-", ".tar.gz");
