@@ -64,9 +64,9 @@ public final class TestChoice {
   }
 
   /**
-   * Returns the short tests that a change may break. Changed tests go first, then the classes
-   * {@code *Test}, and then the classes {@code *IT}; each kind by its distance. A test that needs
-   * the packages is left out unless it has changed, because building them takes minutes.
+   * Returns the short tests that a change may break. Changed tests go first, and the others follow
+   * by their distance, the quicker ones first. A test that needs the packages is left out unless it
+   * has changed, because building them takes minutes.
    */
   public List<Job.Tests> nearest(Set<String> changed) {
     Map<String, Integer> distances = graph.distancesTo(sourcesFor(changed));
@@ -83,9 +83,8 @@ public final class TestChoice {
         .filter(job -> isShort(job) && (changed.contains(job.type().file()) || !needsPackages(job)))
         .sorted(
             comparing((Job.Tests job) -> !changed.contains(job.type().file()))
-                .thenComparing(job -> !distances.containsKey(job.type().file()))
-                .thenComparing(job -> job.type().isIntegration())
                 .thenComparing(job -> distances.getOrDefault(job.type().file(), FAR))
+                .thenComparing(job -> job.type().isIntegration())
                 .thenComparing(durations::secondsOf))
         .toList();
   }

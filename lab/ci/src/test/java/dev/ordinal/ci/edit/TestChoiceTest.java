@@ -38,7 +38,7 @@ class TestChoiceTest {
   void theNearestShortTestsGoFirst() throws IOException {
     assertThat(choice().nearest(Set.of(round)))
         .extracting(Job::name)
-        .containsExactly("kit RoundTest", "kit ClusterTest", "kit RoundIT", "engine AsideTest");
+        .containsExactly("kit RoundTest", "kit RoundIT", "kit ClusterTest", "engine AsideTest");
   }
 
   @Test

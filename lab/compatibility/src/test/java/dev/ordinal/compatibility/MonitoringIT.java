@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The alert rules and the dashboard work with the metrics of replicas and managers. */
-class MonitoringTest {
+class MonitoringIT {
   private static final Path FOLDER = Page.PROJECT.resolve("packaging/release/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(?:ordinal|jvm|process|system)_\\w+");
 

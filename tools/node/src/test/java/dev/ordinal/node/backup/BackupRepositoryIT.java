@@ -18,11 +18,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BackupRepositoryTest {
+class BackupRepositoryIT {
   private final SampleBackup backup;
   @AutoClose private final BackupRepository repository;
 
-  BackupRepositoryTest(@TempDir Path dir) {
+  BackupRepositoryIT(@TempDir Path dir) {
     this.backup = new SampleBackup(dir.resolve("backup"));
     this.repository = new BackupRepository(backup.destination());
   }

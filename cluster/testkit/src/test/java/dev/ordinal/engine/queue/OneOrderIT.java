@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Work keeps its order beside that of every other scheduler. Each team here has its own share. */
-class OneOrderTest {
+class OneOrderIT {
   private static final int CORE = 1_024;
   private static final Choice ANY = Choice.by(new Strategy.FirstFit());
 

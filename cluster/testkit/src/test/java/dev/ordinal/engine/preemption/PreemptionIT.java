@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OrdinalTest
-class PreemptionTest {
+class PreemptionIT {
   private static final String URGENT = ", 'tags': [{'key': 'ordinal:precedence', 'value': '900'}]";
 
   private SimulatedCluster cluster;

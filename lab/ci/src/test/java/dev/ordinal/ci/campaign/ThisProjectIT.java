@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The tests and campaigns of Ordinal keep the rules of CONTRIBUTING.md. */
-class ThisProjectTest {
+class ThisProjectIT {
   private static final Path ROOT = Path.of("..", "..");
   private static final Pattern IMPORT = Pattern.compile("\nimport (dev[\\w.]+);");
   private static final Pattern PATH =

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Of sound histories of whole systems that are spoiled in one place, none is let pass. */
-class SpoiledHistoriesTest {
+class SpoiledHistoriesIT {
   /** Of each run so many places at most. */
   private static final int PLACES_MAX = 10;
 

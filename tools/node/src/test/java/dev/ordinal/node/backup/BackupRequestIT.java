@@ -19,14 +19,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BackupRequestTest {
+class BackupRequestIT {
   private static final Duration WEEK = Duration.ofDays(7);
 
   private final SampleBackup backup;
   private final SampleBackup empty;
   private final BundleFiles server;
 
-  BackupRequestTest(@TempDir Path dir) {
+  BackupRequestIT(@TempDir Path dir) {
     this.backup = new SampleBackup(dir.resolve("backup"));
     this.empty = new SampleBackup(dir.resolve("empty"));
     this.server = new NodeFolder(dir.resolve("node")).bundle();

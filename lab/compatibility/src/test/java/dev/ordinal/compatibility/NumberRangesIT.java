@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Every number that a program takes on its command line has a range, and the range is checked. */
-class NumberRangesTest {
+class NumberRangesIT {
   private static final int USAGE = 2;
 
   private static Stream<ArgSpec> numbers(CommandSpec command) {
@@ -35,7 +35,7 @@ class NumberRangesTest {
   void everyNumberDeclaresItsRange() {
     assertThat(
             Commands.all()
-                .flatMap(NumberRangesTest::numbers)
+                .flatMap(NumberRangesIT::numbers)
                 .filter(number -> NumberRange.of(number).isEmpty())
                 .map(number -> number.userObject().toString()))
         .as("numbers without @Within")
@@ -44,7 +44,7 @@ class NumberRangesTest {
 
   @Test
   void everyRangeTakesItsBoundsAndRefusesTheirNeighbours() {
-    assertThat(Commands.all().flatMap(NumberRangesTest::numbers))
+    assertThat(Commands.all().flatMap(NumberRangesIT::numbers))
         .hasSizeGreaterThan(100)
         .allSatisfy(number -> NumberRange.of(number).ifPresent(range -> tryOut(number, range)));
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A drain has left all four tasks of a service in the first of two zones. */
 @OrdinalTest(shippedSchedulers = false)
-class ZoneSpreadTest {
+class ZoneSpreadIT {
   private SimulatedCluster cluster;
   private SimulatedInstance second;
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Java programs that were compiled with a release run with this build. */
-class ApiTest {
+class ApiIT {
   @TempDir private Path folder;
 
   @ParameterizedTest
@@ -101,7 +101,7 @@ class ApiTest {
     try (URLClassLoader released = release.classLoader()) {
       for (String name : ExposedTypes.of(release)) {
         PatternShape before = PatternShape.of(released.loadClass(name));
-        PatternShape now = PatternShape.of(ApiTest.class.getClassLoader().loadClass(name));
+        PatternShape now = PatternShape.of(ApiIT.class.getClassLoader().loadClass(name));
         if (!before.equals(now)) {
           changes.put(name, "was %s, is %s".formatted(before, now));
         }
@@ -169,7 +169,7 @@ class ApiTest {
   }
 
   private static void copy(String file, ZipOutputStream zip) throws IOException {
-    try (InputStream bytes = ApiTest.class.getResourceAsStream("/" + file)) {
+    try (InputStream bytes = ApiIT.class.getResourceAsStream("/" + file)) {
       if (bytes != null) {
         zip.putNextEntry(new ZipEntry(file));
         bytes.transferTo(zip);

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys, chains and authorities as other programs write and renew them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ForeignFilesTest {
+class ForeignFilesIT {
   private static final Duration DAY = Duration.ofDays(1);
 
   /** Longer than the time between two readings of the files. */

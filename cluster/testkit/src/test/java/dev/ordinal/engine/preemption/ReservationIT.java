@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Preemption is off. */
 @OrdinalTest
-class ReservationTest {
+class ReservationIT {
   private SimulatedCluster cluster;
   private Competition all;
 

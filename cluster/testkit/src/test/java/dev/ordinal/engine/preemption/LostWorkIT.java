@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @OrdinalTest
-class LostWorkTest {
+class LostWorkIT {
 
   private SimulatedCluster cluster;
   private Teams teams;
