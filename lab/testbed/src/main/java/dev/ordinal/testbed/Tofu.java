@@ -10,15 +10,6 @@ import java.util.stream.Stream;
 
 /** Halves the processor time of OpenTofu's commands with the AWS provider. */
 public final class Tofu {
-  private static final String SETTINGS =
-      """
-      provider_installation {
-        dev_overrides {
-          "registry.terraform.io/hashicorp/aws" = "%s"
-        }
-      }
-      """;
-
   private Tofu() {}
 
   /**
@@ -40,7 +31,16 @@ public final class Tofu {
                   new IllegalStateException(
                       plugins + " has no AWS provider; see lab/terraform/README.md"));
       Path settings =
-          Files.writeString(folder.resolve("tofurc"), SETTINGS.formatted(provider.getParent()));
+          Files.writeString(
+              folder.resolve("tofurc"),
+              """
+              provider_installation {
+                dev_overrides {
+                  "registry.terraform.io/hashicorp/aws" = "%s"
+                }
+              }
+              """
+                  .formatted(provider.getParent()));
       return Map.of("TF_CLI_CONFIG_FILE", settings.toString(), "GOGC", "400");
     }
   }

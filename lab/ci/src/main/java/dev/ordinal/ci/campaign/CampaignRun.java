@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,7 +83,7 @@ public final class CampaignRun {
       Instant end = deadline.minus(leastForSweeps.multipliedBy(rounds(sweeps)));
       Duration cost = campaigns.costOf(form);
       if (cost.compareTo(until(end)) < 0) {
-        queue.awaitSlotFor(Collections.max(jobs, comparing(Job::weight)));
+        queue.awaitSlotFor(Collections.max(jobs, Comparator.comparingInt(Job::weight)));
       }
       Duration left = until(end);
       String figures =

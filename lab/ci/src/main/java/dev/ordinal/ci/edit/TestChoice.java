@@ -85,7 +85,7 @@ public final class TestChoice {
             comparing((Job.Tests job) -> !changed.contains(job.type().file()))
                 .thenComparing(job -> distances.getOrDefault(job.type().file(), FAR))
                 .thenComparing(job -> job.type().isIntegration())
-                .thenComparing(durations::secondsOf))
+                .thenComparingLong(durations::secondsOf))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package dev.ordinal.ci.queue;
 
-import static java.util.Comparator.comparing;
 import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,8 +43,8 @@ public final class Durations {
   public List<Job> longestFirst(Collection<Job> jobs) {
     return jobs.stream()
         .sorted(
-            comparing(Job::weight)
-                .thenComparing(job -> secondsOf(job) < LONG_SECONDS ? 0 : secondsOf(job))
+            Comparator.comparingInt(Job::weight)
+                .thenComparingLong(job -> secondsOf(job) < LONG_SECONDS ? 0 : secondsOf(job))
                 .reversed())
         .toList();
   }
