@@ -30,17 +30,19 @@ public final class Tofu {
               .orElseThrow(() ->
                   new IllegalStateException(
                       plugins + " has no AWS provider; see lab/terraform/README.md"));
+      // The first three folders of a mirror are the provider's address.
+      Path address = plugins.relativize(provider).subpath(0, 3);
       Path settings =
           Files.writeString(
               folder.resolve("tofurc"),
               """
               provider_installation {
                 dev_overrides {
-                  "registry.terraform.io/hashicorp/aws" = "%s"
+                  "%s" = "%s"
                 }
               }
               """
-                  .formatted(provider.getParent()));
+                  .formatted(address, provider.getParent()));
       return Map.of("TF_CLI_CONFIG_FILE", settings.toString(), "GOGC", "400");
     }
   }
