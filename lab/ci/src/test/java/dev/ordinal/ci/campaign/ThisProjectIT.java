@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,6 +45,23 @@ class ThisProjectIT {
         .isNotEmpty()
         .extracting(TestClass::file)
         .allMatch(file -> file.matches(".*(Test|IT)\\.java"));
+  }
+
+  /** The runner reads sources, so it knows only the annotations of JUnit itself. */
+  @Test
+  void noTestHidesBehindAnotherAnnotation() {
+    List<String> withShortTests =
+        project.tests().stream()
+            .filter(test -> test.groups().stream().anyMatch(tags -> !tags.isLong()))
+            .map(TestClass::file)
+            .toList();
+
+    assertThat(project.files())
+        .filteredOn(file -> file.endsWith("IT.java"))
+        .as("classes whose tests the runner would miss; give each a plain @Test")
+        .isSubsetOf(project.tests().stream().map(TestClass::file).toList())
+        .filteredOn(file -> project.checkout().read(file).contains("\n  @Seeds"))
+        .isSubsetOf(withShortTests);
   }
 
   @Test
