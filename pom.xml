@@ -89,6 +89,7 @@
     <fastcsv.version>4.4.0</fastcsv.version>
     <zookeeper.version>3.9.6</zookeeper.version>
     <jctools.version>4.0.7</jctools.version>
+    <lz4.version>1.14.1</lz4.version>
     <pcollections.version>5.0.0</pcollections.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <dockerjava.version>3.7.1</dockerjava.version>
@@ -512,6 +513,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>at.yawk.lz4</groupId>
+        <artifactId>lz4-java</artifactId>
+        <version>${lz4.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

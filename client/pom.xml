@@ -59,11 +59,6 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
-      <!-- The persistent tree behind a mirror's views. -->
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

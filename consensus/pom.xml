@@ -13,6 +13,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>at.yawk.lz4</groupId>
+      <artifactId>lz4-java</artifactId>
+    </dependency>
+    <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-rocksdb</artifactId>
     </dependency>

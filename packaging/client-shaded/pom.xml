@@ -68,10 +68,6 @@
                   <pattern>com.google</pattern>
                   <shadedPattern>${hidden}.com.google</shadedPattern>
                 </relocation>
-                <relocation>
-                  <pattern>org.pcollections</pattern>
-                  <shadedPattern>${hidden}.org.pcollections</shadedPattern>
-                </relocation>
               </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

@@ -83,4 +83,34 @@ public sealed interface GroupSteps<B extends GroupSteps<B>>
   default B setBounds(Key key, long low, long high) {
     return operation(Operation.setBounds(key, low, high));
   }
+
+  /** See {@link Operation#allocate(Key, Value, Demand...)}. */
+  default B allocate(Key key, Value value, Demand... demands) {
+    return operation(Operation.allocate(key, value, demands));
+  }
+
+  /** Allocates for a row that expires with a lease or a time to live. */
+  default B allocate(Key key, Value value, Tenure tenure, Demand... demands) {
+    return operation(Operation.allocate(key, value, tenure, demands));
+  }
+
+  /** See {@link Operation#createPool}. */
+  default B createPool(Key key, Amounts capacity) {
+    return operation(Operation.createPool(key, capacity));
+  }
+
+  /** See {@link Operation#resizePool}. */
+  default B resizePool(Key key, Amounts capacity) {
+    return operation(Operation.resizePool(key, capacity));
+  }
+
+  /** See {@link Operation#closePool}. */
+  default B closePool(Key key) {
+    return operation(Operation.closePool(key));
+  }
+
+  /** See {@link Operation#openPool}. */
+  default B openPool(Key key) {
+    return operation(Operation.openPool(key));
+  }
 }

@@ -41,7 +41,8 @@ public record JournalRange(OrderId after, OrderId through, List<Key> prefixes) {
     // Without an end, the replica would send megabytes of later records before it is cancelled.
     Subscription subscription =
         client instanceof StoreClient own
-            ? own.subscribe(new RecordTail.Span(HistoryId.ANY, after, through), prefixes, reading)
+            ? own.subscribe(
+                new RecordTail.Span(HistoryId.ANY, after, through, false), prefixes, reading)
             : client.subscribe(after, prefixes, reading);
     try {
       done.get(timeout.toMillis(), TimeUnit.MILLISECONDS);

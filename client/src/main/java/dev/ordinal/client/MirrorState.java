@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.pcollections.TreePMap;
 
 /**
  * The state machine of a mirror: it applies the messages of a subscription to a view. It has no
@@ -23,18 +22,20 @@ final class MirrorState {
 
   private final MirrorScope scope;
   private final Duration delay;
+  private final boolean keysOnly;
   private MirrorView view;
   private boolean loaded;
   private @Nullable Loading loading;
 
-  MirrorState(MirrorScope scope, Duration delay) {
+  MirrorState(MirrorScope scope, Duration delay, boolean keysOnly) {
+    this.keysOnly = keysOnly;
     this.scope = scope;
     this.delay = delay;
     this.view = MirrorView.empty(scope);
   }
 
   /** Rows that arrive before the state is complete. */
-  private record Loading(OrderId order, TreePMap<Key, Row> rows) {}
+  private record Loading(OrderId order, RowTree rows) {}
 
   MirrorView view() {
     return view;
@@ -51,6 +52,9 @@ final class MirrorState {
         SubscribeRequest.newBuilder()
             .addAllPrefixes(RowCodec.bytes(scope.prefixes()))
             .setBatchMillis((int) delay.toMillis());
+    if (keysOnly) {
+      request.setKeysOnly(true);
+    }
     Key excluded = scope.excluded();
     if (excluded != null) {
       request.setExcludedPrefix(excluded.bytes());
@@ -96,18 +100,19 @@ final class MirrorState {
       throw new StreamGapException(
           "the rows are at order ID %s, and %s was seen before".formatted(order, view.order()));
     }
-    Loading before = loading == null ? new Loading(order, TreePMap.empty()) : loading;
+    Loading before = loading == null ? new Loading(order, RowTree.EMPTY) : loading;
     if (!before.order().equals(order)) {
       throw new StreamGapException(
           "rows at two order IDs, %s and %s".formatted(before.order(), order));
     }
-    TreePMap<Key, Row> rows = before.rows();
-    for (var message : state.getRowsList()) {
-      Row row = RowCodec.row(message);
-      if (isWanted(row.key())) {
-        rows = rows.plus(row.key(), row);
-      }
-    }
+    RowTree rows =
+        before
+            .rows()
+            .with(
+                state.getRowsList().stream()
+                    .map(RowCodec::row)
+                    .filter(row -> isWanted(row.key()))
+                    .toList());
     if (!state.getLast()) {
       loading = new Loading(order, rows);
       return List.of();
@@ -132,18 +137,29 @@ final class MirrorState {
       if (scope.excluded() != null) {
         changes = changes.stream().filter(change -> isWanted(change.key())).toList();
       }
-      next = new MirrorView(scope, next.history(), order, changed(next.rows(), order, changes));
+      next =
+          new MirrorView(
+              scope, next.history(), order, next.rows().with(new RecordEdits(order, changes)));
       events.add(new MirrorEvent.Changed(next, RowCodec.labels(record), changes));
     }
     view = next;
     return events;
   }
 
-  private static TreePMap<Key, Row> changed(
-      TreePMap<Key, Row> rows, OrderId order, List<Change> changes) throws StreamGapException {
-    TreePMap<Key, Row> changed = rows;
-    for (Change change : changes) {
-      Row present = changed.get(change.key());
+  private record RecordEdits(OrderId order, List<Change> changes) implements RowTree.Edits {
+    @Override
+    public int count() {
+      return changes.size();
+    }
+
+    @Override
+    public Key key(int index) {
+      return changes.get(index).key();
+    }
+
+    @Override
+    public @Nullable Row apply(int index, @Nullable Row present) throws StreamGapException {
+      Change change = changes.get(index);
       OrderId prior = change.priorOrder();
       OrderId here = present == null ? OrderId.NONE : present.modifiedAt();
       if (!prior.equals(here)) {
@@ -152,12 +168,10 @@ final class MirrorState {
                 .formatted(order, change.key(), prior, here));
       }
       Content content = change.content();
-      changed =
-          content == null
-              ? changed.minus(change.key())
-              : changed.plus(change.key(), new Row(change.key(), content, order));
+      return content == null
+          ? null
+          : new Row(present == null ? change.key() : present.key(), content, order);
     }
-    return changed;
   }
 
   private List<MirrorEvent> progress(OrderId order) throws StreamGapException {

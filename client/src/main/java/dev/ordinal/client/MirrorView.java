@@ -2,18 +2,17 @@ package dev.ordinal.client;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.pcollections.TreePMap;
 
 /**
  * The rows of a mirror at one order ID, in a persistent tree that shares structure with later
  * views. So a view is free to take, and a slow reader never delays the feed.
  */
-record MirrorView(MirrorScope scope, HistoryId history, OrderId order, TreePMap<Key, Row> rows)
+record MirrorView(MirrorScope scope, HistoryId history, OrderId order, RowTree rows)
     implements Mirror.View {
 
   /** The view before the first load. */
   static MirrorView empty(MirrorScope scope) {
-    return new MirrorView(scope, HistoryId.ANY, OrderId.NONE, TreePMap.empty());
+    return new MirrorView(scope, HistoryId.ANY, OrderId.NONE, RowTree.EMPTY);
   }
 
   @Override
@@ -28,9 +27,7 @@ record MirrorView(MirrorScope scope, HistoryId history, OrderId order, TreePMap<
   @Override
   public Stream<Row> scan(KeyRange range) {
     scope.warnIfOutside(range);
-    TreePMap<Key, Row> from = rows.tailMap(range.start());
-    Key end = range.end();
-    return (end == null ? from : from.headMap(end)).values().stream();
+    return rows.scan(range);
   }
 
   @Override

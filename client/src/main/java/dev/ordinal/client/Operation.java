@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import java.util.List;
+
 /**
  * A write in a transaction.
  *
@@ -48,7 +50,51 @@ public sealed interface Operation {
     return new SetBounds(key, low, high, false);
   }
 
-  /** Sets the bytes of a key, new or not. Refused on a counter. */
+  /**
+   * Puts a value, frees the allocations that its key had, and makes one for each demand. So it also
+   * moves a row, and without demands it only frees. A later put keeps the allocations, and whatever
+   * deletes the row frees them. The pools never count as read.
+   *
+   * <p>It is refused if no candidate of a demand has its amounts. It cannot be a step of a {@link
+   * ConditionalTransaction}.
+   */
+  static Operation allocate(Key key, Value value, Demand... demands) {
+    return allocate(key, value, Tenure.forever(), demands);
+  }
+
+  /** Allocates for a row that expires with a lease or a time to live. */
+  static Operation allocate(Key key, Value value, Tenure tenure, Demand... demands) {
+    return put(key, value.carrying(new PoolWrite.Allocating(List.of(demands))), tenure);
+  }
+
+  /** Makes an open resource pool; refused if the key exists. */
+  static Operation createPool(Key key, Amounts capacity) {
+    return onPool(key, new PoolWrite.Creating(capacity));
+  }
+
+  /** Replaces the capacity of a pool in all dimensions; refused below its use. */
+  static Operation resizePool(Key key, Amounts capacity) {
+    return onPool(key, new PoolWrite.Resizing(capacity));
+  }
+
+  /** Makes a pool refuse new allocations. Those that it has stay. */
+  static Operation closePool(Key key) {
+    return onPool(key, new PoolWrite.Closing(true));
+  }
+
+  /** Undoes {@link #closePool}. */
+  static Operation openPool(Key key) {
+    return onPool(key, new PoolWrite.Closing(false));
+  }
+
+  private static Operation onPool(Key key, PoolWrite write) {
+    return put(key, Value.of("").carrying(write));
+  }
+
+  /**
+   * Sets the bytes of a key, new or not. Refused on a counter and on a pool. The operations on
+   * pools are puts too, whose values carry what they do.
+   */
   record Put(Key key, Value value, boolean blind, Tenure tenure) implements Operation {
     @Override
     public Put asBlind() {
@@ -56,7 +102,10 @@ public sealed interface Operation {
     }
   }
 
-  /** Removes a key; nothing happens if it does not exist. */
+  /**
+   * Removes a key, if it exists, and frees its allocations. A pool can be removed only if the same
+   * alternative frees all its allocations.
+   */
   record Delete(Key key, boolean blind) implements Operation {
     @Override
     public Delete asBlind() {

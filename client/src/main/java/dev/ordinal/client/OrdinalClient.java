@@ -141,6 +141,14 @@ public interface OrdinalClient extends AutoCloseable {
    */
   Mirror mirror(List<Key> prefixes);
 
+  /**
+   * As {@link #mirror}, but the store sends only keys, pools and allocations. Each value or counter
+   * is a {@link Value} that throws {@link IllegalStateException} if its bytes are asked for.
+   */
+  default Mirror mirrorKeys(List<Key> prefixes) {
+    return mirror(prefixes);
+  }
+
   /** A local copy of the rows under {@code prefix} that may lack those under a longer prefix. */
   @Internal
   default Mirror mirrorExcept(Key prefix, Key excluded) {
@@ -167,6 +175,15 @@ public interface OrdinalClient extends AutoCloseable {
     }
     handler.onEnd(OrdinalException.historyChanged(history, present, null));
     return () -> {};
+  }
+
+  /**
+   * As {@link #subscribe(HistoryId, OrderId, List, Subscription.Handler)}, but with only what
+   * {@link #mirrorKeys} gets.
+   */
+  default Subscription subscribeKeys(
+      HistoryId history, OrderId after, List<Key> prefixes, Subscription.Handler handler) {
+    return subscribe(history, after, prefixes, handler);
   }
 
   /**

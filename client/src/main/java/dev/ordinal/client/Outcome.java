@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,10 +31,31 @@ public sealed interface Outcome {
     throw new NotCommittedException(this);
   }
 
+  /** The details, if a pool made the store refuse the entry {@code group} of {@code groups()}. */
+  default Optional<PoolRefusal> poolRefusal(int group) {
+    return Optional.empty();
+  }
+
   /** It took effect at {@code order}; {@code groups} in the order of the transaction's. */
   record Committed(OrderId order, List<GroupOutcome> groups) implements Outcome {
     public Committed {
-      groups = List.copyOf(groups);
+      groups = GroupOutcomes.copyOf(groups);
+    }
+
+    /** For each row that an accepted group has allocated for, the pool of each of its demands. */
+    public Map<Key, List<Key>> placements() {
+      return groups instanceof GroupOutcomes known ? known.placements() : Map.of();
+    }
+
+    /** The pool of the first demand of {@code row}; empty if this transaction gave it none. */
+    public Optional<Key> poolOf(Key row) {
+      List<Key> pools = placements().getOrDefault(row, List.of());
+      return pools.isEmpty() ? Optional.empty() : Optional.of(pools.get(0));
+    }
+
+    @Override
+    public Optional<PoolRefusal> poolRefusal(int group) {
+      return GroupOutcomes.poolRefusal(groups, group);
     }
 
     @Override
@@ -51,7 +73,12 @@ public sealed interface Outcome {
    */
   record Refused(List<GroupOutcome> groups, OrderId currentOrder) implements Outcome {
     public Refused {
-      groups = List.copyOf(groups);
+      groups = GroupOutcomes.copyOf(groups);
+    }
+
+    @Override
+    public Optional<PoolRefusal> poolRefusal(int group) {
+      return GroupOutcomes.poolRefusal(groups, group);
     }
 
     public List<Refusal> refusals() {

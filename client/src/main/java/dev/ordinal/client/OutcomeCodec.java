@@ -5,6 +5,7 @@ import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes the store's replies to commits. */
@@ -78,7 +79,7 @@ final class OutcomeCodec {
       case EVALUATED -> Evaluation.outcomeOf(message.getEvaluated());
       case REFUSED ->
           new Outcome.Refused(
-              groups(message.getRefused().getGroupsList()),
+              new GroupOutcomes(message.getRefused().getGroupsList()),
               OrderId.of(message.getRefused().getCurrentOrder()));
       case TOO_OLD ->
           new Outcome.TooOld(
@@ -99,14 +100,11 @@ final class OutcomeCodec {
   }
 
   static Outcome.Committed committed(dev.ordinal.proto.store.v1.Committed message) {
-    return new Outcome.Committed(OrderId.of(message.getOrder()), groups(message.getGroupsList()));
+    return new Outcome.Committed(
+        OrderId.of(message.getOrder()), new GroupOutcomes(message.getGroupsList()));
   }
 
-  private static List<GroupOutcome> groups(List<dev.ordinal.proto.store.v1.GroupOutcome> groups) {
-    return groups.stream().map(OutcomeCodec::group).toList();
-  }
-
-  private static GroupOutcome group(dev.ordinal.proto.store.v1.GroupOutcome message) {
+  static GroupOutcome group(dev.ordinal.proto.store.v1.GroupOutcome message) {
     return switch (message.getKindCase()) {
       case ALTERNATIVE -> new GroupOutcome.Accepted(message.getAlternative());
       case REFUSAL -> new GroupOutcome.Refused(refusal(message.getRefusal()));
@@ -118,7 +116,7 @@ final class OutcomeCodec {
     boolean isRange = message.hasRangeEnd();
     boolean isKey = !isRange && !message.getKey().isEmpty();
     return new Refusal(
-        kind(message.getKind()),
+        kind(message),
         isKey ? Key.of(message.getKey()) : null,
         isRange ? range(message.getKey(), message.getRangeEnd()) : null,
         OrderId.of(message.getOrder()),
@@ -127,13 +125,39 @@ final class OutcomeCodec {
         message.getPresent());
   }
 
+  static Optional<PoolRefusal> poolRefusal(dev.ordinal.proto.store.v1.Refusal message) {
+    if (!message.hasPoolProblem() || message.getKey().isEmpty()) {
+      return Optional.empty();
+    }
+    PoolRefusal.Problem problem =
+        switch (message.getPoolProblem()) {
+          case POOL_EXHAUSTED -> PoolRefusal.Problem.EXHAUSTED;
+          case POOL_CLOSED -> PoolRefusal.Problem.CLOSED;
+          case POOL_MISSING -> PoolRefusal.Problem.MISSING;
+          case POOL_OVERWRITTEN -> PoolRefusal.Problem.OVERWRITTEN;
+          case POOL_KEY_EXISTS -> PoolRefusal.Problem.KEY_EXISTS;
+          case POOL_IN_USE -> PoolRefusal.Problem.IN_USE;
+          case POOL_BELOW_USE -> PoolRefusal.Problem.BELOW_USE;
+          case POOL_LEASE_FULL -> PoolRefusal.Problem.LEASE_FULL;
+          case POOL_TOO_MANY_CHANGES -> PoolRefusal.Problem.TOO_MANY_CHANGES;
+          case POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> PoolRefusal.Problem.UNRECOGNIZED;
+        };
+    return Optional.of(
+        new PoolRefusal(
+            problem,
+            Key.of(message.getKey()),
+            message.getDimension(),
+            message.getShortfall(),
+            message.getPresent()));
+  }
+
   private static KeyRange range(ByteString start, ByteString end) {
     Key first = start.isEmpty() ? KeyRange.all().start() : Key.of(start);
     return end.isEmpty() ? KeyRange.from(first) : KeyRange.between(first, Key.of(end));
   }
 
-  private static Refusal.Kind kind(dev.ordinal.proto.store.v1.Refusal.Kind kind) {
-    return switch (kind) {
+  private static Refusal.Kind kind(dev.ordinal.proto.store.v1.Refusal message) {
+    return switch (message.getKind()) {
       case WRITE -> Refusal.Kind.WRITE;
       case DELETE -> Refusal.Kind.DELETE;
       case PHANTOM -> Refusal.Kind.PHANTOM;
@@ -147,6 +171,7 @@ final class OutcomeCodec {
       case RANGE_TOO_LARGE -> Refusal.Kind.RANGE_TOO_LARGE;
       case LEASE_ENDED -> Refusal.Kind.LEASE_ENDED;
       case LEASE_FULL -> Refusal.Kind.LEASE_FULL;
+      case POOL -> message.getShortfall() == 0 ? Refusal.Kind.UNRECOGNIZED : Refusal.Kind.BOUND;
       case KIND_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
     };
   }

@@ -48,7 +48,7 @@ final class ReadThroughView implements ReadView {
     Map<Key, Row> fetched = store.getAll(keys.stream().filter(key -> !isMirrored(key)).toList());
     Map<Key, Row> rows = new LinkedHashMap<>();
     for (Key key : keys) {
-      Row row = (isMirrored(key) ? mirrored.rows() : fetched).get(key);
+      Row row = isMirrored(key) ? mirrored.rows().get(key) : fetched.get(key);
       if (row != null) {
         rows.put(key, row);
       }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follower {
   private final List<Key> prefixes;
   private final @Nullable OrderId through;
+  private final boolean keysOnly;
   private final Handler handler;
   private final Feed feed;
   private final Runnable onClose;
@@ -22,7 +23,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
    *
    * @param through null: they have no end
    */
-  record Span(HistoryId history, OrderId after, @Nullable OrderId through) {}
+  record Span(HistoryId history, OrderId after, @Nullable OrderId through, boolean keysOnly) {}
 
   RecordTail(
       ClientLoop loop,
@@ -35,6 +36,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
     this.after = span.after();
     this.through = span.through();
     this.prefixes = List.copyOf(prefixes);
+    this.keysOnly = span.keysOnly();
     this.handler = handler;
     this.feed = new Feed(loop, replicas, "ordinal-subscription", this);
     this.onClose = () -> onClose.accept(this);
@@ -51,6 +53,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
         .setAfterOrder(after.value())
         .setThroughOrder(through == null ? 0 : through.value())
         .setHistory(history.value())
+        .setKeysOnly(keysOnly)
         .addAllPrefixes(RowCodec.bytes(prefixes))
         .build();
   }

@@ -74,7 +74,10 @@ public record Refusal(
     PHANTOM,
     /** Mode JOURNAL: something committed since. */
     JOURNAL_MOVED,
-    /** A counter would leave its bounds, now or when its claims are released. */
+    /**
+     * A counter would leave its bounds, now or when its claims are released. Or a pool would exceed
+     * its capacity, see {@link Outcome#poolRefusal}.
+     */
     BOUND,
     /** A guard does not hold. */
     GUARD,
@@ -92,7 +95,7 @@ public record Refusal(
     LEASE_ENDED,
     /** The limit on keys or claims is reached, for this lease or for all leases together. */
     LEASE_FULL,
-    /** A kind that this client is too old to know. */
+    /** A kind that this client is too old to know, or one of {@link Outcome#poolRefusal}. */
     UNRECOGNIZED
   }
 }

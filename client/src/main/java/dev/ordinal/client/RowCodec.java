@@ -19,7 +19,12 @@ final class RowCodec {
 
   static Row row(dev.ordinal.proto.store.v1.Row message) {
     Content content =
-        message.hasCounter() ? counter(message.getCounter()) : Value.of(message.getValue());
+        message.hasCounter()
+            ? counter(message.getCounter())
+            : Value.of(
+                message.hasValue() ? message.getValue() : null,
+                message.getIsPool(),
+                message.getAllocationsList());
     return new Row(Key.of(message.getKey()), content, OrderId.of(message.getModifiedAt()));
   }
 
@@ -79,10 +84,11 @@ final class RowCodec {
   }
 
   static List<Change> changes(Record message) {
-    int count = message.getEffectsCount();
-    return count == 1
-        ? List.of(change(message.getEffects(0)))
-        : message.getEffectsList().stream().map(RowCodec::change).toList();
+    Change[] changes = new Change[message.getEffectsCount()];
+    for (int i = 0; i < changes.length; i++) {
+      changes[i] = change(message.getEffects(i));
+    }
+    return List.of(changes);
   }
 
   private static Change change(Effect message) {
@@ -92,9 +98,13 @@ final class RowCodec {
 
   private static @Nullable Content content(Effect message) {
     return switch (message.getStateCase()) {
-      case VALUE -> Value.of(message.getValue());
+      case VALUE, STATE_NOT_SET ->
+          Value.of(
+              message.hasValue() ? message.getValue() : null,
+              message.getIsPool(),
+              message.getAllocationsList());
       case COUNTER -> counter(message.getCounter());
-      case DELETED, STATE_NOT_SET -> null;
+      case DELETED -> null;
     };
   }
 

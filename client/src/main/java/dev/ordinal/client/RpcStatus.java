@@ -171,9 +171,11 @@ final class RpcStatus {
   private static CommitAnswer refused(
       List<dev.ordinal.proto.store.v1.Refusal> refusals, long currentOrder) {
     List<GroupOutcome> groups =
-        refusals.stream()
-            .<GroupOutcome>map(each -> new GroupOutcome.Refused(OutcomeCodec.refusal(each)))
-            .toList();
+        new GroupOutcomes(
+            refusals.stream()
+                .map(each ->
+                    dev.ordinal.proto.store.v1.GroupOutcome.newBuilder().setRefusal(each).build())
+                .toList());
     return new CommitAnswer.Final(new Outcome.Refused(groups, OrderId.of(currentOrder)));
   }
 

@@ -203,16 +203,21 @@ final class StoreClient implements OrdinalClient {
 
   @Override
   public Mirror mirror(List<Key> prefixes) {
-    return mirror(new MirrorScope(prefixes, null));
+    return mirror(new MirrorScope(prefixes, null), false);
+  }
+
+  @Override
+  public Mirror mirrorKeys(List<Key> prefixes) {
+    return mirror(new MirrorScope(prefixes, null), true);
   }
 
   @Override
   public Mirror mirrorExcept(Key prefix, Key excluded) {
-    return mirror(new MirrorScope(List.of(prefix), excluded));
+    return mirror(new MirrorScope(List.of(prefix), excluded), false);
   }
 
-  private Mirror mirror(MirrorScope scope) {
-    MirrorState state = new MirrorState(scope, settings.wire().mirrorDelay());
+  private Mirror mirror(MirrorScope scope, boolean keysOnly) {
+    MirrorState state = new MirrorState(scope, settings.wire().mirrorDelay(), keysOnly);
     LocalMirror mirror = new LocalMirror(loop, replicas, state, current, followers::remove);
     follow(mirror);
     return mirror;
@@ -226,7 +231,13 @@ final class StoreClient implements OrdinalClient {
   @Override
   public Subscription subscribe(
       HistoryId history, OrderId after, List<Key> prefixes, Subscription.Handler handler) {
-    return subscribe(new RecordTail.Span(history, after, null), prefixes, handler);
+    return subscribe(new RecordTail.Span(history, after, null, false), prefixes, handler);
+  }
+
+  @Override
+  public Subscription subscribeKeys(
+      HistoryId history, OrderId after, List<Key> prefixes, Subscription.Handler handler) {
+    return subscribe(new RecordTail.Span(history, after, null, true), prefixes, handler);
   }
 
   Subscription subscribe(RecordTail.Span span, List<Key> prefixes, Subscription.Handler handler) {

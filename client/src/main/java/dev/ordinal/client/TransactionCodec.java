@@ -117,7 +117,13 @@ final class TransactionCodec {
     boolean blind = false;
     if (operation instanceof Operation.Put put) {
       blind = put.blind();
-      message.setPut(encode(put.value(), put.tenure()));
+      Put plain = encode(put.value(), put.tenure());
+      PoolWrite write = put.value().poolWrite();
+      if (write == null) {
+        message.setPut(plain);
+      } else {
+        write.encode(plain, message);
+      }
     } else if (operation instanceof Operation.Add add) {
       message.setAdd(Add.newBuilder().setDelta(add.delta()));
     } else if (operation instanceof Operation.Claim claim) {

@@ -15,6 +15,11 @@ public interface TransactionView extends ReadView {
 
   void add(Key key, long delta);
 
+  /** See {@link Operation#allocate(Key, Value, Demand...)}. */
+  default void allocate(Key key, Value value, Demand... demands) {
+    operation(Operation.allocate(key, value, demands));
+  }
+
   /** Any other operation. */
   void operation(Operation operation);
 

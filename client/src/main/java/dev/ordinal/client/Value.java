@@ -2,18 +2,38 @@ package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.common.Printable;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Immutable bytes under a key: 0 to {@value #BYTES_MAX} of them. */
+/**
+ * Immutable bytes under a key: 0 to {@value #BYTES_MAX} of them. A value from the store also tells
+ * its {@link #allocations}, or the {@link #pool} that it describes. Those do not count for {@link
+ * #equals}, and a put ignores them.
+ */
 public final class Value implements Content {
   /** The largest value, in bytes: 1.5 MiB. A store below feature level 0.3 takes 1 MiB. */
   public static final int BYTES_MAX = 3 << 19;
 
   private static final int SHOWN_MAX = 64;
 
-  private final ByteString bytes;
+  /** Marks a pool that is not parsed yet. A mirror replaces most versions unread. */
+  private static final Object UNPARSED_POOL = new Object();
 
-  private Value(ByteString bytes) {
+  private static final Value OMITTED = new Value(null, null);
+
+  /** Null if the store was asked to leave them out. */
+  private final @Nullable ByteString bytes;
+
+  /** A {@link PoolWrite}, a {@link Pool} or {@link Allocated}. Most values have none of them. */
+  private @Nullable Object detail;
+
+  private record Allocated(List<dev.ordinal.proto.store.v1.Allocation> messages) {}
+
+  private Value(@Nullable ByteString bytes, @Nullable Object detail) {
     this.bytes = bytes;
+    this.detail = detail;
   }
 
   private static Value checked(ByteString bytes) {
@@ -21,7 +41,7 @@ public final class Value implements Content {
       throw new IllegalArgumentException(
           "a value has at most %d bytes, this one %d".formatted(BYTES_MAX, bytes.size()));
     }
-    return new Value(bytes);
+    return new Value(bytes, null);
   }
 
   /** The value of {@code text} in UTF-8. */
@@ -36,40 +56,89 @@ public final class Value implements Content {
 
   /** For replies. It has no limit, because a later store may take larger values. */
   static Value of(ByteString bytes) {
-    return new Value(bytes);
+    return new Value(bytes, null);
+  }
+
+  /** For replies. {@code bytes} are null if they were left out. */
+  static Value of(
+      @Nullable ByteString bytes,
+      boolean isPool,
+      List<dev.ordinal.proto.store.v1.Allocation> allocations) {
+    if (!allocations.isEmpty()) {
+      return new Value(bytes, new Allocated(allocations));
+    }
+    return bytes == null ? OMITTED : new Value(bytes, isPool ? UNPARSED_POOL : null);
+  }
+
+  Value carrying(PoolWrite write) {
+    return new Value(bytes(), write);
+  }
+
+  @Nullable PoolWrite poolWrite() {
+    return detail instanceof PoolWrite write ? write : null;
+  }
+
+  /** The pool, if its row is one. The bytes are then the pool's text. */
+  public Optional<Pool> pool() {
+    Object known = detail;
+    if (UNPARSED_POOL.equals(known)) {
+      known = new Pool(text());
+      detail = known;
+    }
+    return known instanceof Pool pool ? Optional.of(pool) : Optional.empty();
+  }
+
+  /** What its row holds of pools, in the order of the row's demands. */
+  public List<Allocation> allocations() {
+    return detail instanceof Allocated held
+        ? held.messages.stream()
+            .map(each -> new Allocation(Key.of(each.getPool()), Amounts.parse(each.getAmounts())))
+            .toList()
+        : List.of();
   }
 
   ByteString bytes() {
+    if (bytes == null) {
+      throw new IllegalStateException(
+          "this value was left out, because only keys were asked for; read its key from a snapshot");
+    }
     return bytes;
   }
 
   public int size() {
-    return bytes.size();
+    return bytes().size();
   }
 
   /** A copy of the bytes. */
   public byte[] toBytes() {
-    return bytes.toByteArray();
+    return bytes().toByteArray();
   }
 
   /** The bytes read as UTF-8. */
   public String text() {
-    return bytes.toStringUtf8();
+    return bytes().toStringUtf8();
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Value value && bytes.equals(value.bytes);
+    return other instanceof Value value
+        && Objects.equals(bytes, value.bytes)
+        && Objects.equals(poolWrite(), value.poolWrite());
   }
 
   @Override
   public int hashCode() {
-    return bytes.hashCode();
+    return Objects.hashCode(bytes);
   }
 
   /** The value for display; a long one is truncated. */
   @Override
   public String toString() {
+    String text = bytes == null ? "(left out)" : shown(bytes);
+    return detail instanceof PoolWrite write ? (text + " " + write).strip() : text;
+  }
+
+  private static String shown(ByteString bytes) {
     return bytes.size() <= SHOWN_MAX
         ? Printable.of(bytes.toByteArray())
         : Printable.beginning(bytes.asReadOnlyByteBuffer(), SHOWN_MAX)

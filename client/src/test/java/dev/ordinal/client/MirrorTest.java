@@ -281,7 +281,7 @@ class MirrorTest {
   void excludedKeysAreDroppedIfAnOlderReplicaSendsThem() throws StreamGapException {
     MirrorState state =
         new MirrorState(
-            new MirrorScope(List.of(Key.of("node/")), Key.of("node/old/")), Duration.ZERO);
+            new MirrorScope(List.of(Key.of("node/")), Key.of("node/old/")), Duration.ZERO, false);
     assertThat(state.next().getExcludedPrefix().toStringUtf8()).isEqualTo("node/old/");
     state.accept(reply().setState(StateRows.newBuilder().setOrder(10).setLast(true)).build());
     state.accept(record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)));

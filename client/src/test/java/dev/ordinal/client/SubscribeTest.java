@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Records from an order ID on, across interruptions. */
 class SubscribeTest {
   private static final RecordTail.Span FROM_FIVE =
-      new RecordTail.Span(HistoryId.ANY, OrderId.of(5), null);
+      new RecordTail.Span(HistoryId.ANY, OrderId.of(5), null, false);
 
   private final ScriptedStore store = new ScriptedStore(new ModelJournal());
   private final OrdinalClient client = OrdinalClient.connect(List.of(store.address()));
@@ -255,7 +255,7 @@ class SubscribeTest {
     Replicas replicas =
         new Replicas(loop, OrdinalClient.builder(List.of(store.address())).settings(), 0);
     List<Subscription> closed = new CopyOnWriteArrayList<>();
-    RecordTail.Span span = new RecordTail.Span(HistoryId.ANY, OrderId.of(5), OrderId.of(7));
+    RecordTail.Span span = new RecordTail.Span(HistoryId.ANY, OrderId.of(5), OrderId.of(7), false);
     RecordTail tail = new RecordTail(loop, replicas, span, List.of(), collector, closed::add);
     tail.accept(records(6));
     assertThat(closed).isEmpty();

@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import dev.ordinal.common.Host;
 import java.util.ArrayDeque;
@@ -9,7 +10,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.pcollections.TreePMap;
 
 /** A view that is at hand saves a question, and never decides what it may be wrong about. */
 class TransactorTest {
@@ -48,7 +48,7 @@ class TransactorTest {
         new MirrorScope(List.of(), null),
         HistoryId.ANY,
         at,
-        TreePMap.<Key, Row>empty().plus(KEY, row));
+        assertDoesNotThrow(() -> RowTree.EMPTY.with(List.of(row))));
   }
 
   private static String copy(TransactionView view) {

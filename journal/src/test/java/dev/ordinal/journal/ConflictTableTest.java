@@ -104,7 +104,7 @@ final class ConflictTableTest {
     List<GroupOutcome> groups = groups(outcome);
     for (int i = 0; i < groups.size(); i++) {
       switch (groups.get(i)) {
-        case GroupOutcome.Accepted(int alternative) when alternative > 0 ->
+        case GroupOutcome.Accepted(int alternative, _) when alternative > 0 ->
             words.append(" with alternative ").append(alternative + 1);
         case GroupOutcome.Accepted _ -> {}
         case GroupOutcome.Rejected _ -> words.append(" without group ").append(i + 1);

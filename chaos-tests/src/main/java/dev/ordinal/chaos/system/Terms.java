@@ -67,7 +67,7 @@ final class Terms {
   }
 
   private static int way(GroupOutcome outcome) {
-    return outcome instanceof GroupOutcome.Accepted(int alternative)
+    return outcome instanceof GroupOutcome.Accepted(int alternative, _)
         ? alternative
         : Told.Committed.NOT_DONE;
   }
@@ -102,9 +102,10 @@ final class Terms {
 
   private static @Nullable SeenContent content(KeyState state) {
     return switch (state) {
-      case KeyState.Stored(Value value) -> new SeenContent.Text(text(value.bytes()));
+      case KeyState.Stored(Value value, _) -> new SeenContent.Text(text(value.bytes()));
       case KeyState.Counter(long value, Bounds bounds) ->
           new SeenContent.Counter(value, bounds.low(), bounds.high());
+      case KeyState.Pool(var pool) -> new SeenContent.Text(pool.toString());
       case KeyState.Deleted() -> null;
     };
   }

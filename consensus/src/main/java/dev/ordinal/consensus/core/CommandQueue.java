@@ -1,6 +1,7 @@
 package dev.ordinal.consensus.core;
 
 import dev.ordinal.consensus.entry.Batch;
+import dev.ordinal.consensus.entry.CompressedBatch;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.Payload;
 import java.util.ArrayDeque;
@@ -61,6 +62,7 @@ final class CommandQueue {
     List<Long> tickets = new ArrayList<>();
     List<Payload> cut = new ArrayList<>();
     long length = 0;
+    boolean mayCompress = waiting.getFirst().mayCompress();
     do {
       Event.Proposed next = waiting.removeFirst();
       tickets.add(next.ticket());
@@ -69,7 +71,8 @@ final class CommandQueue {
     } while (!waiting.isEmpty() && fits(cut.size(), length, waiting.getFirst()));
     commands -= cut.size();
     bytes -= length;
-    return new Cut(tickets, Entry.batch(Batch.encode(cut)));
+    Payload batch = Batch.encode(cut);
+    return new Cut(tickets, Entry.batch(mayCompress ? CompressedBatch.ifShorter(batch) : batch));
   }
 
   private boolean fits(int count, long length, Event.Proposed next) {

@@ -53,7 +53,7 @@ final class LogCompaction {
 
   /** Slots come in order, as they are decided. */
   void onDecided(LoggedEntry logged) {
-    bytes += logged.entry().payload().length() + ENTRY_OVERHEAD_BYTES;
+    bytes += logged.entry().plainLength() + ENTRY_OVERHEAD_BYTES;
     if (bytes - lastCutPointBytes >= bytesMax / STEPS) {
       addCutPoint(new LogPoint(logged.slot(), logged.hash()));
     }

@@ -73,7 +73,7 @@ final class LogWindow {
 
   /** The memory that {@code logged} takes. */
   static long bytes(LoggedEntry logged) {
-    return OVERHEAD_BYTES + logged.entry().payload().length();
+    return OVERHEAD_BYTES + logged.entry().plainLength();
   }
 
   /** The memory of the entries after slot {@code after}, through slot {@code through}. */

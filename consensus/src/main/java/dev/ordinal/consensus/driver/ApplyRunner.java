@@ -90,7 +90,7 @@ final class ApplyRunner {
     boolean workerIsIdle = slotsBehind() == small.size();
     dispatched = apply.logged().slot();
     small.addLast(apply);
-    smallBytes += apply.logged().entry().payload().length();
+    smallBytes += apply.logged().entry().plainLength();
     if (consensusThread == null || !workerIsIdle || !SMALL.admit(small.size(), smallBytes)) {
       passToWorker();
     }

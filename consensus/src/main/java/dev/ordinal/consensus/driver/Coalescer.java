@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A {@link Message.Commit} waits for the next {@link Message.Accept}, which carries the same
  *       commit index. It waits twice the last gap between entries, and not at all after an entry
- *       that came alone.
+ *       that was large or came alone.
  *   <li>Small entries in quick succession are batched if the peer was outside the last quorum. It
  *       then wakes and syncs once for several. If a faster peer fails, one commit takes {@link
  *       #ACCEPT_NANOS_MAX} longer, and this peer joins the quorum.
@@ -37,6 +37,9 @@ final class Coalescer {
 
   /** The time between the last two entries. */
   private long gapNanos;
+
+  /** Whether the last entry was small. */
+  private boolean wasSmall;
 
   private long acknowledged;
   private long decided;
@@ -90,7 +93,7 @@ final class Coalescer {
       heldSinceNanos = nowNanos;
     }
     commit = next;
-    if (cameAlone()) {
+    if (cameAlone() || !wasSmall) {
       flush();
     }
   }
@@ -110,8 +113,8 @@ final class Coalescer {
     accepts.add(accept);
     gapNanos = nowNanos - lastAcceptNanos;
     lastAcceptNanos = nowNanos;
-    boolean small = accept.logged().entry().payload().length() <= SMALL_BYTES_MAX;
-    if (!spare || cameAlone() || !small) {
+    wasSmall = accept.logged().entry().plainLength() <= SMALL_BYTES_MAX;
+    if (!spare || cameAlone() || !wasSmall) {
       flush();
     }
   }

@@ -31,10 +31,11 @@ public final class Batch {
   }
 
   /**
-   * Throws {@link IllegalArgumentException} if {@code payload} is not what {@link #encode} makes.
+   * Throws {@link IllegalArgumentException} if {@code payload} is not what {@link #encode} or
+   * {@link CompressedBatch} makes.
    */
   public static List<Payload> decode(Payload payload) {
-    ByteBuffer buffer = ByteBuffer.wrap(payload.bytes());
+    ByteBuffer buffer = ByteBuffer.wrap(CompressedBatch.plain(payload));
     int count = buffer.remaining() < Integer.BYTES ? -1 : buffer.getInt();
     if (count < 0 || (long) count * Integer.BYTES > buffer.remaining()) {
       throw new IllegalArgumentException("not a batch: count " + count + " in " + payload);

@@ -46,4 +46,9 @@ public record Entry(Kind kind, Payload payload) {
   public static Entry batch(Payload payload) {
     return new Entry(Kind.BATCH, payload);
   }
+
+  /** The length of the payload before compression. The work of applying it grows with this. */
+  public int plainLength() {
+    return kind == Kind.BATCH ? CompressedBatch.plainLength(payload) : payload.length();
+  }
 }

@@ -1,5 +1,7 @@
 package dev.ordinal.journal.backup;
 
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.record.KeyState;
@@ -22,6 +24,8 @@ public final class StateHasher {
   private static final long VALUE = 1;
   private static final long COUNTER = 2;
   private static final long LEASED = 3;
+  private static final long ALLOCATION = 4;
+  private static final long POOL = 5;
 
   private final MessageDigest content = sha256();
   private final ByteBuffer numbers = ByteBuffer.allocate(8 * Long.BYTES);
@@ -64,14 +68,28 @@ public final class StateHasher {
     if (version.lease() != Version.NO_LEASE) {
       add(content, LEASED, version.lease());
     }
-    boolean isCounter = version.state() instanceof KeyState.Counter;
-    add(content, isCounter ? COUNTER : VALUE, row.key().length(), version.order());
+    for (Allocation each : version.state().allocations()) {
+      add(content, ALLOCATION, each.pool().length(), each.amounts().text().length);
+      content.update(each.pool().bytes());
+      content.update(each.amounts().text());
+    }
+    long kind =
+        switch (version.state()) {
+          case KeyState.Counter _ -> COUNTER;
+          case KeyState.Pool _ -> POOL;
+          case KeyState.Stored _, KeyState.Deleted _ -> VALUE;
+        };
+    add(content, kind, row.key().length(), version.order());
     add(content, version.age().createdAt(), version.age().writes());
     content.update(row.key().bytes());
     switch (version.state()) {
-      case KeyState.Stored(var value) -> {
+      case KeyState.Stored(var value, _) -> {
         add(content, value.length());
         content.update(value.bytes());
+      }
+      case KeyState.Pool(ResourcePool pool) -> {
+        add(content, pool.text().length);
+        content.update(pool.text());
       }
       case KeyState.Counter(long value, var bounds) ->
           add(content, value, bounds.low(), bounds.high());

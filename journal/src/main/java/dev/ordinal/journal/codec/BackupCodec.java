@@ -6,17 +6,13 @@ import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.journal.backup.StateHasher;
 import dev.ordinal.journal.record.Interlude;
-import dev.ordinal.journal.record.KeyAge;
-import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.record.SideEffects.Terms;
 import dev.ordinal.journal.record.SideEffects.Tie;
-import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.RetentionPolicy;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.backup.v1.Change;
 import dev.ordinal.proto.backup.v1.ChangeList;
 import dev.ordinal.proto.backup.v1.LeaseTerms;
@@ -37,12 +33,14 @@ public final class BackupCodec {
   /** Returns an encoded {@code RowList}. */
   public static ByteString encodeRows(List<Row> rows) {
     RowList.Builder list = RowList.newBuilder();
-    rows.forEach(row -> list.addRows(toMessage(row)));
+    rows.forEach(row -> list.addRows(RowCodec.toMessage(row, false)));
     return list.build().toByteString();
   }
 
   public static List<Row> decodeRows(ByteString encoded) {
-    return parse(RowList.parser(), encoded).getRowsList().stream().map(BackupCodec::row).toList();
+    return parse(RowList.parser(), encoded).getRowsList().stream()
+        .map(RowCodec::fromMessage)
+        .toList();
   }
 
   public static List<Change> decodeChanges(ByteString encoded) {
@@ -50,7 +48,7 @@ public final class BackupCodec {
   }
 
   /** The result shares the bytes of {@code encoded}, which saves a copy of every value. */
-  private static <M> M parse(Parser<M> parser, ByteString encoded) {
+  static <M> M parse(Parser<M> parser, ByteString encoded) {
     CodedInputStream input = encoded.newCodedInput();
     input.enableAliasing(true);
     try {
@@ -58,37 +56,6 @@ public final class BackupCodec {
     } catch (IOException e) {
       throw new IllegalArgumentException("a message is malformed: " + e.getMessage(), e);
     }
-  }
-
-  public static dev.ordinal.proto.store.v1.Row toMessage(Row row) {
-    Version version = row.version();
-    var message =
-        dev.ordinal.proto.store.v1.Row.newBuilder()
-            .setKey(wrap(row.key().bytes()))
-            .setModifiedAt(version.order())
-            .setCreatedAt(version.age().createdAt())
-            .setWrites(version.age().writes());
-    if (version.lease() != Version.NO_LEASE) {
-      message.setLease(version.lease());
-    }
-    return switch (version.state()) {
-      case KeyState.Stored(Value value) -> message.setValue(wrap(value.bytes())).build();
-      case KeyState.Counter counter -> message.setCounter(RecordCodec.toMessage(counter)).build();
-      case KeyState.Deleted() -> throw new IllegalArgumentException(row.key() + " is deleted");
-    };
-  }
-
-  private static Row row(dev.ordinal.proto.store.v1.Row message) {
-    KeyState state =
-        switch (message.getStateCase()) {
-          case VALUE -> new KeyState.Stored(Value.wrap(message.getValue().toByteArray()));
-          case COUNTER -> RecordCodec.fromMessage(message.getCounter());
-          case STATE_NOT_SET -> throw new IllegalArgumentException("a row has no state");
-        };
-    KeyAge age = new KeyAge(message.getCreatedAt(), message.getWrites());
-    return new Row(
-        Key.wrap(message.getKey().toByteArray()),
-        new Version(message.getModifiedAt(), state, age, message.getLease()));
   }
 
   /** The stored form: a {@code ChangeList} of the interlude and the record's own side effects. */

@@ -7,8 +7,10 @@ import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.Parser;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Limits;
+import dev.ordinal.proto.store.v1.Allocate;
 import dev.ordinal.proto.store.v1.Alternative;
 import dev.ordinal.proto.store.v1.Branch;
+import dev.ordinal.proto.store.v1.Demand;
 import dev.ordinal.proto.store.v1.Group;
 import dev.ordinal.proto.store.v1.KeepAlive;
 import dev.ordinal.proto.store.v1.Tick;
@@ -77,6 +79,10 @@ public final class CommandCodec {
             "conditions",
             limits.partsMax(),
             branch.findFieldByNumber(Branch.CONDITIONS_FIELD_NUMBER)),
+        ElementLimits.Rule.of(
+            "demands", Limits.CANDIDATES_MAX, Allocate.getDescriptor().findFieldByName("demands")),
+        ElementLimits.Rule.of(
+            "candidates", Limits.CANDIDATES_MAX, Demand.getDescriptor().findFieldByName("pools")),
         ElementLimits.Rule.of(
             "kept alive",
             Limits.KEPT_ALIVE_MAX,

@@ -3,6 +3,7 @@ package dev.ordinal.journal.codec;
 import com.google.protobuf.ByteString;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -13,12 +14,16 @@ import dev.ordinal.journal.transaction.Policy;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.proto.store.v1.Add;
+import dev.ordinal.proto.store.v1.Allocate;
+import dev.ordinal.proto.store.v1.ChangePool;
 import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.CreateCounter;
+import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.Delete;
 import dev.ordinal.proto.store.v1.DeleteRange;
 import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.SetBounds;
+import java.util.List;
 
 /** Commands as a client encodes them. */
 public final class CommandEncoder {
@@ -137,8 +142,16 @@ public final class CommandEncoder {
 
   static dev.ordinal.proto.store.v1.Operation.Builder encode(Operation operation) {
     return switch (operation) {
-      case Operation.Put(Key key, var value, boolean blind, Tenure tenure) ->
-          on(key, blind).setPut(encode(tenure).setValue(ByteString.copyFrom(value.bytes())));
+      case Operation.Put(Key key, var value, boolean blind, Tenure tenure, var demands) -> {
+        Put.Builder put = encode(tenure).setValue(ByteString.copyFrom(value.bytes()));
+        yield demands == null
+            ? on(key, blind).setPut(put)
+            : on(key, blind).setAllocate(allocate(put, demands));
+      }
+      case Operation.CreatePool(Key key, var capacity, boolean blind) ->
+          on(key, blind).setCreatePool(CreatePool.newBuilder().setCapacity(capacity.toString()));
+      case Operation.ChangePool change ->
+          on(change.key(), change.blind()).setChangePool(changePool(change));
       case Operation.Delete(Key key, boolean blind) ->
           on(key, blind).setDelete(Delete.getDefaultInstance());
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
@@ -170,6 +183,23 @@ public final class CommandEncoder {
       case Tenure.Leased(long lease) -> Put.newBuilder().setLease(lease);
       case Tenure.Limited(long ttlMillis) -> Put.newBuilder().setTtlMillis(ttlMillis);
     };
+  }
+
+  private static Allocate.Builder allocate(Put.Builder put, List<Demand> demands) {
+    Allocate.Builder message = Allocate.newBuilder().setPut(put);
+    for (Demand demand : demands) {
+      var encoded = message.addDemandsBuilder().setAmounts(demand.amounts().toString());
+      demand.pools().forEach(pool -> encoded.addPools(bytes(pool)));
+    }
+    return message;
+  }
+
+  private static ChangePool.Builder changePool(Operation.ChangePool change) {
+    ChangePool.Builder message = ChangePool.newBuilder();
+    if (change.capacity() != null) {
+      message.setCapacity(change.capacity().toString());
+    }
+    return change.closed() == null ? message : message.setClosed(change.closed());
   }
 
   static ByteString end(KeyRange range) {

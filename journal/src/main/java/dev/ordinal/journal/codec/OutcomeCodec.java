@@ -5,6 +5,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.Placement;
+import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -17,6 +19,9 @@ import java.util.List;
 
 /** Encodes and decodes outcomes, for replies and for the stored sessions. */
 public final class OutcomeCodec {
+  /** What the protocol puts before the name of a {@link PoolProblem}. */
+  private static final String POOL_PREFIX = "POOL_";
+
   private OutcomeCodec() {}
 
   public static byte[] encode(Outcome outcome) {
@@ -102,10 +107,19 @@ public final class OutcomeCodec {
   private static dev.ordinal.proto.store.v1.GroupOutcome toMessage(GroupOutcome group) {
     var message = dev.ordinal.proto.store.v1.GroupOutcome.newBuilder();
     switch (group) {
-      case GroupOutcome.Accepted(int alternative) -> message.setAlternative(alternative);
+      case GroupOutcome.Accepted(int alternative, List<Placement> placements) -> {
+        message.setAlternative(alternative);
+        placements.forEach(each -> message.addPlacements(toMessage(each)));
+      }
       case GroupOutcome.Rejected(Refusal refusal) -> message.setRefusal(toMessage(refusal));
       case GroupOutcome.NotJudged() -> {}
     }
+    return message.build();
+  }
+
+  private static dev.ordinal.proto.store.v1.Placement toMessage(Placement placement) {
+    var message = dev.ordinal.proto.store.v1.Placement.newBuilder().setKey(bytes(placement.key()));
+    placement.pools().forEach(pool -> message.addPools(bytes(pool)));
     return message.build();
   }
 
@@ -141,6 +155,15 @@ public final class OutcomeCodec {
           message.setKind(Kind.INITIAL_OUT_OF_BOUNDS).setKey(bytes(key)).setPresent(value);
       case Refusal.RangeTooLarge(KeyRange range) ->
           setRange(message.setKind(Kind.RANGE_TOO_LARGE), range);
+      case Refusal.OnPool(Key key, var problem, String dimension, long shortfall, long present) ->
+          message
+              .setKind(Kind.POOL)
+              .setKey(bytes(key))
+              .setPoolProblem(
+                  dev.ordinal.proto.store.v1.PoolProblem.valueOf(POOL_PREFIX + problem.name()))
+              .setDimension(dimension)
+              .setShortfall(shortfall)
+              .setPresent(present);
       case Refusal.LeaseEnded(long lease) -> message.setKind(Kind.LEASE_ENDED).setLease(lease);
       case Refusal.LeaseFull(long lease) -> message.setKind(Kind.LEASE_FULL).setLease(lease);
     }
@@ -211,10 +234,19 @@ public final class OutcomeCodec {
 
   private static GroupOutcome fromMessage(dev.ordinal.proto.store.v1.GroupOutcome message) {
     return switch (message.getKindCase()) {
-      case ALTERNATIVE -> new GroupOutcome.Accepted(message.getAlternative());
+      case ALTERNATIVE ->
+          new GroupOutcome.Accepted(
+              message.getAlternative(),
+              message.getPlacementsList().stream().map(OutcomeCodec::fromMessage).toList());
       case REFUSAL -> new GroupOutcome.Rejected(fromMessage(message.getRefusal()));
       case KIND_NOT_SET -> new GroupOutcome.NotJudged();
     };
+  }
+
+  private static Placement fromMessage(dev.ordinal.proto.store.v1.Placement message) {
+    return new Placement(
+        Key.wrap(message.getKey().toByteArray()),
+        message.getPoolsList().stream().map(pool -> Key.wrap(pool.toByteArray())).toList());
   }
 
   private static Refusal fromMessage(dev.ordinal.proto.store.v1.Refusal message) {
@@ -238,6 +270,13 @@ public final class OutcomeCodec {
       case RANGE_TOO_LARGE -> new Refusal.RangeTooLarge(range(message));
       case LEASE_ENDED -> new Refusal.LeaseEnded(message.getLease());
       case LEASE_FULL -> new Refusal.LeaseFull(message.getLease());
+      case POOL ->
+          new Refusal.OnPool(
+              key,
+              PoolProblem.valueOf(message.getPoolProblem().name().replace(POOL_PREFIX, "")),
+              message.getDimension(),
+              message.getShortfall(),
+              message.getPresent());
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("a refusal of no known kind");
     };

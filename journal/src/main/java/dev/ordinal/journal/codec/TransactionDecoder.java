@@ -4,6 +4,8 @@ import static dev.ordinal.proto.store.v1.Alternative.OPERATIONS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Command.JUDGED_AT_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Command.OWNER_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Command.TRANSACTION_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.AMOUNTS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.POOLS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Group.ALTERNATIVES_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Group.READ_KEYS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Group.READ_RANGES_FIELD_NUMBER;
@@ -16,9 +18,12 @@ import static dev.ordinal.proto.store.v1.Mode.AFTER_PREVIOUS_VALUE;
 import static dev.ordinal.proto.store.v1.Mode.JOURNAL_VALUE;
 import static dev.ordinal.proto.store.v1.Mode.KEYS_VALUE;
 import static dev.ordinal.proto.store.v1.Operation.ADD_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.ALLOCATE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.BLIND_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.CHANGE_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.CLAIM_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.CREATE_COUNTER_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.CREATE_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_RANGE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.PUT_FIELD_NUMBER;
@@ -38,9 +43,11 @@ import static dev.ordinal.proto.store.v1.Transaction.SEQUENCE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Transaction.SESSION_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Transaction.STEPS_FIELD_NUMBER;
 
+import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -58,12 +65,16 @@ import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Add;
+import dev.ordinal.proto.store.v1.Allocate;
+import dev.ordinal.proto.store.v1.ChangePool;
 import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.CreateCounter;
+import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.DeleteRange;
 import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.SetBounds;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -121,8 +132,17 @@ final class TransactionDecoder {
 
   private List<Step> steps() throws IOException {
     return in.next() == STEPS_FIELD_NUMBER
-        ? new StepDecoder(in, this::operation).steps(STEPS_FIELD_NUMBER)
+        ? new StepDecoder(in, this::operationOfStep).steps(STEPS_FIELD_NUMBER)
         : List.of();
+  }
+
+  private Operation operationOfStep() throws IOException {
+    Operation operation = operation();
+    if (operation instanceof Operation.Put put && put.demands() != null) {
+      throw new IllegalArgumentException(
+          "a conditional transaction cannot allocate; use a group with guards");
+    }
+    return operation;
   }
 
   private static Mode mode(int number) {
@@ -224,6 +244,9 @@ final class TransactionDecoder {
                   () -> always(new Operation.Add(key(key), in.sint64(Add.DELTA_FIELD_NUMBER))));
           case CREATE_COUNTER_FIELD_NUMBER -> in.message(() -> createCounter(key));
           case SET_BOUNDS_FIELD_NUMBER -> in.message(() -> setBounds(key));
+          case ALLOCATE_FIELD_NUMBER -> in.message(() -> allocate(key(key)));
+          case CREATE_POOL_FIELD_NUMBER -> in.message(() -> createPool(key(key)));
+          case CHANGE_POOL_FIELD_NUMBER -> in.message(() -> changePool(key(key)));
           case CLAIM_FIELD_NUMBER -> in.message(() -> claim(key(key)));
           default ->
               throw new IllegalArgumentException("an operation needs a kind that is known here");
@@ -233,6 +256,43 @@ final class TransactionDecoder {
 
   private static Kind put(Key key, Value value, Tenure tenure) {
     return blind -> new Operation.Put(key, value, blind, tenure);
+  }
+
+  private Kind allocate(Key key) throws IOException {
+    if (in.next() != Allocate.PUT_FIELD_NUMBER) {
+      throw new IllegalArgumentException("an allocation needs a put, was none");
+    }
+    Operation.Put put =
+        in.message(() ->
+            new Operation.Put(key, Value.wrap(in.bytes(Put.VALUE_FIELD_NUMBER)), false, tenure()));
+    List<Demand> demands = in.messages(Allocate.DEMANDS_FIELD_NUMBER, this::demand);
+    return blind -> new Operation.Put(key, put.value(), blind, put.tenure(), demands);
+  }
+
+  private Demand demand() throws IOException {
+    Amounts amounts = Amounts.parse(in.bytes(AMOUNTS_FIELD_NUMBER));
+    List<Key> pools = new ArrayList<>();
+    while (in.next() == POOLS_FIELD_NUMBER) {
+      pools.add(key(in.bytes(POOLS_FIELD_NUMBER)));
+    }
+    return new Demand(amounts, pools);
+  }
+
+  private Kind createPool(Key key) throws IOException {
+    Amounts capacity = Amounts.parse(in.bytes(CreatePool.CAPACITY_FIELD_NUMBER));
+    return blind -> new Operation.CreatePool(key, capacity, blind);
+  }
+
+  private Kind changePool(Key key) throws IOException {
+    Amounts capacity =
+        in.next() == ChangePool.CAPACITY_FIELD_NUMBER
+            ? Amounts.parse(in.bytes(ChangePool.CAPACITY_FIELD_NUMBER))
+            : null;
+    Boolean closed =
+        in.next() == ChangePool.CLOSED_FIELD_NUMBER
+            ? in.uint64(ChangePool.CLOSED_FIELD_NUMBER) != 0
+            : null;
+    return blind -> new Operation.ChangePool(key, capacity, closed, blind);
   }
 
   private static Kind deleteRange(KeyRange range) {

@@ -1,9 +1,20 @@
 package dev.ordinal.journal.outcome;
 
+import java.util.List;
+
 /** The result of one group. */
 public sealed interface GroupOutcome {
   /** The alternative with this index was taken. */
-  record Accepted(int alternative) implements GroupOutcome {}
+  record Accepted(int alternative, List<Placement> placements) implements GroupOutcome {
+    public Accepted {
+      placements = List.copyOf(placements);
+    }
+
+    /** An alternative that allocates nothing. */
+    public Accepted(int alternative) {
+      this(alternative, List.of());
+    }
+  }
 
   record Rejected(Refusal refusal) implements GroupOutcome {}
 

@@ -10,11 +10,12 @@ public sealed interface Outcome {
       groups = List.copyOf(groups);
     }
 
-    /** Whether it took the first alternative of its only group. */
+    /** Whether it took the first alternative of its only group, and allocated nothing. */
     public boolean isFirstChoice() {
       return groups.size() == 1
-          && groups.getFirst() instanceof GroupOutcome.Accepted(int alternative)
-          && alternative == 0;
+          && groups.getFirst() instanceof GroupOutcome.Accepted(int alternative, var placements)
+          && alternative == 0
+          && placements.isEmpty();
     }
   }
 

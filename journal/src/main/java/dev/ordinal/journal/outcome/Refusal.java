@@ -72,4 +72,18 @@ public sealed interface Refusal {
    * than it may. If the values that updates keep are too large, the range is the last one's key.
    */
   record RangeTooLarge(KeyRange range) implements Refusal {}
+
+  /**
+   * A problem with a pool. If no candidate of a demand has its amounts, it is that of the first.
+   * {@code PoolProblem} in transaction.proto says what the numbers mean.
+   *
+   * @param dimension empty, with a shortfall of 0, if the problem is not about one
+   */
+  record OnPool(Key key, PoolProblem problem, String dimension, long shortfall, long present)
+      implements Refusal {
+    /** A problem without numbers. */
+    public OnPool(Key key, PoolProblem problem) {
+      this(key, problem, "", 0, 0);
+    }
+  }
 }

@@ -1,16 +1,44 @@
 package dev.ordinal.journal.record;
 
+import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Value;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** The content of a version: a value, a counter or a tombstone. */
+/** The content of a version: a value, a counter, a pool or a tombstone. */
 public sealed interface KeyState {
   KeyState DELETED = new Deleted();
 
   /** False for a deleted key. */
   boolean exists();
 
-  record Stored(Value value) implements KeyState {
+  /** What the row holds of pools. */
+  default List<Allocation> allocations() {
+    return List.of();
+  }
+
+  /**
+   * What a comparison of values sees: the text of a pool, and null for a counter or a tombstone.
+   */
+  default @Nullable Value asValue() {
+    return switch (this) {
+      case Stored stored -> stored.value();
+      case Pool(ResourcePool pool) -> Value.wrap(pool.text());
+      case Counter _, Deleted _ -> null;
+    };
+  }
+
+  record Stored(Value value, List<Allocation> allocations) implements KeyState {
+    public Stored {
+      allocations = List.copyOf(allocations);
+    }
+
+    /** A value that holds nothing of a pool. */
+    public Stored(Value value) {
+      this(value, List.of());
+    }
+
     @Override
     public boolean exists() {
       return true;
@@ -27,6 +55,14 @@ public sealed interface KeyState {
       }
     }
 
+    @Override
+    public boolean exists() {
+      return true;
+    }
+  }
+
+  /** Invariant: its use is the sum of the allocations that name its key. */
+  record Pool(ResourcePool pool) implements KeyState {
     @Override
     public boolean exists() {
       return true;

@@ -1,5 +1,7 @@
 package dev.ordinal.journal.record;
 
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Label;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,9 +28,19 @@ public final class RecordSize {
     return bytes;
   }
 
-  private static long bytesOf(KeyState state) {
+  /** The part of an effect that is a pool or allocations. No command pays for it with its size. */
+  public static long ofPools(Key key, KeyState state) {
+    return state instanceof KeyState.Pool(ResourcePool pool)
+        ? (long) key.length() + pool.text().length
+        : Allocation.bytesOf(state.allocations());
+  }
+
+  /** The part of an effect that is its state. */
+  public static long bytesOf(KeyState state) {
     return switch (state) {
-      case KeyState.Stored(var value) -> value.length();
+      case KeyState.Stored(var value, var allocations) ->
+          (long) value.length() + Allocation.bytesOf(allocations);
+      case KeyState.Pool(ResourcePool pool) -> pool.text().length;
       case KeyState.Counter _ -> COUNTER_BYTES;
       case KeyState.Deleted() -> 0;
     };

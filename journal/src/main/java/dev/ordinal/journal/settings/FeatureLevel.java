@@ -20,10 +20,12 @@ public enum FeatureLevel {
   V0_3(2, "0.3"),
 
   /** Range deletions, conditions and leases can have far more keys, and leases can last longer. */
-  V0_4(3, "0.4");
+  V0_4(3, "0.4"),
+  /** The store has resource pools, and compresses the entries of its log. */
+  V0_7(4, "0.7");
 
   /** The highest level that this program supports. */
-  public static final FeatureLevel NEWEST = V0_4;
+  public static final FeatureLevel NEWEST = V0_7;
 
   private final int number;
   private final String version;

@@ -3,6 +3,8 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.KeyState;
@@ -42,6 +44,9 @@ final class Digests {
       if (effect.lease() != Version.NO_LEASE) {
         bytes.add((byte) 4).add(effect.lease());
       }
+      for (Allocation allocation : effect.state().allocations()) {
+        bytes.add((byte) 5).add(allocation.pool()).add(allocation.amounts().text());
+      }
       add(effect.state());
     }
     return finish();
@@ -69,10 +74,11 @@ final class Digests {
 
   private void add(KeyState state) {
     switch (state) {
-      case KeyState.Stored(Value value) -> bytes.add((byte) 1).add(value.bytes());
+      case KeyState.Stored(Value value, _) -> bytes.add((byte) 1).add(value.bytes());
       case KeyState.Counter(long value, Bounds bounds) ->
           bytes.add((byte) 2).add(value).add(bounds.low()).add(bounds.high());
       case KeyState.Deleted() -> bytes.add((byte) 3);
+      case KeyState.Pool(ResourcePool pool) -> bytes.add((byte) 6).add(pool.text());
     }
   }
 
@@ -143,7 +149,8 @@ final class Digests {
     bytes.add(groups.size());
     for (GroupOutcome group : groups) {
       switch (group) {
-        case GroupOutcome.Accepted(int alternative) -> bytes.add((byte) 1).add(alternative);
+        // The digest of the journal has the chosen pools.
+        case GroupOutcome.Accepted(int alternative, _) -> bytes.add((byte) 1).add(alternative);
         case GroupOutcome.Rejected(Refusal refusal) -> {
           bytes.add((byte) 2);
           add(refusal);
@@ -174,6 +181,14 @@ final class Digests {
       case Refusal.IsACounter(Key key) -> bytes.add((byte) 9).add(key);
       case Refusal.CounterExists(Key key) -> bytes.add((byte) 10).add(key);
       case Refusal.OutOfBounds(Key key, long value) -> bytes.add((byte) 11).add(key).add(value);
+      case Refusal.OnPool(Key key, var problem, String dimension, long shortfall, long present) ->
+          bytes
+              .add((byte) 15)
+              .add(key)
+              .add(problem.name())
+              .add(dimension)
+              .add(shortfall)
+              .add(present);
       case Refusal.LeaseEnded(long lease) -> bytes.add((byte) 13).add(lease);
       case Refusal.LeaseFull(long lease) -> bytes.add((byte) 14).add(lease);
       case Refusal.RangeTooLarge(KeyRange range) -> {

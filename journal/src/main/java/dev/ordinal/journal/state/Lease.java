@@ -1,12 +1,16 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
+import dev.ordinal.journal.validation.CurrentState;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** A live lease. Owned by {@link Leases}. */
 final class Lease {
+  private static final int UNCOUNTED = -1;
+
   private final long id;
 
   /** Its attached keys, and the counters on which it has a claim. */
@@ -16,6 +20,9 @@ final class Lease {
   private long ttlMillis;
   private long deadlineMillis;
   private long owner;
+
+  /** Those of its rows. They are counted when they are first needed. */
+  private int allocations = UNCOUNTED;
 
   Lease(LeaseHeader header) {
     this.id = header.id();
@@ -65,6 +72,24 @@ final class Lease {
   void detach(Key key) {
     keys.remove(key);
     keyBytes -= key.length();
+  }
+
+  /** The number of allocations that its rows have in {@code present}. */
+  int allocations(CurrentState present) {
+    if (allocations == UNCOUNTED) {
+      allocations = 0;
+      for (Key key : keys) {
+        VersionHeader header = present.header(key);
+        allocations += header == null ? 0 : header.state().allocations().size();
+      }
+    }
+    return allocations;
+  }
+
+  void addAllocations(int more) {
+    if (allocations != UNCOUNTED) {
+      allocations += more;
+    }
   }
 
   /** Ascending. */

@@ -10,6 +10,8 @@ import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Ownership;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.validation.Claimed;
+import dev.ordinal.journal.validation.CurrentState;
+import dev.ordinal.journal.validation.LeaseCleanup;
 import dev.ordinal.journal.validation.LeaseView;
 import dev.ordinal.journal.validation.Write;
 import java.util.ArrayList;
@@ -227,21 +229,24 @@ final class Leases implements LeaseView {
   }
 
   /** Expires the due leases in the order of their deadlines, up to the limits of one tick. */
-  LeaseCleanup expire(long clockMillis) {
+  LeaseCleanup expire(long clockMillis, CurrentState present) {
     LeaseCleanup cleanup = new LeaseCleanup();
     int keys = 0;
     long keyBytes = 0;
+    int allocations = 0;
     for (int ended = 0; ended < capacity.endsMax(); ended++) {
       Lease lease = deadlines.first() <= clockMillis ? byId.get(deadlines.firstId()) : null;
       boolean fits =
           lease != null
               && keys + lease.keys().size() <= capacity.leaseKeysMax()
-              && keyBytes + lease.keyBytes() <= capacity.leaseKeyBytesMax();
+              && keyBytes + lease.keyBytes() <= capacity.leaseKeyBytesMax()
+              && allocations + lease.allocations(present) <= Limits.LEASE_ALLOCATIONS_MAX;
       if (lease == null || (!fits && ended > 0)) {
         break;
       }
       keys += lease.keys().size();
       keyBytes += lease.keyBytes();
+      allocations += lease.allocations(present);
       end(lease, cleanup);
     }
     return cleanup;
@@ -290,30 +295,45 @@ final class Leases implements LeaseView {
    *
    * @param owner of the leases that are made for a time to live
    */
-  void wrote(NavigableMap<Key, Write> writes, long owner) {
+  void wrote(List<Write> writes, long owner) {
     Map<Long, Lease> ownByTtl = new HashMap<>();
-    writes.forEach((key, write) -> {
-      if (write.claims().reset()) {
-        claims.leasesOf(key).forEach(id -> claim(required(id), key, 0));
+    for (Write write : writes) {
+      boolean wasUntied = write.prior() == null || (byKey.isEmpty() && claims.size() == 0);
+      if (!wasUntied || !write.isUntied()) {
+        wrote(write, owner, ownByTtl);
       }
-      Lease next =
-          switch (write.tenure()) {
-            case null -> byKey.get(key);
-            case Tenure.Forever() -> null;
-            case Tenure.Leased(long lease) -> byId.get(lease);
-            case Tenure.Limited(long ttl) -> ownByTtl.computeIfAbsent(ttl, _ -> make(ttl, owner));
-          };
-      Lease last = byKey.get(key);
-      if (last != null && last != next) {
-        release(last, key);
-      }
-      if (next != null && last != next) {
-        link(next, key);
-        byKey.put(key, next);
-        changes.add(new LeaseChange.Attached(next.id(), key));
-      }
-      write.claims().changed().forEach((id, amount) -> claim(required(id), key, amount));
-    });
+    }
+  }
+
+  private void wrote(Write write, long owner, Map<Long, Lease> ownByTtl) {
+    Key key = write.key();
+    if (write.claims().reset()) {
+      claims.leasesOf(key).forEach(id -> claim(required(id), key, 0));
+    }
+    Lease next =
+        switch (write.tenure()) {
+          case null -> byKey.get(key);
+          case Tenure.Forever() -> null;
+          case Tenure.Leased(long lease) -> byId.get(lease);
+          case Tenure.Limited(long ttl) -> ownByTtl.computeIfAbsent(ttl, _ -> make(ttl, owner));
+        };
+    Lease last = byKey.get(key);
+    Write.Prior prior = write.prior();
+    if (last != null && prior != null) {
+      last.addAllocations(-prior.allocations());
+    }
+    if (next != null) {
+      next.addAllocations(write.state().allocations().size());
+    }
+    if (last != null && last != next) {
+      release(last, key);
+    }
+    if (next != null && last != next) {
+      link(next, key);
+      byKey.put(key, next);
+      changes.add(new LeaseChange.Attached(next.id(), key));
+    }
+    write.claims().changed().forEach((id, amount) -> claim(required(id), key, amount));
   }
 
   /** Sets the claim of {@code lease} on {@code counter}; 0 removes it. */
@@ -404,6 +424,11 @@ final class Leases implements LeaseView {
   @Override
   public Claimed claimed(Key counter) {
     return claims.total(counter);
+  }
+
+  @Override
+  public int allocations(long lease, CurrentState present) {
+    return required(lease).allocations(present);
   }
 
   @Override

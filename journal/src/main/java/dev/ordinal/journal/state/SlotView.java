@@ -18,13 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The state during a slot: the stored state, overlaid with the slot's commits so far. */
 final class SlotView implements CurrentState {
-  private static final int LOOKED_MAX = 4_096;
 
   private final StateView stored;
   private final LeaseView leases;
@@ -32,9 +30,6 @@ final class SlotView implements CurrentState {
 
   /** What the slot wrote so far. */
   private final Map<Key, Version> written = new HashMap<>();
-
-  /** The stored headers that were read lately. Validation and commit need the same ones. */
-  private final Map<Key, Optional<VersionHeader>> looked = new HashMap<>();
 
   /** The entries of {@link #written} in key order. Built for the first range lookup. */
   private @Nullable NavigableMap<Key, Version> sorted;
@@ -54,25 +49,16 @@ final class SlotView implements CurrentState {
   public @Nullable VersionHeader header(Key key) {
     Version changed = written.get(key);
     if (changed == null) {
-      return storedHeader(key);
+      return stored.header(key);
     }
     return changed.state().exists() ? VersionHeader.of(changed) : null;
-  }
-
-  private @Nullable VersionHeader storedHeader(Key key) {
-    if (looked.size() == LOOKED_MAX) {
-      looked.clear();
-    }
-    return looked.computeIfAbsent(key, _ -> Optional.ofNullable(stored.header(key))).orElse(null);
   }
 
   @Override
   public @Nullable Value value(Key key) {
     Version changed = written.get(key);
     Version version = changed != null ? changed : stored.latest(key);
-    return version != null && version.state() instanceof KeyState.Stored(Value value)
-        ? value
-        : null;
+    return version == null ? null : version.state().asValue();
   }
 
   @Override
@@ -110,19 +96,19 @@ final class SlotView implements CurrentState {
    * What {@code writes} change at {@code order}: deleting what does not exist changes nothing. The
    * leases must already have their new keys.
    */
-  List<Effect> effects(NavigableMap<Key, Write> writes, long order, FeatureLevel level) {
+  List<Effect> effects(List<Write> writes, long order, FeatureLevel level) {
     boolean keepsAge = level.isAtLeast(FeatureLevel.V0_2);
     boolean keepsLease = level.isAtLeast(FeatureLevel.V0_3);
     List<Effect> effects = new ArrayList<>(writes.size());
-    for (Map.Entry<Key, Write> write : writes.entrySet()) {
-      Key key = write.getKey();
-      KeyState state = write.getValue().state();
-      VersionHeader prior = header(key);
-      if (prior != null || state.exists()) {
+    for (Write write : writes) {
+      Key key = write.key();
+      KeyState state = write.state();
+      Write.Prior prior = write.prior();
+      if (write.changesKey()) {
         long priorOrder = prior == null ? 0 : prior.order();
-        KeyAge next = prior == null ? KeyAge.first(order) : prior.knownAge().next();
+        KeyAge next = prior == null ? KeyAge.first(order) : prior.age().next();
         KeyAge age = keepsAge && state.exists() ? next : KeyAge.UNKNOWN;
-        boolean mayBeLeased = !(write.getValue().tenure() instanceof Tenure.Forever);
+        boolean mayBeLeased = !(write.tenure() instanceof Tenure.Forever);
         long lease = keepsLease && mayBeLeased ? leases.leaseOf(key) : Version.NO_LEASE;
         effects.add(new Effect(key, state, priorOrder, age, lease));
       }

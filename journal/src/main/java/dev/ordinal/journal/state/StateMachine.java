@@ -13,7 +13,6 @@ import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
-import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Label;
 import dev.ordinal.journal.transaction.Limits;
@@ -25,6 +24,7 @@ import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.ConflictIndex;
 import dev.ordinal.journal.validation.Evaluation;
 import dev.ordinal.journal.validation.Horizon;
+import dev.ordinal.journal.validation.LeaseCleanup;
 import dev.ordinal.journal.validation.Modifications;
 import dev.ordinal.journal.validation.RangeLimits;
 import dev.ordinal.journal.validation.Validator;
@@ -33,7 +33,6 @@ import dev.ordinal.journal.validation.Write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +71,9 @@ public final class StateMachine {
 
   /** What this slot has cost so far, see {@link Capacity.Bytes#slotMax}. */
   private long slotBytes;
+
+  /** The pools and allocations that it has written. Any put or deletion can add to them. */
+  private long slotPoolBytes;
 
   /** The stamp of the command that is being applied. */
   private Stamp stamp = Stamp.NONE;
@@ -213,6 +215,7 @@ public final class StateMachine {
     sessions.begin(slot);
     leases.begin();
     slotBytes = 0;
+    slotPoolBytes = 0;
     stampsLeft = 0;
     Work work = new Work(slot, new SlotView(stored, leases, ranges), new ArrayList<>());
     List<Outcome> outcomes = new ArrayList<>(commands.size());
@@ -294,7 +297,7 @@ public final class StateMachine {
     Outcome outcome = move(moved);
     if (moved.millis() >= moved.graceUntil()) {
       sessions.expire(moved.millis());
-      end(leases.expire(moved.millis()), work);
+      end(leases.expire(moved.millis(), work.present()), work);
     }
     return outcome;
   }
@@ -353,13 +356,15 @@ public final class StateMachine {
   }
 
   private Outcome submit(Transaction transaction, long owner, Work work) {
-    if (!isInForce(FeatureLevel.V0_3)) {
-      // The leader proposes no such transaction, because older replicas cannot read it.
-      String tooNew = Limits.whyNeedsLevel(transaction);
-      if (tooNew != null) {
-        return new Outcome.Malformed(tooNew);
-      }
-    } else if (slotBytes > bounds.slotMax() && transaction.canAmplify()) {
+    // The leader proposes no such transaction, because older replicas cannot read it.
+    Limits.TooNew tooNew = Limits.tooNew(transaction, head.settings().level());
+    if (tooNew != null) {
+      return new Outcome.Malformed(tooNew.toString());
+    }
+    if (slotPoolBytes > Limits.POOL_WRITE_BYTES_MAX
+        || (isInForce(FeatureLevel.V0_3)
+            && slotBytes > bounds.slotMax()
+            && transaction.canAmplify())) {
       return new Outcome.SlotFull();
     }
     // Check this first: admit() may drop the outcome of the previous transaction.
@@ -400,17 +405,17 @@ public final class StateMachine {
     if (refusal != null) {
       return new Outcome.Refused(List.of(new GroupOutcome.Rejected(refusal)), last);
     }
-    if (!evaluation.changesAKey()) {
+    List<Write> writes = evaluation.writes();
+    if (writes.stream().noneMatch(Write::changesKey)) {
       return new Outcome.Evaluated(last, false, evaluation.path());
     }
-    leases.wrote(evaluation.writes(), owner);
-    long order = commit(transaction.origin(), transaction.labels(), evaluation.writes(), work);
+    leases.wrote(writes, owner);
+    long order = commit(transaction.origin(), transaction.labels(), writes, work);
     return new Outcome.Evaluated(order, true, evaluation.path());
   }
 
   /** Returns the order ID. */
-  private long commit(
-      Origin origin, List<Label> labels, NavigableMap<Key, Write> writes, Work work) {
+  private long commit(Origin origin, List<Label> labels, List<Write> writes, Work work) {
     Head.OrderTip last = head.order();
     long order = last.order() + 1;
     List<Effect> effects = work.present().effects(writes, order, head.settings().level());
@@ -428,6 +433,7 @@ public final class StateMachine {
     work.present().committed(order, effects);
     for (Effect effect : effects) {
       slotBytes += Horizon.Limits.bytesOf(effect.key().length());
+      slotPoolBytes += RecordSize.ofPools(effect.key(), effect.state());
       if (Reserved.RULES.contains(effect.key())) {
         hasRules = !work.present().existing(Reserved.RULES, 1).isEmpty();
       }

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <pre>
  *   slot     16 bits of the key's hash, 16 bits of the entry's offset
- *   entry    length of the key (16 bits), length of the row (8 bits), key, row
+ *   entry    length of the key (12 bits), length of the row (12 bits), key, row
  * </pre>
  */
 final class IndexPage {
@@ -32,7 +32,7 @@ final class IndexPage {
 
   private static final int REMOVED = 1;
   private static final int OFFSET_MASK = 0xFFFF;
-  private static final int ROW_LENGTH_AT = Short.BYTES;
+  private static final int LENGTH_BITS = 12;
   private static final int KEY_AT = Short.BYTES + 1;
 
   private final ByteBuffer slab;
@@ -68,7 +68,7 @@ final class IndexPage {
       int word = word(slot);
       if (((word ^ hash) & ~OFFSET_MASK) == 0
           && word != REMOVED
-          && slab.getShort(entry(slot)) == key.length
+          && keyLength(entry(slot)) == key.length
           && Arrays.equals(copy(entry(slot) + KEY_AT, key.length), key)) {
         return slot;
       }
@@ -96,12 +96,29 @@ final class IndexPage {
     return base + (word(slot) & OFFSET_MASK);
   }
 
+  private int keyLength(int entry) {
+    return lengths(entry) >>> LENGTH_BITS;
+  }
+
+  private int rowLength(int entry) {
+    return lengths(entry) & ((1 << LENGTH_BITS) - 1);
+  }
+
+  private int lengths(int entry) {
+    return slab.getChar(entry) << Byte.SIZE | Byte.toUnsignedInt(slab.get(entry + Short.BYTES));
+  }
+
+  private void setLengths(int entry, int keyBytes, int rowBytes) {
+    int lengths = keyBytes << LENGTH_BITS | rowBytes;
+    slab.putChar(entry, (char) (lengths >>> Byte.SIZE)).put(entry + Short.BYTES, (byte) lengths);
+  }
+
   byte[] row(int slot) {
     return rowAt(entry(slot));
   }
 
   private byte[] rowAt(int entry) {
-    return copy(entry + KEY_AT + slab.getShort(entry), slab.get(entry + ROW_LENGTH_AT));
+    return copy(entry + KEY_AT + keyLength(entry), rowLength(entry));
   }
 
   private byte[] copy(int from, int length) {
@@ -113,11 +130,11 @@ final class IndexPage {
   /** Replaces the row in {@code slot}, unless the new one is longer. */
   boolean overwrite(int slot, byte[] row) {
     int entry = entry(slot);
-    if (row.length > slab.get(entry + ROW_LENGTH_AT)) {
+    if (row.length > rowLength(entry)) {
       return false;
     }
-    slab.put(entry + ROW_LENGTH_AT, (byte) row.length);
-    slab.put(entry + KEY_AT + slab.getShort(entry), row);
+    setLengths(entry, keyLength(entry), row.length);
+    slab.put(entry + KEY_AT + keyLength(entry), row);
     return true;
   }
 
@@ -125,14 +142,14 @@ final class IndexPage {
     setWord(slot, REMOVED);
   }
 
-  /** Adds a key that it lacks, if there is room. The row has at most 127 bytes. */
+  /** Adds a key that it lacks, if there is room. */
   boolean add(int hash, Entry entry) {
     if (entry.bytes() > top - SLOTS * SLOT_BYTES) {
       return false;
     }
     top -= entry.bytes();
     int at = base + top;
-    slab.putShort(at, (short) entry.key.length).put(at + ROW_LENGTH_AT, (byte) entry.row.length);
+    setLengths(at, entry.key.length, entry.row.length);
     slab.put(at + KEY_AT, entry.key).put(at + KEY_AT + entry.key.length, entry.row);
     int slot = home(hash);
     while (word(slot) != FREE) {
@@ -153,7 +170,7 @@ final class IndexPage {
     List<Entry> entries = new ArrayList<>(SLOTS);
     for (int i = SLOTS - 1; i >= 0 && offsets[i] > REMOVED; i--) {
       int entry = base + offsets[i];
-      entries.add(new Entry(copy(entry + KEY_AT, slab.getShort(entry)), rowAt(entry)));
+      entries.add(new Entry(copy(entry + KEY_AT, keyLength(entry)), rowAt(entry)));
     }
     top = BYTES;
     return entries;

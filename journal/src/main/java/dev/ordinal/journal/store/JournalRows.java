@@ -1,6 +1,8 @@
 package dev.ordinal.journal.store;
 
+import com.google.protobuf.ByteString;
 import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RecordEncoder;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.RecordSize;
@@ -113,32 +115,32 @@ final class JournalRows {
       putParts(records.getFirst(), rows);
       return;
     }
-    List<RecordCodec.Measured> measured = new ArrayList<>(records.size());
+    List<ByteString> encoded = new ArrayList<>(records.size());
     int bytes = 1;
     for (JournalRecord each : records) {
-      measured.add(new RecordCodec.Measured(each));
-      bytes += Integer.BYTES + measured.getLast().length();
+      encoded.add(RecordEncoder.stored(each));
+      bytes += Integer.BYTES + encoded.getLast().size();
     }
     ByteBuffer row = ByteBuffer.allocate(bytes).put(SEVERAL);
-    for (RecordCodec.Measured each : measured) {
-      each.putInto(row.putInt(each.length()));
+    for (ByteString each : encoded) {
+      each.copyTo(row.putInt(each.size()));
     }
     rows.put(StateFamily.JOURNAL, key(records.getFirst().order()), row.array());
   }
 
   private static void putParts(JournalRecord whole, RowBatch rows) {
     List<List<Effect>> parts = parts(whole.effects());
-    RecordCodec.Measured first = new RecordCodec.Measured(with(whole, parts.getFirst()));
-    ByteBuffer row = ByteBuffer.allocate(1 + Integer.BYTES + first.length());
-    first.putInto(row.put(FIRST_PART).putInt(parts.size() - 1));
+    ByteString first = RecordEncoder.stored(with(whole, parts.getFirst()));
+    ByteBuffer row = ByteBuffer.allocate(1 + Integer.BYTES + first.size());
+    first.copyTo(row.put(FIRST_PART).putInt(parts.size() - 1));
     rows.put(StateFamily.JOURNAL, key(whole.order()), row.array());
     for (int number = 1; number < parts.size(); number++) {
-      RecordCodec.Measured part =
-          new RecordCodec.Measured(
+      ByteString part =
+          RecordEncoder.stored(
               new JournalRecord(
                   whole.order(), whole.origin(), List.of(), parts.get(number), whole.digest(), 0));
-      row = ByteBuffer.allocate(1 + part.length());
-      part.putInto(row.put(FURTHER_PART));
+      row = ByteBuffer.allocate(1 + part.size());
+      part.copyTo(row.put(FURTHER_PART));
       rows.put(StateFamily.JOURNAL, partKey(whole.order(), number), row.array());
     }
   }

@@ -164,7 +164,7 @@ final class KeyReader {
         unloaded.add(new Unloaded(page.size(), key, reference));
       }
       page.add(value == null ? null : new Row(key, reference.with(value)));
-      return reference.header().valueBytes();
+      return reference.header().valueBytes() + PageLimit.bytesOf(reference.header().state());
     }
 
     int size() {
@@ -203,7 +203,7 @@ final class KeyReader {
       return row != null
               && StateBytes.order(row) == written
               && !ReferenceBytes.isReference(row) // The format may have risen meanwhile.
-              && StateBytes.version(row).state() instanceof KeyState.Stored(Value value)
+              && StateBytes.version(row).state() instanceof KeyState.Stored(Value value, _)
           ? value
           : null;
     }

@@ -29,8 +29,11 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** The newest format that this program reads. It is written from feature level 0.4 on. */
-  static final int FORMAT = 9;
+  /** The newest format that this program reads. It is written from feature level 0.7 on. */
+  static final int FORMAT = 10;
+
+  /** The format at feature level 0.4, which has no pools. */
+  static final int FORMAT_0_4 = 9;
 
   /** The format at feature level 0.3. It has the same rows, but version 0.3 can read its head. */
   static final int FORMAT_0_3 = 8;
@@ -56,7 +59,8 @@ final class MetaBytes {
     return switch (level) {
       case V0_1, V0_2 -> FORMAT_0_2;
       case V0_3 -> FORMAT_0_3;
-      case V0_4 -> FORMAT;
+      case V0_4 -> FORMAT_0_4;
+      case V0_7 -> FORMAT;
     };
   }
 

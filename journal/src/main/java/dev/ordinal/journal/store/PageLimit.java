@@ -1,7 +1,7 @@
 package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.record.KeyState;
-import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.journal.record.RecordSize;
 
 /**
  * The size limit of a page. It ends after {@code rowsMax} rows, or with the row at which keys and
@@ -25,6 +25,6 @@ public record PageLimit(int rowsMax, long bytesMax, boolean isBulk) {
 
   /** The bytes that {@code state} counts towards the limit. */
   public static long bytesOf(KeyState state) {
-    return state instanceof KeyState.Stored(Value value) ? value.length() : 3 * Long.BYTES;
+    return state.exists() ? RecordSize.bytesOf(state) : 3 * Long.BYTES;
   }
 }

@@ -2,6 +2,7 @@ package dev.ordinal.journal.store;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
@@ -10,6 +11,7 @@ import dev.ordinal.journal.transaction.Value;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,16 +23,19 @@ import org.jspecify.annotations.Nullable;
  *   order ID minus that of the creation, writes, lease (zigzag), length of the value,
  *   its {@linkplain JournalRows#key(long, int) place}; then perhaps a copy of the value
  * </pre>
+ *
+ * <p>A row with {@linkplain AllocationBytes allocations} has 0x21 and those in place of 0x20.
  */
 final class ReferenceBytes {
   private static final byte TAG = 0x20;
+  private static final byte ALLOCATED_TAG = 0x21;
   private static final int FIELDS_AT = Long.BYTES + 1;
 
   private ReferenceBytes() {}
 
   /** Whether the row of a version is a reference. */
   static boolean isReference(byte[] row) {
-    return row.length > Long.BYTES && row[Long.BYTES] == TAG;
+    return row.length > Long.BYTES && (row[Long.BYTES] == TAG || row[Long.BYTES] == ALLOCATED_TAG);
   }
 
   static byte[] encode(VersionHeader header, int place) {
@@ -41,9 +46,12 @@ final class ReferenceBytes {
             + CodedOutputStream.computeSInt64SizeNoTag(header.lease())
             + CodedOutputStream.computeUInt32SizeNoTag(header.valueBytes())
             + CodedOutputStream.computeUInt32SizeNoTag(place);
-    byte[] row = new byte[FIELDS_AT + length];
-    ByteBuffer.wrap(row).putLong(header.order()).put(TAG);
-    CodedOutputStream fields = CodedOutputStream.newInstance(row, FIELDS_AT, length);
+    List<Allocation> allocations = header.state().allocations();
+    int fieldsAt = FIELDS_AT + AllocationBytes.length(allocations);
+    byte[] row = new byte[fieldsAt + length];
+    byte tag = allocations.isEmpty() ? TAG : ALLOCATED_TAG;
+    AllocationBytes.put(allocations, ByteBuffer.wrap(row).putLong(header.order()).put(tag));
+    CodedOutputStream fields = CodedOutputStream.newInstance(row, fieldsAt, length);
     try {
       fields.writeUInt64NoTag(sinceCreation);
       fields.writeUInt64NoTag(header.age().writes());
@@ -73,18 +81,25 @@ final class ReferenceBytes {
     }
 
     Version with(Value value) {
-      return new Version(header.order(), new KeyState.Stored(value), header.age(), header.lease());
+      return new Version(
+          header.order(),
+          new KeyState.Stored(value, header.state().allocations()),
+          header.age(),
+          header.lease());
     }
   }
 
   static Reference decode(byte[] row) {
     long order = StateBytes.order(row);
-    CodedInputStream fields = CodedInputStream.newInstance(row, FIELDS_AT, row.length - FIELDS_AT);
+    List<Allocation> allocations =
+        row[Long.BYTES] == TAG ? List.of() : AllocationBytes.read(row, FIELDS_AT);
+    int fieldsAt = FIELDS_AT + AllocationBytes.length(allocations);
+    CodedInputStream fields = CodedInputStream.newInstance(row, fieldsAt, row.length - fieldsAt);
     try {
       KeyAge age = new KeyAge(order - fields.readUInt64(), fields.readUInt64());
       VersionHeader header =
-          new VersionHeader(order, age, fields.readSInt64(), fields.readUInt32(), null);
-      return new Reference(header, fields.readUInt32(), FIELDS_AT + fields.getTotalBytesRead());
+          new VersionHeader(order, age, fields.readSInt64(), fields.readUInt32(), allocations);
+      return new Reference(header, fields.readUInt32(), fieldsAt + fields.getTotalBytesRead());
     } catch (IOException e) {
       throw StorageFailure.unreadable("a version of a key", String.valueOf(e.getMessage()));
     }

@@ -26,7 +26,7 @@ final class RowEffects {
   private int keyFrom;
   private int keyUntil;
 
-  /** -1 for a counter or a deletion. */
+  /** -1 for a counter, a pool or a deletion. */
   private int valueFrom;
 
   private int valueUntil;
@@ -114,6 +114,7 @@ final class RowEffects {
           valueUntil = in.getTotalBytesRead();
         }
         case RecordFields.EFFECT_PRIOR_ORDER -> priorOrder = in.readUInt64();
+        case RecordFields.EFFECT_IS_POOL -> valueFrom = in.readBool() ? -1 : valueFrom;
         default -> in.skipField(tag);
       }
     }
@@ -136,7 +137,7 @@ final class RowEffects {
     return Key.wrap(Arrays.copyOfRange(row, keyFrom, keyUntil));
   }
 
-  /** Null for a counter or a deletion. */
+  /** Null for a counter, a pool or a deletion. */
   @Nullable Value value() {
     return valueFrom < 0 ? null : Value.wrap(Arrays.copyOfRange(row, valueFrom, valueUntil));
   }

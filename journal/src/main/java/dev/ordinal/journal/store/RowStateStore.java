@@ -137,7 +137,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
       byte[] header = StateBytes.withoutValue(version, places[i]);
       writer.unsaved().keys().add(effect, writer.layout().row(version, header), replaced);
       index.put(effect.key(), effect.state().exists() ? header : StateBytes.NONE);
-      if (effect.state() instanceof KeyState.Stored(Value value)) {
+      if (effect.state() instanceof KeyState.Stored(Value value, _)) {
         cache.refresh(effect.key(), record.order(), value);
       }
     }

@@ -1,5 +1,7 @@
 package dev.ordinal.journal.store;
 
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
@@ -8,6 +10,7 @@ import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Value;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  *   state    0x00                                  deleted
  *            0x01 value                            stored
  *            0x02 BE64 value, BE64 low, BE64 high  counter
+ *            0x04 allocations, value               stored, see {@link AllocationBytes}
+ *            0x05 text                             pool
  * </pre>
  */
 final class StateBytes {
@@ -29,6 +34,8 @@ final class StateBytes {
   private static final byte STORED = 1;
   private static final byte COUNTER = 2;
   private static final byte UNREAD = 3;
+  private static final byte ALLOCATED = 4;
+  private static final byte POOL = 5;
   private static final byte AGE = 0x10;
   private static final byte LEASE = 0x11;
   private static final int AGE_BYTES = 1 + 2 * Long.BYTES;
@@ -54,7 +61,11 @@ final class StateBytes {
     }
     switch (version.state()) {
       case KeyState.Deleted() -> row.put(DELETED);
-      case KeyState.Stored(Value value) -> row.put(STORED).put(value.bytes());
+      case KeyState.Stored(Value value, var allocations) -> {
+        AllocationBytes.put(allocations, row.put(allocations.isEmpty() ? STORED : ALLOCATED));
+        row.put(value.bytes());
+      }
+      case KeyState.Pool(ResourcePool pool) -> row.put(POOL).put(pool.text());
       case KeyState.Counter(long value, Bounds bounds) ->
           row.put(COUNTER).putLong(value).putLong(bounds.low()).putLong(bounds.high());
     }
@@ -73,12 +84,14 @@ final class StateBytes {
   private static int length(KeyState state) {
     return switch (state) {
       case KeyState.Deleted() -> 1;
-      case KeyState.Stored(Value value) -> 1 + value.length();
+      case KeyState.Stored(Value value, var allocations) ->
+          1 + AllocationBytes.length(allocations) + value.length();
+      case KeyState.Pool(ResourcePool pool) -> 1 + pool.text().length;
       case KeyState.Counter counter -> COUNTER_BYTES;
     };
   }
 
-  /** A reference if {@code version} has a value. Counters and tombstones are always inline. */
+  /** A reference if {@code version} has a value. All others are always inline. */
   static byte[] withoutValue(Version version, int place) {
     return version.state() instanceof KeyState.Stored
         ? ReferenceBytes.encode(VersionHeader.of(version), place)
@@ -91,7 +104,8 @@ final class StateBytes {
       int length = ReferenceBytes.decode(row).copyAt();
       return length == row.length ? row : Arrays.copyOf(row, length);
     }
-    VersionHeader header = row[stateAt(row)] == STORED ? header(row) : null;
+    byte kind = row[stateAt(row)];
+    VersionHeader header = kind == STORED || kind == ALLOCATED ? header(row) : null;
     return header == null ? row : ReferenceBytes.encode(header, 0);
   }
 
@@ -112,11 +126,9 @@ final class StateBytes {
     }
     int at = stateAt(row);
     if (row[at] == STORED) {
-      return new VersionHeader(order(row), age(row), lease(row), row.length - at - 1, null);
+      return new VersionHeader(order(row), age(row), lease(row), row.length - at - 1, List.of());
     }
-    return state(row, at) instanceof KeyState.Counter counter
-        ? new VersionHeader(order(row), age(row), lease(row), 0, counter)
-        : null;
+    return row[at] == DELETED ? null : VersionHeader.of(version(row));
   }
 
   /** The version in an inline row. */
@@ -166,6 +178,15 @@ final class StateBytes {
     byte kind = row[from];
     if (kind == STORED) {
       return new KeyState.Stored(Value.wrap(Arrays.copyOfRange(row, from + 1, row.length)));
+    }
+    if (kind == ALLOCATED) {
+      List<Allocation> allocations = AllocationBytes.read(row, from + 1);
+      int valueAt = from + 1 + AllocationBytes.length(allocations);
+      return new KeyState.Stored(
+          Value.wrap(Arrays.copyOfRange(row, valueAt, row.length)), allocations);
+    }
+    if (kind == POOL) {
+      return new KeyState.Pool(ResourcePool.wrap(Arrays.copyOfRange(row, from + 1, row.length)));
     }
     if (kind == DELETED && row.length == from + 1) {
       return KeyState.DELETED;

@@ -46,7 +46,7 @@ record ValueLayout(long inlineThrough, long movedThrough, long liveBytes) {
 
   /** The row to store for a new version, given the one {@code withoutValue}. */
   byte[] row(Version version, byte[] withoutValue) {
-    if (!(version.state() instanceof KeyState.Stored(var value))) {
+    if (!(version.state() instanceof KeyState.Stored(var value, _))) {
       return withoutValue;
     }
     if (!isReferable(version.order())) {

@@ -85,7 +85,7 @@ final class ValueReader implements AutoCloseable {
   }
 
   private static @Nullable Value valueOf(@Nullable Version version) {
-    return version != null && version.state() instanceof KeyState.Stored(Value value)
+    return version != null && version.state() instanceof KeyState.Stored(Value value, _)
         ? value
         : null;
   }

@@ -21,6 +21,9 @@ final class VersionIndex {
   /** Longer keys are not indexed: a few of them would fill a page. */
   static final int KEY_BYTES_MAX = 1 << 10;
 
+  /** Of a key with its row. Only allocations can exceed it, and their row is then left out. */
+  private static final int ENTRY_BYTES_MAX = KEY_BYTES_MAX + 128;
+
   private static final int SHARDS_MAX = 16;
   private static final int SHARD_PAGES_MIN = 256;
 
@@ -56,8 +59,9 @@ final class VersionIndex {
   byte @Nullable [] find(Key key) {
     int hash = hash(key.bytes());
     byte[] row = isIndexed(key.bytes()) ? shard(hash).find(hash, key.bytes()) : null;
-    if (row == null) {
+    if (row == null || StateBytes.isUnread(row)) {
       misses.increment();
+      return null;
     }
     return row;
   }
@@ -66,7 +70,7 @@ final class VersionIndex {
   void put(Key key, byte[] row) {
     if (isIndexed(key.bytes())) {
       int hash = hash(key.bytes());
-      shard(hash).put(hash, key.bytes(), row);
+      shard(hash).put(hash, key.bytes(), fitting(key.bytes(), row));
     }
   }
 
@@ -76,7 +80,13 @@ final class VersionIndex {
    */
   boolean offer(byte[] key, byte[] row) {
     int hash = hash(key);
-    return isIndexed(key) ? shard(hash).offer(hash, key, row) : shards.length > 0;
+    return isIndexed(key) ? shard(hash).offer(hash, key, fitting(key, row)) : shards.length > 0;
+  }
+
+  private static byte[] fitting(byte[] key, byte[] row) {
+    return key.length + row.length <= ENTRY_BYTES_MAX
+        ? row
+        : StateBytes.unread(StateBytes.order(row));
   }
 
   /** All keys of the database have been offered. */

@@ -18,4 +18,17 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
     }
     return false;
   }
+
+  /** The number of its guards, operations and candidates. */
+  int namedKeys() {
+    int keys = guards.size() + operations.size();
+    for (Operation operation : operations) {
+      if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
+        for (Demand demand : demands) {
+          keys += demand.pools().size();
+        }
+      }
+    }
+    return keys;
+  }
 }

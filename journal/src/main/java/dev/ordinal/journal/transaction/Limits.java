@@ -1,6 +1,8 @@
 package dev.ordinal.journal.transaction;
 
+import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.retention.RetentionChange;
+import dev.ordinal.journal.settings.FeatureLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
@@ -71,6 +73,21 @@ public record Limits(
    */
   public static final int BULK_KEY_BYTES_MAX = 12 << 20;
 
+  /** The demands of one put, and so the allocations of one row. */
+  public static final int DEMANDS_MAX = 4;
+
+  /** The pools that all demands of a transaction name. */
+  public static final int CANDIDATES_MAX = 1 << 14;
+
+  /** Of the key of a pool and the text of its capacity. With its use, it then stays below 1 KiB. */
+  public static final int POOL_BYTES_MAX = 480;
+
+  /** Of the pools and allocations that one transaction writes. A short deletion can write many. */
+  public static final int POOL_WRITE_BYTES_MAX = 4 << 20;
+
+  /** Of the rows of one lease. Its end cannot be refused, and must keep to the limit above. */
+  public static final int LEASE_ALLOCATIONS_MAX = 4096;
+
   /** An exceeded limit. */
   public record Breach(String what, long value, long allowed) {
     @Override
@@ -86,14 +103,28 @@ public record Limits(
         : null;
   }
 
-  /** Why {@code transaction} cannot be applied below feature level 0.3; null if it can. */
-  public static @Nullable String whyNeedsLevel(Transaction transaction) {
+  /** A part of a transaction that needs a higher feature level. Its text enters digests. */
+  public record TooNew(String what, FeatureLevel level) {
+    @Override
+    public String toString() {
+      return what + " needs feature level " + level.version();
+    }
+  }
+
+  /** Why {@code transaction} cannot be applied at {@code level}; null if it can. */
+  public static @Nullable TooNew tooNew(Transaction transaction, FeatureLevel level) {
+    if (!level.isAtLeast(FeatureLevel.V0_7) && transaction.hasOperation(Operation::namesPool)) {
+      return new TooNew("a resource pool", FeatureLevel.V0_7);
+    }
+    if (level.isAtLeast(FeatureLevel.V0_3)) {
+      return null;
+    }
     if (transaction.isConditional()) {
-      return "a conditional transaction needs feature level 0.3";
+      return new TooNew("a conditional transaction", FeatureLevel.V0_3);
     }
     return BEFORE_0_3.breach(new Command.Submit(transaction)) == null
         ? null
-        : "a value over 1 MiB needs feature level 0.3";
+        : new TooNew("a value over 1 MiB", FeatureLevel.V0_3);
   }
 
   /**
@@ -198,10 +229,15 @@ public record Limits(
 
   private void count(Counts counts, Operation operation) {
     switch (operation) {
-      case Operation.Put(Key key, Value value, var blind, var tenure) -> {
+      case Operation.Put(Key key, Value value, _, _, var demands) -> {
         countKey(counts, key);
         counts.require("value bytes", value.length(), valueBytesMax);
+        if (demands != null) {
+          countDemands(counts, demands);
+        }
       }
+      case Operation.CreatePool(Key key, Amounts capacity, _) -> countPool(counts, key, capacity);
+      case Operation.ChangePool(Key key, var capacity, _, _) -> countPool(counts, key, capacity);
       case Operation.Delete(Key key, var blind) -> countKey(counts, key);
       case Operation.DeleteRange(KeyRange range, var blind) -> {
         counts.ranges++;
@@ -216,6 +252,20 @@ public record Limits(
           countKey(counts, key);
       case Operation.SetBounds(Key key, var bounds, var blind) -> countKey(counts, key);
     }
+  }
+
+  private void countDemands(Counts counts, List<Demand> demands) {
+    counts.require("demands of one row", demands.size(), DEMANDS_MAX);
+    for (Demand demand : demands) {
+      for (Key pool : demand.pools()) {
+        countKey(counts, pool);
+      }
+    }
+  }
+
+  private static void countPool(Counts counts, Key key, @Nullable Amounts capacity) {
+    int bytes = key.length() + (capacity == null ? 0 : capacity.text().length);
+    counts.require("bytes of the key and the capacity of a pool", bytes, POOL_BYTES_MAX);
   }
 
   private void countKey(Counts counts, Key key) {

@@ -1,23 +1,59 @@
 package dev.ordinal.journal.transaction;
 
+import dev.ordinal.journal.pool.Amounts;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One write. Unless it is {@code blind}, it is refused if another transaction wrote the same key
  * after the snapshot.
  */
 public sealed interface Operation extends Step {
-  /** Refused on a counter: delete it first. */
-  record Put(Key key, Value value, boolean blind, Tenure tenure) implements Operation {
+  /** The key that is written; for a range, its start. */
+  Key key();
+
+  /** Whether it allocates, or creates or changes a pool. */
+  default boolean namesPool() {
+    return this instanceof Put put
+        ? put.demands() != null
+        : this instanceof CreatePool || this instanceof ChangePool;
+  }
+
+  /**
+   * Refused on a counter and on a pool: delete it first.
+   *
+   * @param demands replace the allocations of the key; null keeps them. Pools never conflict
+   */
+  record Put(Key key, Value value, boolean blind, Tenure tenure, @Nullable List<Demand> demands)
+      implements Operation {
+    public Put {
+      demands = demands == null ? null : List.copyOf(demands);
+    }
+
+    /** Keeps the allocations. */
+    public Put(Key key, Value value, boolean blind, Tenure tenure) {
+      this(key, value, blind, tenure, null);
+    }
+
     /** Stays until something else writes the key. */
     public Put(Key key, Value value, boolean blind) {
       this(key, value, blind, Tenure.FOREVER);
     }
   }
 
-  /** Deletes a value or a counter; nothing happens if there is none. */
+  /**
+   * Deletes a key, if it exists, and frees its allocations. The allocations of a deleted pool must
+   * be freed in the same alternative.
+   */
   record Delete(Key key, boolean blind) implements Operation {}
 
   /** Deletes all keys in the range; refused if there are too many of them. */
-  record DeleteRange(KeyRange range, boolean blind) implements Operation {}
+  record DeleteRange(KeyRange range, boolean blind) implements Operation {
+    @Override
+    public Key key() {
+      return range.start();
+    }
+  }
 
   /** Adds to a counter. It never conflicts, and is refused only if it would exceed the bounds. */
   record Add(Key key, long delta) implements Operation {}
@@ -41,4 +77,11 @@ public sealed interface Operation extends Step {
    * when leases end.
    */
   record SetBounds(Key key, Bounds bounds, boolean blind) implements Operation {}
+
+  /** Makes an open pool; refused if the key exists. */
+  record CreatePool(Key key, Amounts capacity, boolean blind) implements Operation {}
+
+  /** Resizes, closes or opens a pool. Null keeps what it had. Refused below the pool's use. */
+  record ChangePool(Key key, @Nullable Amounts capacity, @Nullable Boolean closed, boolean blind)
+      implements Operation {}
 }

@@ -129,7 +129,7 @@ public record Transaction(
     };
   }
 
-  /** The number of its operations, guards and conditions. */
+  /** The number of its operations, candidates, guards and conditions. */
   int namedKeys() {
     int keys = 0;
     for (Step step : Step.all(steps)) {
@@ -138,7 +138,7 @@ public record Transaction(
     for (Group group : groups) {
       keys += group.guards().size();
       for (Alternative alternative : group.alternatives()) {
-        keys += alternative.guards().size() + alternative.operations().size();
+        keys += alternative.namedKeys();
       }
     }
     return keys;

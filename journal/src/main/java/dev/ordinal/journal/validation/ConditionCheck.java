@@ -1,7 +1,6 @@
 package dev.ordinal.journal.validation;
 
 import dev.ordinal.journal.record.KeyAge;
-import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Condition;
@@ -24,8 +23,7 @@ public final class ConditionCheck {
     if (version == null) {
       return holds(condition, null, null);
     }
-    Value value = version.state() instanceof KeyState.Stored stored ? stored.value() : null;
-    return holds(condition, VersionHeader.of(version), value);
+    return holds(condition, VersionHeader.of(version), version.state().asValue());
   }
 
   /** {@code value} is only needed for a comparison of {@link Condition.Content}. */

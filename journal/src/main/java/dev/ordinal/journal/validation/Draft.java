@@ -1,9 +1,14 @@
 package dev.ordinal.journal.validation;
 
+import dev.ordinal.journal.outcome.Placement;
+import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Bounds;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -11,52 +16,40 @@ import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Value;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The uncommitted writes of one transaction, overlaid on the current state. The writes of an
- * alternative are rolled back if it is refused. If it is taken, later groups see them.
+ * Checks the guards and performs the operations of one transaction. The writes of an alternative
+ * are rolled back if it is refused. If it is taken, later groups see them.
  */
 final class Draft {
   private final CurrentState present;
   private final RangeLimits limits;
-  private final Map<Key, Write> writes = new HashMap<>();
-
-  /** The same entries in key order. Built when that order is first needed. */
-  private @Nullable NavigableMap<Key, Write> sorted;
-
   private final Attachments attachments;
+  private final WriteSet writes;
+  private final CounterWrites counters;
+  private final PoolWrites pools;
 
-  /** The undo log since the last {@link #keep}, oldest first. */
-  private final List<Replaced> replaced = new ArrayList<>();
+  /** Those of the present alternative. */
+  private final List<Placement> placements = new ArrayList<>();
 
   private long rangeBytes;
-
-  /** Of the keys of {@link #writes}. */
-  private long keyBytes;
-
-  /** Null: the draft had no write of the key. */
-  private record Replaced(Key key, @Nullable Write before) {}
 
   Draft(CurrentState present, RangeLimits limits) {
     this.present = present;
     this.limits = limits;
-    this.attachments = new Attachments(present.leases());
+    this.attachments = new Attachments(present);
+    this.writes = new WriteSet(present, attachments);
+    this.counters = new CounterWrites(writes, present.leases(), attachments);
+    this.pools = new PoolWrites(writes);
   }
 
   /** One write a key, ascending. Some may equal what was there before. */
-  NavigableMap<Key, Write> writes() {
-    if (sorted == null) {
-      sorted = new TreeMap<>(writes);
-    }
-    return sorted;
+  List<Write> writes() {
+    return writes.ascending();
   }
 
   /**
@@ -67,15 +60,23 @@ final class Draft {
     return rangeBytes;
   }
 
-  void keep() {
-    replaced.clear();
+  /** Null if the alternative may end here. */
+  @Nullable Refusal checkEnd() {
+    return pools.checkDeletions();
+  }
+
+  /** Takes the alternative, and returns its placements. */
+  List<Placement> keep() {
+    writes.keep();
+    List<Placement> made = List.copyOf(placements);
+    placements.clear();
+    return made;
   }
 
   void undo() {
-    for (Replaced write : replaced.reversed()) {
-      set(write.key(), write.before());
-    }
-    replaced.clear();
+    writes.undo();
+    pools.undo();
+    placements.clear();
   }
 
   /** Null if {@code guard} holds. */
@@ -85,106 +86,87 @@ final class Draft {
       case Guard.Absent(Key key) -> exists(key) ? new Refusal.GuardFailed(key) : null;
       case Guard.ValueEquals(Key key, Value value) ->
           holds(key, value) ? null : new Refusal.GuardFailed(key);
-      case Guard.CounterAtLeast(Key key, long bound) ->
-          onCounter(key, counter -> CounterMath.below(key, counter.value(), bound));
-      case Guard.CounterAtMost(Key key, long bound) ->
-          onCounter(key, counter -> CounterMath.above(key, counter.value(), bound));
+      case Guard.CounterAtLeast(Key key, long bound) -> counters.atLeast(key, bound);
+      case Guard.CounterAtMost(Key key, long bound) -> counters.atMost(key, bound);
       case Guard.LeaseAlive(long lease) ->
           present.leases().isAlive(lease) ? null : new Refusal.LeaseEnded(lease);
     };
   }
 
-  /** Null if {@code operation} was done. */
+  /** Null if {@code operation} was done. Otherwise the alternative must be undone. */
   @Nullable Refusal perform(Operation operation) {
-    return switch (operation) {
-      case Operation.Put(Key key, Value value, var blind, Tenure tenure) -> put(key, value, tenure);
-      case Operation.Delete(Key key, var blind) -> write(key, Write.DELETED);
-      case Operation.DeleteRange(KeyRange range, var blind) -> deleteRange(range);
-      case Operation.Add(Key key, long delta) ->
-          onCounter(key, counter -> add(key, counter, delta));
-      case Operation.Claim claim -> onCounter(claim.key(), counter -> claim(claim, counter));
-      case Operation.CreateCounter(Key key, long initial, Bounds bounds, var blind) ->
-          exists(key)
-              ? new Refusal.CounterExists(key)
-              : writeCounter(key, initial, bounds, Claims.NONE);
-      case Operation.SetBounds(Key key, Bounds bounds, var blind) ->
-          onCounter(key, counter -> writeCounter(key, counter.value(), bounds, claims(key)));
+    Refusal refusal =
+        switch (operation) {
+          case Operation.Put put -> put(put);
+          case Operation.Delete(Key key, _) -> {
+            pools.delete(key);
+            yield null;
+          }
+          case Operation.DeleteRange(KeyRange range, _) -> deleteRange(range);
+          case Operation.Add(Key key, long delta) -> counters.add(key, delta);
+          case Operation.Claim(Key key, long delta, long lease) ->
+              counters.claim(key, delta, lease);
+          case Operation.CreateCounter(Key key, long initial, Bounds bounds, _) ->
+              counters.create(key, initial, bounds);
+          case Operation.SetBounds(Key key, Bounds bounds, _) -> counters.setBounds(key, bounds);
+          case Operation.CreatePool(Key key, Amounts capacity, _) -> pools.create(key, capacity);
+          case Operation.ChangePool change -> pools.change(change);
+        };
+    return refusal != null ? refusal : pools.checkSize(operation.key());
+  }
+
+  private @Nullable Refusal put(Operation.Put put) {
+    Key key = put.key();
+    Write last = writes.find(key);
+    Refusal refusal = checkPut(last);
+    if (refusal == null && !(put.tenure() instanceof Tenure.Forever)) {
+      // An earlier write of the key must not count against this one.
+      writes.remove(key);
+      refusal = attachments.check(key, put.tenure());
+      writes.add(last.then(KeyState.DELETED));
+    }
+    List<Allocation> allocations = last.state().allocations();
+    List<Demand> demands = put.demands();
+    if (refusal == null && demands != null) {
+      allocations = new ArrayList<>(demands.size());
+      refusal = pools.reallocate(last.state().allocations(), demands, allocations);
+      placements.add(placement(key, allocations));
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    Write write =
+        last.then(new KeyState.Stored(put.value(), allocations), put.tenure(), Claims.NONE);
+    writes.add(write);
+    return attachments.checkAllocations(write);
+  }
+
+  private static Placement placement(Key key, List<Allocation> allocations) {
+    Key[] chosen = new Key[allocations.size()];
+    Arrays.setAll(chosen, i -> allocations.get(i).pool());
+    return new Placement(key, List.of(chosen));
+  }
+
+  private static @Nullable Refusal checkPut(Write last) {
+    return switch (last.state()) {
+      case KeyState.Deleted _, KeyState.Stored _ -> null;
+      case KeyState.Counter _ -> new Refusal.IsACounter(last.key());
+      case KeyState.Pool _ -> new Refusal.OnPool(last.key(), PoolProblem.OVERWRITTEN);
     };
   }
 
-  private @Nullable Refusal onCounter(
-      Key key, Function<KeyState.Counter, @Nullable Refusal> action) {
-    KeyState.Counter counter = counter(key);
-    return counter == null ? new Refusal.NotACounter(key) : action.apply(counter);
-  }
-
-  private @Nullable Refusal put(Key key, Value value, Tenure tenure) {
-    Write put = new Write(new KeyState.Stored(value), tenure, Claims.NONE);
-    if (counter(key) != null) {
-      return new Refusal.IsACounter(key);
-    }
-    if (tenure instanceof Tenure.Forever) {
-      return write(key, put);
-    }
-    Write before = writes.get(key);
-    set(key, null);
-    Refusal refusal = attachments.check(key, tenure);
-    set(key, before);
-    return refusal != null ? refusal : write(key, put);
+  /** Null if {@code key} has a value that a put may replace. */
+  @Nullable Refusal checkUpdate(Key key) {
+    Write last = writes.find(key);
+    return last.state().exists() ? checkPut(last) : new Refusal.GuardFailed(key);
   }
 
   /** Replaces the value of {@code key}, which has one. */
   @Nullable Refusal putKeepingLease(Key key, Value value) {
-    Write earlier = writes.get(key);
-    Tenure tenure = earlier == null ? null : earlier.tenure();
-    return write(key, new Write(new KeyState.Stored(value), tenure, Claims.NONE));
-  }
-
-  private @Nullable Refusal add(Key key, KeyState.Counter counter, long delta) {
-    Claims claims = claims(key);
-    return move(key, counter, delta, claims.total(), claims);
-  }
-
-  /** The lease's own earlier claim does not limit this one, because both are released together. */
-  private @Nullable Refusal claim(Operation.Claim claim, KeyState.Counter counter) {
-    Key key = claim.key();
-    long lease = claim.lease();
-    Claims claims = claims(key);
-    long stored = claims.reset() ? 0 : present.leases().claimOf(lease, key);
-    long before = claims.changed().getOrDefault(lease, stored);
-    Refusal refusal = before == 0 ? attachments.check(key, new Tenure.Leased(lease)) : null;
-    if (refusal != null) {
-      return refusal;
-    }
-    if (!CounterMath.canAdd(before, claim.delta())) {
-      return new Refusal.LeaseFull(lease);
-    }
-    Claimed others = claims.total().with(before, 0);
-    Claims after = claims.with(lease, before, before + claim.delta());
-    return move(key, counter, claim.delta(), others, after);
-  }
-
-  private Claims claims(Key key) {
-    Write written = writes.get(key);
-    return written != null ? written.claims() : Claims.unchanged(present.leases().claimed(key));
-  }
-
-  /**
-   * Adds {@code delta}, if the claims of {@code others} can still be released within the bounds.
-   */
-  private @Nullable Refusal move(
-      Key key, KeyState.Counter counter, long delta, Claimed others, Claims after) {
-    Bounds room = others.within(counter.bounds());
-    Refusal refusal = CounterMath.breaks(key, counter.value(), delta, room);
-    return refusal != null
-        ? refusal
-        : writeCounter(key, counter.value() + delta, counter.bounds(), after);
-  }
-
-  private @Nullable Refusal writeCounter(Key key, long value, Bounds bounds, Claims claims) {
-    return claims.total().fits(value, bounds)
-        ? write(key, new Write(new KeyState.Counter(value, bounds), Tenure.FOREVER, claims))
-        : new Refusal.OutOfBounds(key, value);
+    Write last = writes.find(key);
+    KeyState state = new KeyState.Stored(value, last.state().allocations());
+    writes.add(last.then(state, last.tenure(), Claims.NONE));
+    return pools.checkSize(key);
   }
 
   /** Deletions that overlap read the same keys again, so the keys that they write bound nothing. */
@@ -193,31 +175,35 @@ final class Draft {
       return new Refusal.RangeTooLarge(range);
     }
     List<Key> doomed = new ArrayList<>();
-    for (var write : inRange(range).entrySet()) {
-      rangeBytes += Horizon.Limits.bytesOf(write.getKey().length());
-      if (write.getValue().state().exists()) {
-        doomed.add(write.getKey());
+    for (Write write : writes.in(range)) {
+      rangeBytes += Horizon.Limits.bytesOf(write.key().length());
+      if (write.state().exists()) {
+        doomed.add(write.key());
       }
     }
     rangeBytes += Evaluation.RANGE_BYTES;
     if (!addUnwritten(range, doomed)) {
       return new Refusal.RangeTooLarge(range);
     }
-    doomed.forEach(key -> write(key, Write.DELETED));
-    return null;
+    Refusal refusal = null;
+    for (int i = 0; refusal == null && i < doomed.size(); i++) {
+      pools.delete(doomed.get(i));
+      refusal = pools.checkSize(doomed.get(i));
+    }
+    return refusal;
   }
 
   /** Adds the existing keys of {@code range} that have no write. Returns false beyond a limit. */
   private boolean addUnwritten(KeyRange range, List<Key> doomed) {
     int keys = writes.size();
-    long bytes = keyBytes;
+    long bytes = writes.keyBytes();
     int pageKeys = Math.min(RangeLimits.PAGE_KEYS, limits.keysMax() + 1);
     KeyRange rest = range;
     while (true) {
       List<Key> page = present.existing(rest, pageKeys);
       for (Key key : page) {
         rangeBytes += Horizon.Limits.bytesOf(key.length());
-        if (!writes.containsKey(key)) {
+        if (writes.written(key) == null) {
           doomed.add(key);
           keys++;
           bytes += key.length();
@@ -231,63 +217,20 @@ final class Draft {
     }
   }
 
-  private NavigableMap<Key, Write> inRange(KeyRange range) {
-    return range.end() == null
-        ? writes().tailMap(range.start(), true)
-        : writes().subMap(range.start(), true, range.end(), false);
-  }
-
-  /** Whether {@code key} exists after the writes so far. */
-  boolean exists(Key key) {
-    Write written = writes.get(key);
-    return written != null ? written.state().exists() : present.header(key) != null;
-  }
-
-  /** Null if {@code key} is missing or holds a value, after the writes so far. */
-  KeyState.@Nullable Counter counter(Key key) {
-    Write written = writes.get(key);
-    if (written != null) {
-      return written.state() instanceof KeyState.Counter counter ? counter : null;
-    }
-    VersionHeader header = present.header(key);
-    return header == null ? null : header.counter();
+  private boolean exists(Key key) {
+    return writes.find(key).state().exists();
   }
 
   /** Null if {@code key} is missing or a counter, after the writes so far. It may read the disk. */
   @Nullable Value value(Key key) {
-    Write written = writes.get(key);
-    if (written == null) {
-      return present.value(key);
-    }
-    return written.state() instanceof KeyState.Stored(Value value) ? value : null;
+    Write written = writes.written(key);
+    return written == null ? present.value(key) : written.state().asValue();
   }
 
   /** A stored value is read only if it has the right length, so a short guard reads little. */
   private boolean holds(Key key, Value wanted) {
-    VersionHeader header = writes.containsKey(key) ? null : present.header(key);
-    return (header == null || header.valueBytes() == wanted.length())
+    VersionHeader header = writes.written(key) != null ? null : present.header(key);
+    return (header == null || !header.omitsValue() || header.valueBytes() == wanted.length())
         && Objects.equals(value(key), wanted);
-  }
-
-  private @Nullable Refusal write(Key key, Write write) {
-    replaced.add(new Replaced(key, set(key, write)));
-    return null;
-  }
-
-  /** Replaces the write of {@code key} and returns the previous one. Null means "no write". */
-  private @Nullable Write set(Key key, @Nullable Write next) {
-    Write before = next == null ? writes.remove(key) : writes.put(key, next);
-    if (sorted != null) {
-      sorted.compute(key, (_, _) -> next);
-    }
-    if (before != null) {
-      attachments.leave(key, before);
-      keyBytes -= key.length();
-    }
-    if (next != null) {
-      attachments.enter(key, next);
-      keyBytes += key.length();
-    }
-    return before;
   }
 }

@@ -11,8 +11,6 @@ import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Value;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +55,9 @@ public final class Evaluation {
     for (int i = 0; evaluation.refusal == null && i < taken.size(); i++) {
       evaluation.refusal = evaluation.perform(taken.get(i));
     }
+    if (evaluation.refusal == null) {
+      evaluation.refusal = evaluation.draft.checkEnd();
+    }
     return evaluation;
   }
 
@@ -71,18 +72,8 @@ public final class Evaluation {
   }
 
   /** One write a key, ascending. */
-  public NavigableMap<Key, Write> writes() {
+  public List<Write> writes() {
     return draft.writes();
-  }
-
-  /** Whether a write does more than delete a missing key. */
-  public boolean changesAKey() {
-    for (Map.Entry<Key, Write> write : draft.writes().entrySet()) {
-      if (write.getValue().state().exists() || present.header(write.getKey()) != null) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** The bytes of the ranges and values that it read, even if it was refused. */
@@ -134,7 +125,7 @@ public final class Evaluation {
       long lease = present.leases().leaseOf(key);
       header =
           new VersionHeader(
-              header.order(), header.age(), lease, header.valueBytes(), header.counter());
+              header.order(), header.age(), lease, header.valueBytes(), header.state());
     }
     return ConditionCheck.holds(condition, header, readsValue ? present.value(key) : null);
   }
@@ -182,11 +173,9 @@ public final class Evaluation {
 
   private @Nullable Refusal update(Step.Update update) {
     Key key = update.key();
-    if (!draft.exists(key)) {
-      return new Refusal.GuardFailed(key);
-    }
-    if (draft.counter(key) != null) {
-      return new Refusal.IsACounter(key);
+    Refusal refused = draft.checkUpdate(key);
+    if (refused != null) {
+      return refused;
     }
     Value value = update.value();
     if (value == null) {

@@ -26,6 +26,9 @@ public interface LeaseView {
   /** What all leases have claimed of {@code counter}. */
   Claimed claimed(Key counter);
 
+  /** How many allocations the rows of {@code lease}, which is alive, have in {@code present}. */
+  int allocations(long lease, CurrentState present);
+
   /** What may still be attached to {@code lease}, which is alive. */
   LeaseRoom room(long lease);
 

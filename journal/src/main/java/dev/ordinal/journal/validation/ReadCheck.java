@@ -97,13 +97,15 @@ final class ReadCheck {
 
   private @Nullable Refusal changedWrite(Operation operation, long at, GroupReads reads) {
     return switch (operation) {
-      case Operation.Put(Key key, var value, boolean blind, var tenure) ->
+      case Operation.Put(Key key, var value, boolean blind, var tenure, _) ->
           changedKey(key, at, blind, reads);
       case Operation.Delete(Key key, boolean blind) -> changedKey(key, at, blind, reads);
       case Operation.CreateCounter(Key key, long initial, var bounds, boolean blind) ->
           changedKey(key, at, blind, reads);
       case Operation.SetBounds(Key key, var bounds, boolean blind) ->
           changedKey(key, at, blind, reads);
+      case Operation.CreatePool(Key key, _, boolean blind) -> changedKey(key, at, blind, reads);
+      case Operation.ChangePool(Key key, _, _, boolean blind) -> changedKey(key, at, blind, reads);
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
           blind || reads.contain(range) ? null : changed(range, at);
       case Operation.Add _, Operation.Claim _ -> null;

@@ -121,8 +121,9 @@ public final class Validator {
       last = reads.changedWrite(snapshot, groupReads, alternative);
       last = last != null ? last : attempt(alternative, draft);
       if (last == null) {
-        return new GroupOutcome.Accepted(i);
+        return new GroupOutcome.Accepted(i, draft.keep());
       }
+      draft.undo();
     }
     if (last == null) {
       throw new IllegalStateException("a group without alternatives: " + group);
@@ -135,12 +136,7 @@ public final class Validator {
     for (int i = 0; refusal == null && i < alternative.operations().size(); i++) {
       refusal = draft.perform(alternative.operations().get(i));
     }
-    if (refusal == null) {
-      draft.keep();
-    } else {
-      draft.undo();
-    }
-    return refusal;
+    return refusal != null ? refusal : draft.checkEnd();
   }
 
   private static @Nullable Refusal firstFailing(List<Guard> guards, Draft draft) {

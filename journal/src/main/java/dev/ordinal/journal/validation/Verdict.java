@@ -2,22 +2,19 @@ package dev.ordinal.journal.validation;
 
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
-import dev.ordinal.journal.transaction.Key;
 import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 
 /** The result of validating a transaction. */
 public sealed interface Verdict {
   /** The bytes that its range deletions read, also in alternatives that were refused. */
   long bytesRead();
 
-  /** It commits: {@code writes} take effect, one write a key. */
-  record Commit(List<GroupOutcome> groups, NavigableMap<Key, Write> writes, long bytesRead)
-      implements Verdict {
+  /** It commits: {@code writes} take effect, one write a key, ascending. */
+  record Commit(List<GroupOutcome> groups, List<Write> writes, long bytesRead) implements Verdict {
     public Commit {
       groups = List.copyOf(groups);
-      writes = Collections.unmodifiableNavigableMap(writes);
+      writes = Collections.unmodifiableList(writes);
     }
   }
 

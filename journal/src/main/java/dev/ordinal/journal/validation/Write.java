@@ -1,14 +1,38 @@
 package dev.ordinal.journal.validation;
 
+import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Tenure;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An uncommitted write: the key's new state, its lifetime, and the claims on it.
  *
+ * @param prior null if the key did not exist before the transaction
  * @param tenure null if the key keeps the lease that it had before the transaction, or has none
  */
-public record Write(KeyState state, @Nullable Tenure tenure, Claims claims) {
-  public static final Write DELETED = new Write(KeyState.DELETED, Tenure.FOREVER, Claims.NONE);
+public record Write(
+    Key key, @Nullable Prior prior, KeyState state, @Nullable Tenure tenure, Claims claims) {
+  /** What a commit must know of the version that it replaces, so that it needs no second lookup. */
+  public record Prior(long order, KeyAge age, long lease, int allocations) {}
+
+  /** Whether it does more than delete a missing key. */
+  public boolean changesKey() {
+    return prior != null || state.exists();
+  }
+
+  /** Whether it attaches its key to no lease, and makes no claim. */
+  public boolean isUntied() {
+    return tenure instanceof Tenure.Forever && claims.changed().isEmpty();
+  }
+
+  /** A later write of the same key, without a lease or claims. */
+  Write then(KeyState next) {
+    return then(next, Tenure.FOREVER, Claims.NONE);
+  }
+
+  Write then(KeyState next, @Nullable Tenure nextTenure, Claims nextClaims) {
+    return new Write(key, prior, next, nextTenure, nextClaims);
+  }
 }

@@ -1,9 +1,11 @@
 package dev.ordinal.journal.codec;
 
 import com.google.protobuf.ByteString;
+import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Condition;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -45,7 +47,14 @@ final class MessageDecoder {
 
   private static Step step(dev.ordinal.proto.store.v1.Step step) {
     return switch (step.getKindCase()) {
-      case OPERATION -> operation(step.getOperation());
+      case OPERATION -> {
+        Operation operation = operation(step.getOperation());
+        if (step.getOperation().hasAllocate()) {
+          throw new IllegalArgumentException(
+              "a conditional transaction cannot allocate; use a group with guards");
+        }
+        yield operation;
+      }
       case UPDATE -> update(step.getUpdate());
       case BRANCH ->
           new Step.Branch(
@@ -182,6 +191,18 @@ final class MessageDecoder {
         Bounds bounds = new Bounds(create.getLow(), create.getHigh());
         yield new Operation.CreateCounter(key(operation), create.getInitial(), bounds, blind);
       }
+      case ALLOCATE -> allocate(key(operation), operation.getAllocate(), blind);
+      case CREATE_POOL ->
+          new Operation.CreatePool(
+              key(operation), Amounts.of(operation.getCreatePool().getCapacity()), blind);
+      case CHANGE_POOL -> {
+        var change = operation.getChangePool();
+        yield new Operation.ChangePool(
+            key(operation),
+            change.hasCapacity() ? Amounts.of(change.getCapacity()) : null,
+            change.hasClosed() ? change.getClosed() : null,
+            blind);
+      }
       case SET_BOUNDS -> {
         var set = operation.getSetBounds();
         Bounds bounds = new Bounds(set.getLow(), set.getHigh());
@@ -190,6 +211,25 @@ final class MessageDecoder {
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("an operation needs a kind that is known here");
     };
+  }
+
+  private static Operation allocate(
+      Key key, dev.ordinal.proto.store.v1.Allocate allocate, boolean blind) {
+    if (!allocate.hasPut()) {
+      throw new IllegalArgumentException("an allocation needs a put, was none");
+    }
+    Put put = allocate.getPut();
+    return new Operation.Put(
+        key,
+        value(put.getValue()),
+        blind,
+        tenure(put),
+        allocate.getDemandsList().stream()
+            .map(each ->
+                new Demand(
+                    Amounts.of(each.getAmounts()),
+                    each.getPoolsList().stream().map(MessageDecoder::key).toList()))
+            .toList());
   }
 
   private static Tenure tenure(Put put) {

@@ -49,7 +49,7 @@ public final class JournalCoverage {
     boolean rejected = false;
     for (GroupOutcome group : groups) {
       switch (group) {
-        case GroupOutcome.Accepted(int alternative) -> {
+        case GroupOutcome.Accepted(int alternative, _) -> {
           accepted = true;
           seen.add(alternative == 0 ? "first alternative" : "later alternative");
         }

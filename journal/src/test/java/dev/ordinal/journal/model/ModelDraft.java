@@ -117,7 +117,7 @@ final class ModelDraft {
 
   @Nullable Refusal perform(Operation operation) {
     switch (operation) {
-      case Operation.Put(Key key, Value value, var blind, Tenure tenure) -> {
+      case Operation.Put(Key key, Value value, var blind, Tenure tenure, _) -> {
         if (now.get(key) instanceof KeyState.Counter) {
           return new Refusal.IsACounter(key);
         }
@@ -140,6 +140,8 @@ final class ModelDraft {
         }
         doomed.forEach(this::delete);
       }
+      case Operation.CreatePool _, Operation.ChangePool _ ->
+          throw new IllegalArgumentException("the model has no pools");
       case Operation.Add(Key key, long delta) -> {
         return move(key, delta, claims);
       }
@@ -169,7 +171,7 @@ final class ModelDraft {
     if (!now.containsKey(key)) {
       return new Refusal.GuardFailed(key);
     }
-    if (!(now.get(key) instanceof KeyState.Stored(Value old))) {
+    if (!(now.get(key) instanceof KeyState.Stored(Value old, _))) {
       return new Refusal.IsACounter(key);
     }
     keptBytes += value == null ? old.length() : 0;

@@ -446,6 +446,8 @@ public final class ModelJournal {
       case Operation.CreateCounter create ->
           changedKey(create.key(), create.blind(), group, snapshot);
       case Operation.SetBounds set -> changedKey(set.key(), set.blind(), group, snapshot);
+      case Operation.CreatePool create -> changedKey(create.key(), create.blind(), group, snapshot);
+      case Operation.ChangePool change -> changedKey(change.key(), change.blind(), group, snapshot);
       case Operation.Add _, Operation.Claim _ -> null;
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
           blind || group.readRanges().stream().anyMatch(read -> read.range().equals(range))

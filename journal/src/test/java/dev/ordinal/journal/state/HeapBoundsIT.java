@@ -92,11 +92,11 @@ class HeapBoundsIT {
     for (int lease = 1; lease <= 1_000; lease++) {
       leases.begin();
       leases.grant(new Command.GrantLease(lease, 1_000));
-      Write write =
-          new Write(new KeyState.Stored(Value.of("")), new Tenure.Leased(lease), Claims.NONE);
-      NavigableMap<Key, Write> writes = new TreeMap<>();
+      KeyState empty = new KeyState.Stored(Value.of(""));
+      List<Write> writes = new ArrayList<>();
       for (int i = 0; i < 1_000; i++) {
-        writes.put(Key.of(prefix + lease + "/" + i), write);
+        Key key = Key.of(prefix + lease + "/" + i);
+        writes.add(new Write(key, null, empty, new Tenure.Leased(lease), Claims.NONE));
       }
       leases.wrote(writes, Ownership.NOBODY);
     }
@@ -104,9 +104,12 @@ class HeapBoundsIT {
     assertThat(leases.room().bytes()).isGreaterThan(48L << 20);
 
     leases.settle(1);
+    SlotView present =
+        new SlotView(
+            new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL)), leases, new RangeCache());
     for (int tick = 0; tick < 250; tick++) {
       leases.begin();
-      assertThat(leases.expire(1_001).isEmpty()).isFalse();
+      assertThat(leases.expire(1_001, present).isEmpty()).isFalse();
     }
     assertThat(leases.bytes()).isZero();
   }

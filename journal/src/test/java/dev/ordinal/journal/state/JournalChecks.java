@@ -3,6 +3,7 @@ package dev.ordinal.journal.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RecordEncoder;
 import dev.ordinal.journal.model.ModelJournal;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
@@ -157,7 +158,7 @@ final class JournalChecks {
         assertThat(found.bytesBefore() - before.bytesBefore())
             .isEqualTo(RecordSize.of(before.labels(), before.effects()));
       }
-      assertThat(RecordCodec.decode(RecordCodec.encode(found))).isEqualTo(found);
+      assertThat(RecordCodec.decode(RecordEncoder.stored(found).toByteArray())).isEqualTo(found);
     }
   }
 }

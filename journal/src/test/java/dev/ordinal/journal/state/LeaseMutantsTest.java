@@ -125,7 +125,7 @@ final class LeaseMutantsTest {
   }
 
   private static Operation withoutLease(Operation operation) {
-    return operation instanceof Operation.Put(var key, var value, boolean blind, Tenure _)
+    return operation instanceof Operation.Put(var key, var value, boolean blind, Tenure _, _)
         ? new Operation.Put(key, value, blind)
         : operation;
   }

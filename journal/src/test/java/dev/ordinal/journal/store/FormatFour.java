@@ -1,7 +1,7 @@
 package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.codec.OutcomeCodec;
-import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RecordEncoder;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
@@ -34,7 +34,10 @@ final class FormatFour implements AutoCloseable {
   void write(Changes changes) {
     RowBatch rows = new RowBatch();
     for (JournalRecord each : changes.records()) {
-      rows.put(StateFamily.JOURNAL, JournalRows.key(each.order()), RecordCodec.encode(each));
+      rows.put(
+          StateFamily.JOURNAL,
+          JournalRows.key(each.order()),
+          RecordEncoder.stored(each).toByteArray());
       for (Effect effect : each.effects()) {
         supersede(effect.key());
         byte[] newest = StateBytes.inline(new Version(each.order(), effect.state()));

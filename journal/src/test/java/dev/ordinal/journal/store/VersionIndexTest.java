@@ -8,6 +8,7 @@ import dev.ordinal.journal.transaction.Key;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,6 @@ class VersionIndexTest {
     long lease = random.nextInt(4) == 0 ? random.nextLong() : 0;
     KeyAge age = new KeyAge(1 + random.nextLong(order), 1 + random.nextInt(300));
     return ReferenceBytes.encode(
-        new VersionHeader(++order, age, lease, random.nextInt(300), null), 0);
+        new VersionHeader(++order, age, lease, random.nextInt(300), List.of()), 0);
   }
 }

@@ -37,6 +37,7 @@ final class House {
     "dev.ordinal.journal.merging..",
     "dev.ordinal.manager.secrets.syntax..",
     "dev.ordinal.journal.outcome..",
+    "dev.ordinal.journal.pool..",
     "dev.ordinal.journal.record..",
     "dev.ordinal.journal.retention..",
     "dev.ordinal.journal.saving..",

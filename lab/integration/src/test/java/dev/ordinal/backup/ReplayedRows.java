@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.codec.BackupCodec;
 import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.state.RecordChain;
 import dev.ordinal.proto.backup.v1.BaseHeader;
@@ -31,7 +32,7 @@ final class ReplayedRows implements BackupSink {
           new RecordChain(header.getOrder(), Digest.wrap(header.getJournalDigest().toByteArray()));
     }
     BackupCodec.decodeRows(part.getRows()).stream()
-        .map(BackupCodec::toMessage)
+        .map(row -> RowCodec.toMessage(row, false))
         .forEach(row -> rows.put(row.getKey().toStringUtf8(), row.getValue().toStringUtf8()));
   }
 

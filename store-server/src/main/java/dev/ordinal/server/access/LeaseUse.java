@@ -102,10 +102,10 @@ public record LeaseUse(int leases, int keys, long keyBytes) {
 
     private void add(Operation operation) {
       if (countsTimed
-          && operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis))) {
+          && operation instanceof Operation.Put(Key key, _, _, Tenure.Limited(long ttlMillis), _)) {
         times.add(ttlMillis);
         count(key);
-      } else if (operation instanceof Operation.Put(Key key, _, _, Tenure.Leased(long lease))) {
+      } else if (operation instanceof Operation.Put(Key key, _, _, Tenure.Leased(long lease), _)) {
         attach(lease, key);
       } else if (operation instanceof Operation.Claim(Key key, _, long lease)) {
         attach(lease, key);

@@ -41,7 +41,9 @@ public final class StoreKeys {
   }
 
   private static boolean areWrittenBy(Operation operation) {
-    return TransactionNeeds.written(operation).overlaps(Reserved.ALL);
+    return operation instanceof Operation.DeleteRange deletion
+        ? deletion.range().overlaps(Reserved.ALL)
+        : Reserved.ALL.contains(operation.key());
   }
 
   /**

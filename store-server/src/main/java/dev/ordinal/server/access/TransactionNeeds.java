@@ -21,17 +21,13 @@ import java.util.TreeSet;
  * @param leases the leases that it uses, which its author must own
  */
 public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases) {
-  /** The keys that {@code operation} may change. */
+  /**
+   * The keys that {@code operation} may change, beside the pools that it allocates from or frees.
+   */
   static KeyRange written(Operation operation) {
-    return switch (operation) {
-      case Operation.Put(Key key, _, _, _) -> KeyRange.of(key);
-      case Operation.Claim(Key key, _, _) -> KeyRange.of(key);
-      case Operation.Delete(Key key, _) -> KeyRange.of(key);
-      case Operation.Add(Key key, _) -> KeyRange.of(key);
-      case Operation.CreateCounter(Key key, _, _, _) -> KeyRange.of(key);
-      case Operation.SetBounds(Key key, _, _) -> KeyRange.of(key);
-      case Operation.DeleteRange(KeyRange range, _) -> range;
-    };
+    return operation instanceof Operation.DeleteRange deletion
+        ? deletion.range()
+        : KeyRange.of(operation.key());
   }
 
   public static TransactionNeeds of(Transaction transaction) {
@@ -79,7 +75,11 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
     } else {
       needs.add(RequiredRight.ADMINISTRATOR);
     }
-    if (operation instanceof Operation.Put(_, _, _, Tenure.Leased(long lease))) {
+    if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
+      demands.forEach(
+          demand -> demand.pools().forEach(pool -> needs.add(RequiredRight.of(Right.WRITE, pool))));
+    }
+    if (operation instanceof Operation.Put(_, _, _, Tenure.Leased(long lease), _)) {
       leases.add(lease);
     } else if (operation instanceof Operation.Claim(_, _, long lease)) {
       leases.add(lease);

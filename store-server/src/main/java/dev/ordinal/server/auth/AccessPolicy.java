@@ -50,7 +50,7 @@ public record AccessPolicy(
       isEmpty &= page.rows().isEmpty();
       for (Row row : page.rows()) {
         Rule rule = Rule.of(row.key());
-        if (rule != null && row.version().state() instanceof KeyState.Stored(var value)) {
+        if (rule != null && row.version().state() instanceof KeyState.Stored(var value, _)) {
           rows.put(rule, new String(value.bytes(), StandardCharsets.UTF_8));
         }
       }
@@ -62,7 +62,7 @@ public record AccessPolicy(
 
   private static Revocations revokedAt(Journal journal, long order) {
     Version row = journal.reader().get(Revocations.ROW, order);
-    return row != null && row.state() instanceof KeyState.Stored(var value)
+    return row != null && row.state() instanceof KeyState.Stored(var value, _)
         ? Revocations.parse(new String(value.bytes(), StandardCharsets.UTF_8))
         : Revocations.NONE;
   }

@@ -2,6 +2,7 @@ package dev.ordinal.server.backup;
 
 import dev.ordinal.journal.backup.StateHasher;
 import dev.ordinal.journal.codec.BackupCodec;
+import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.store.StateLoader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -53,7 +54,7 @@ public final class ScratchState implements BackupSink {
   public void scan(byte[] prefix, Consumer<Row> each) {
     replay
         .completeRows()
-        .scan(KeyRange.under(Key.wrap(prefix)), row -> each.accept(BackupCodec.toMessage(row)));
+        .scan(KeyRange.under(Key.wrap(prefix)), row -> each.accept(RowCodec.toMessage(row, false)));
   }
 
   @Override

@@ -66,15 +66,12 @@ final class TransactionGate {
 
   /** An older replica could not read what the level adds, and its state would diverge. */
   private void requireFeatureLevel(Transaction transaction) {
-    String tooNew =
-        journal.head().settings().level().isAtLeast(FeatureLevel.V0_3)
-            ? null
-            : Limits.whyNeedsLevel(transaction);
+    Limits.TooNew tooNew = Limits.tooNew(transaction, journal.head().settings().level());
     if (tooNew != null) {
-      List<Integer> older = access.heldUpBy(FeatureLevel.V0_3);
+      List<Integer> older = access.heldUpBy(tooNew.level());
       throw older.isEmpty()
-          ? Errors.levelPending(tooNew)
-          : Errors.olderNodes(older, FeatureLevel.V0_3);
+          ? Errors.levelPending(tooNew.toString())
+          : Errors.olderNodes(older, tooNew.level());
     }
   }
 

@@ -79,7 +79,7 @@ public final class NodeAdmission {
   private Roster readRoster() {
     Map<String, String> rows = new TreeMap<>();
     for (Row row : journal.reader().scan(Roster.ROWS, journal.reader().lastOrder(), WHOLE).rows()) {
-      if (row.version().state() instanceof KeyState.Stored(var value)) {
+      if (row.version().state() instanceof KeyState.Stored(var value, _)) {
         rows.put(text(row.key().bytes()), text(value.bytes()));
       }
     }

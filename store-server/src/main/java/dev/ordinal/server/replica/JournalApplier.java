@@ -81,7 +81,7 @@ final class JournalApplier implements Applier {
     }
     from.forEach(tickets::redeem);
     Digest hash = Digest.wrap(logged.hash().toByteArray());
-    int bytes = logged.entry().payload().length();
+    int bytes = logged.entry().plainLength();
     List<Outcome> outcomes = journal.apply(logged.slot(), hash, commands, bytes);
     Head head = journal.head();
     long order = head.order().order();

@@ -2,6 +2,7 @@ package dev.ordinal.server.replica;
 
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +24,8 @@ public enum RefusalKind {
   RANGE_TOO_LARGE,
   LEASE_ENDED,
   LEASE_FULL,
+  POOL_EXHAUSTED,
+  POOL,
   TOO_OLD,
   OUT_OF_RANGE,
   SESSION_UNKNOWN,
@@ -91,6 +94,7 @@ public enum RefusalKind {
       case Refusal.RangeTooLarge _ -> RANGE_TOO_LARGE;
       case Refusal.LeaseEnded _ -> LEASE_ENDED;
       case Refusal.LeaseFull _ -> LEASE_FULL;
+      case Refusal.OnPool pool -> pool.problem() == PoolProblem.EXHAUSTED ? POOL_EXHAUSTED : POOL;
     };
   }
 }

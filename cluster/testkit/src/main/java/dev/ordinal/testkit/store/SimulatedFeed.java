@@ -2,12 +2,12 @@ package dev.ordinal.testkit.store;
 
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.feed.FeedEvent;
 import dev.ordinal.journal.feed.Selection;
 import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
-import dev.ordinal.server.rpc.read.PageReader;
 import dev.ordinal.server.rpc.subscribe.SubscribeCalls;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -54,7 +54,7 @@ final class SimulatedFeed {
     switch (event) {
       case FeedEvent.State(long order, var rows, boolean last) -> {
         var state = reply.getStateBuilder().setOrder(order).setLast(last);
-        rows.forEach(row -> state.addRows(PageReader.row(row.key(), row.version(), false)));
+        rows.forEach(row -> state.addRows(RowCodec.toMessage(row, false)));
       }
       case FeedEvent.Records(var records) ->
           records.forEach(

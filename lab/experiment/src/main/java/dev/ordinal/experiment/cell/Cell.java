@@ -86,7 +86,7 @@ public final class Cell {
   private List<Placement> accepted(List<NodeChoice> plan, List<GroupOutcome> groups) {
     List<Placement> placements = new ArrayList<>(plan.size());
     for (int i = 0; i < groups.size(); i++) {
-      if (groups.get(i) instanceof GroupOutcome.Accepted(int alternative)) {
+      if (groups.get(i) instanceof GroupOutcome.Accepted(int alternative, _)) {
         Placement placement = plan.get(i).alternatives().get(alternative);
         view.claim(placement);
         placements.add(placement);

@@ -1,5 +1,6 @@
 package dev.ordinal.server.etcd.kv;
 
+import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -54,8 +55,9 @@ public final class EtcdKeys {
   /** The value that etcd's clients see. A counter is its decimal text. */
   public static Value valueOf(KeyState state) {
     return switch (state) {
-      case KeyState.Stored(Value value) -> value;
+      case KeyState.Stored(Value value, _) -> value;
       case KeyState.Counter counter -> Value.of(Long.toString(counter.value()));
+      case KeyState.Pool(ResourcePool pool) -> Value.wrap(pool.text());
       case KeyState.Deleted() -> Value.of("");
     };
   }

@@ -34,10 +34,10 @@ final class RowPages implements Iterator<List<RowPages.SizedRow>> {
     }
 
     private static SizedRow of(Key key, VersionHeader header) {
-      KeyState counter = header.counter();
+
       return new SizedRow(
           new Row(key, new Version(header.order(), NO_VALUE, header.age(), header.lease())),
-          counter == null ? header.valueBytes() : EtcdKeys.valueOf(counter).length());
+          header.omitsValue() ? header.valueBytes() : EtcdKeys.valueOf(header.state()).length());
     }
   }
 

@@ -2,17 +2,14 @@ package dev.ordinal.server.rpc.read;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.read.SnapshotReader;
-import dev.ordinal.journal.record.KeyState;
-import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
-import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.ReadReply;
-import dev.ordinal.proto.store.v1.Row;
 import dev.ordinal.server.api.StoreApi;
 import java.util.List;
 
@@ -52,36 +49,14 @@ public final class PageReader {
 
   private ReadReply page(ScanPage page, long order, boolean keysOnly) {
     ReadReply.Builder reply = ReadReply.newBuilder().setOrder(order).setHistory(history);
-    for (dev.ordinal.journal.record.Row row : page.rows()) {
-      reply.addRows(row(row.key(), row.version(), keysOnly));
+    for (Row row : page.rows()) {
+      reply.addRows(RowCodec.toMessage(row, keysOnly));
     }
     Key resumeAt = page.resumeAt();
     if (resumeAt != null) {
       reply.setContinuation(bytes(resumeAt));
     }
     return reply.build();
-  }
-
-  public static Row row(Key key, Version version, boolean keyOnly) {
-    Row.Builder row =
-        Row.newBuilder()
-            .setKey(bytes(key))
-            .setModifiedAt(version.order())
-            .setCreatedAt(version.age().createdAt())
-            .setWrites(version.age().writes());
-    if (version.lease() != Version.NO_LEASE) {
-      row.setLease(version.lease());
-    }
-    if (!keyOnly) {
-      switch (version.state()) {
-        case KeyState.Stored(Value value) ->
-            row.setValue(UnsafeByteOperations.unsafeWrap(value.bytes()));
-        case KeyState.Counter counter -> row.setCounter(RecordCodec.toMessage(counter));
-        case KeyState.Deleted() ->
-            throw new IllegalStateException("deleted keys are not read: " + key);
-      }
-    }
-    return row.build();
   }
 
   public static ByteString bytes(Key key) {

@@ -2,12 +2,13 @@ package dev.ordinal.server.rpc.subscribe;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RecordEncoder;
 import dev.ordinal.journal.record.JournalRecord;
-import dev.ordinal.proto.store.v1.Effect;
-import dev.ordinal.proto.store.v1.Record;
-import dev.ordinal.proto.store.v1.Records;
+import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.proto.store.v1.SubscribeReply;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.List;
 
 /**
@@ -16,19 +17,22 @@ import java.util.List;
  */
 @SuppressWarnings("ReferenceEquality") // comparing identity is cheaper than comparing content
 final class RecordReplies {
-  /** A power of two. */
-  private static final int KEPT = 256;
+  /** Of the kept records, whose values stay alive with them. */
+  private static final long KEPT_BYTES_MAX = 4L << 20;
 
-  private static final int KEPT_BYTES_MAX = 16 << 10;
+  private static final int KEPT_MAX = 256;
+  private static final long EFFECT_HEAP_BYTES = 96;
 
   private final boolean keysOnly;
   private final boolean showsCallers;
 
-  /** A ring of recent records, indexed by order ID, and their encodings. */
-  private final JournalRecord[] records = new JournalRecord[KEPT];
+  /** Each selection has its own object for a record. */
+  private final IdentityHashMap<JournalRecord, ByteString> encoded = new IdentityHashMap<>();
 
-  private final ByteString[] encoded = new ByteString[KEPT];
+  /** The keys of {@link #encoded}, oldest first. */
+  private final Deque<JournalRecord> kept = new ArrayDeque<>();
 
+  private long keptBytes;
   private List<JournalRecord> last = List.of();
   private SubscribeReply reply = SubscribeReply.getDefaultInstance();
 
@@ -65,37 +69,23 @@ final class RecordReplies {
         .build();
   }
 
-  /**
-   * Encodes a {@link Records} message with one record. Concatenated, such messages parse as one.
-   */
   private ByteString encode(JournalRecord one) {
-    int place = (int) one.order() & (KEPT - 1);
-    if (records[place] == one) {
-      return encoded[place];
-    }
-    Record whole = RecordCodec.toMessage(one);
-    Record shown =
-        whole.hasCaller() && !showsCallers ? whole.toBuilder().clearCaller().build() : whole;
-    ByteString bytes =
-        Records.newBuilder()
-            .addRecords(keysOnly ? withoutValues(shown) : shown)
-            .build()
-            .toByteString();
-    if (bytes.size() <= KEPT_BYTES_MAX) {
-      records[place] = one;
-      encoded[place] = bytes;
+    ByteString bytes = encoded.get(one);
+    if (bytes == null) {
+      bytes = RecordEncoder.sent(one, keysOnly, showsCallers);
+      encoded.put(one, bytes);
+      kept.add(one);
+      keptBytes += weight(one);
+      while (keptBytes > KEPT_BYTES_MAX || kept.size() > KEPT_MAX) {
+        JournalRecord oldest = kept.remove();
+        encoded.remove(oldest);
+        keptBytes -= weight(oldest);
+      }
     }
     return bytes;
   }
 
-  /** Keeps tombstones, so that a deletion still shows. */
-  private static Record withoutValues(Record whole) {
-    Record.Builder bare = whole.toBuilder();
-    for (Effect.Builder effect : bare.getEffectsBuilderList()) {
-      if (!effect.hasDeleted()) {
-        effect.clearState();
-      }
-    }
-    return bare.build();
+  private static long weight(JournalRecord one) {
+    return RecordSize.of(one.labels(), one.effects()) + EFFECT_HEAP_BYTES * one.effects().size();
   }
 }

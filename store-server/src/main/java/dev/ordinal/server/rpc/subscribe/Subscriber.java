@@ -1,5 +1,6 @@
 package dev.ordinal.server.rpc.subscribe;
 
+import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.feed.FeedEvent;
 import dev.ordinal.journal.feed.Subscription;
 import dev.ordinal.journal.record.JournalRecord;
@@ -11,7 +12,6 @@ import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.outbound.CallFlow;
 import dev.ordinal.server.outbound.TrafficClass;
-import dev.ordinal.server.rpc.read.PageReader;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -133,7 +133,7 @@ final class Subscriber implements AutoCloseable {
   private StateRows rows(FeedEvent.State state) {
     StateRows.Builder rows = StateRows.newBuilder().setOrder(state.order()).setLast(state.last());
     for (Row row : state.rows()) {
-      rows.addRows(PageReader.row(row.key(), row.version(), keysOnly));
+      rows.addRows(RowCodec.toMessage(row, keysOnly));
     }
     return rows.build();
   }

@@ -1,0 +1,30 @@
+package dev.ordinal.client;
+
+import java.util.List;
+
+/**
+ * Asks for {@code amounts} from the first of {@code pools} that has them. The store skips a key
+ * that is not a pool. It also skips a closed pool, unless the row already had that much of it.
+ */
+public record Demand(Amounts amounts, List<Key> pools) {
+  /** The most demands of one row. */
+  public static final int PER_ROW_MAX = 4;
+
+  public Demand {
+    pools = List.copyOf(pools);
+    if (pools.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the demand for '%s' names no pool; it needs at least one".formatted(amounts));
+    }
+  }
+
+  /** {@code pools} are in order of preference. */
+  public static Demand of(Amounts amounts, List<Key> pools) {
+    return new Demand(amounts, pools);
+  }
+
+  /** {@code pools} are in order of preference. */
+  public static Demand of(Amounts amounts, Key... pools) {
+    return new Demand(amounts, List.of(pools));
+  }
+}

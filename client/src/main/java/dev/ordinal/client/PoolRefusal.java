@@ -1,0 +1,57 @@
+package dev.ordinal.client;
+
+/**
+ * Why a pool made the store refuse a group. If no candidate of a demand had its amounts, this is
+ * about the first one. {@link Outcome#poolRefusal} returns it.
+ *
+ * @param key the pool; for the two limits, the row that exceeded them
+ * @param dimension empty, with a shortfall of 0, if the problem is not about one
+ */
+public record PoolRefusal(
+    Problem problem, Key key, String dimension, long shortfall, long present) {
+  /** What is wrong. */
+  public enum Problem {
+    /** The dimension has only {@code present} free, which is {@code shortfall} too little. */
+    EXHAUSTED,
+    /** The pool takes no new allocations. */
+    CLOSED,
+    /** The key does not exist, or is not a pool. */
+    MISSING,
+    /** A put on a pool. */
+    OVERWRITTEN,
+    /** A new pool on a key that exists. */
+    KEY_EXISTS,
+    /** A deleted pool would still have {@code present} allocations. */
+    IN_USE,
+    /** The dimension has {@code present} in use, which is {@code shortfall} over the capacity. */
+    BELOW_USE,
+    /** The rows of one lease would have more than {@code present} allocations. */
+    LEASE_FULL,
+    /** The transaction would write more than {@code present} bytes of pools and allocations. */
+    TOO_MANY_CHANGES,
+    /** One that this client is too old to know. */
+    UNRECOGNIZED
+  }
+
+  /** A sentence for people. */
+  @Override
+  public String toString() {
+    return switch (problem) {
+      case EXHAUSTED ->
+          "%s lacks %d of %s: only %d is free".formatted(key, shortfall, dimension, present);
+      case CLOSED -> key + " is closed to new allocations";
+      case MISSING -> key + " is not a pool";
+      case OVERWRITTEN -> key + " is a pool; delete it before you put a value";
+      case KEY_EXISTS -> key + " exists; resize it if it is a pool, or delete it first";
+      case IN_USE ->
+          "%s is still allocated (%d); delete or move those rows too".formatted(key, present);
+      case BELOW_USE ->
+          "%s uses %d of %s; free %d of it first".formatted(key, present, dimension, shortfall);
+      case LEASE_FULL ->
+          "a lease may have %d allocations; use another one for %s".formatted(present, key);
+      case TOO_MANY_CHANGES ->
+          "a transaction may change %d bytes of pools; split it before %s".formatted(present, key);
+      case UNRECOGNIZED -> key + " was refused for a reason that only a newer client knows";
+    };
+  }
+}

@@ -1,0 +1,44 @@
+package dev.ordinal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AmountsTest {
+  @Test
+  void orderSeparatorsAndZerosMakeNoDifference() {
+    Amounts amounts = Amounts.of("memory", 2).and("cpu", 1);
+
+    assertThat(Amounts.parse(" memory=2, gpu=0 cpu=01"))
+        .isEqualTo(amounts)
+        .hasSameHashCodeAs(amounts)
+        .hasToString("cpu=1 memory=2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cpu, NAME=NUMBER",
+    "cpu=-1, NAME=NUMBER",
+    "cpu=1 cpu=2, twice",
+    "größe=1, ASCII",
+    "cpu=9223372036854775808, 2^63"
+  })
+  void anErrorNamesTheCause(String text, String cause) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Amounts.parse(text))
+        .withMessageContaining(cause);
+  }
+
+  @Test
+  void aDimensionMayBeNamedLikeTheRestOfAPool() {
+    Pool pool = new Pool("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed");
+
+    assertThat(pool.free()).hasToString("a.com/gpu=7 allocations=1 closed=1");
+    assertThat(pool.allocations()).isEqualTo(7);
+    assertThat(pool.fits(Amounts.NONE)).isFalse();
+    assertThat(new Pool("allocations=0").fits(Amounts.NONE)).isTrue();
+  }
+}

@@ -1,0 +1,11 @@
+package dev.ordinal.journal.outcome;
+
+import dev.ordinal.journal.transaction.Key;
+import java.util.List;
+
+/** The pools that the row {@code key} has got, one for each of its demands. */
+public record Placement(Key key, List<Key> pools) {
+  public Placement {
+    pools = List.copyOf(pools);
+  }
+}

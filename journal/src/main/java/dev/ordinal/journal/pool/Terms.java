@@ -1,0 +1,113 @@
+package dev.ordinal.journal.pool;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Arrays;
+
+/**
+ * A cursor over terms such as {@code cpu=500} or {@code cpu=500/4000}, with one space between them.
+ * It throws {@link IllegalArgumentException} at a term that has another form.
+ */
+final class Terms {
+  private static final long NO_CAPACITY = -1;
+
+  private final byte[] text;
+  private int at;
+  private int nameFrom;
+  private int nameUntil;
+  private long amount;
+  private long capacity;
+
+  /** The cursor stands before the first term. */
+  Terms(byte[] text) {
+    this.text = text;
+  }
+
+  /** Goes to the next term. Returns false if there is none. */
+  boolean next() {
+    if (at == text.length) {
+      return false;
+    }
+    require(at == 0 || skip(' '));
+    nameFrom = at;
+    while (at < text.length && isInName(text[at])) {
+      at++;
+    }
+    nameUntil = at;
+    require(at > nameFrom && at - nameFrom <= Amounts.NAME_BYTES_MAX && skip('='));
+    amount = number();
+    capacity = skip('/') ? number() : NO_CAPACITY;
+    return true;
+  }
+
+  private static boolean isInName(byte c) {
+    // The range from '-' to '9' has '.', '/' and the digits.
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '-' && c <= '9') || c == '_';
+  }
+
+  private boolean skip(char wanted) {
+    boolean isHere = at < text.length && text[at] == wanted;
+    at += isHere ? 1 : 0;
+    return isHere;
+  }
+
+  private long number() {
+    int from = at;
+    long number = 0;
+    for (; at < text.length && text[at] >= '0' && text[at] <= '9'; at++) {
+      require(number <= Long.MAX_VALUE / 10);
+      number = number * 10 + text[at] - '0';
+      require(number >= 0);
+    }
+    require(at > from);
+    return number;
+  }
+
+  /** Throws the error of the syntax unless {@code holds}. */
+  void require(boolean holds) {
+    if (!holds) {
+      throw new IllegalArgumentException(
+          "amounts must look like 'cpu=500 memory=1024', with names of 1 to 63 letters, digits or"
+              + " ._/- and numbers below 2^63, but are wrong at byte "
+              + at);
+    }
+  }
+
+  /** The first number of the term. */
+  long amount() {
+    return amount;
+  }
+
+  boolean hasCapacity() {
+    return capacity != NO_CAPACITY;
+  }
+
+  long capacity() {
+    return capacity;
+  }
+
+  /** Whether the first number is 0, or has a leading zero. */
+  boolean beginsWithZero() {
+    return text[nameUntil + 1] == '0';
+  }
+
+  String name() {
+    return new String(text, nameFrom, nameUntil - nameFrom, US_ASCII);
+  }
+
+  int nameFrom() {
+    return nameFrom;
+  }
+
+  int nameUntil() {
+    return nameUntil;
+  }
+
+  int compareName(Terms other) {
+    return compareName(other.text, other.nameFrom, other.nameUntil);
+  }
+
+  int compareName(byte[] other, int from, int until) {
+    return Arrays.compare(text, nameFrom, nameUntil, other, from, until);
+  }
+}
