@@ -9,6 +9,7 @@ import dev.ordinal.bench.load.CompetingPlacements;
 import dev.ordinal.bench.load.RowLoad;
 import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.Scenario;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.Driver.Known;
@@ -105,7 +106,9 @@ class DriversIT {
     for (int run = 0; run < 2; run++) {
       RowLoad load =
           new CompetingPlacements(
-              () -> system.connectScheduler(BenchRow.PLACEMENTS, small), small, new Tuning(3, 8));
+              () -> system.connectScheduler(BenchRow.PLACEMENTS, small),
+              new Scenario(small, false),
+              new Tuning(3, 8));
 
       AtomicLong placed = new AtomicLong();
       try {

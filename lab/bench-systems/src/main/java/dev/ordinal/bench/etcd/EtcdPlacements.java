@@ -5,11 +5,14 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.bench.placement.Binding;
 import dev.ordinal.bench.placement.Decision;
 import dev.ordinal.bench.placement.PlacementStore;
+import dev.ordinal.proto.etcd.CompactionRequest;
+import dev.ordinal.proto.etcd.CompactionResponse;
 import dev.ordinal.proto.etcd.Compare;
 import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.Event;
 import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.PutRequest;
+import dev.ordinal.proto.etcd.PutResponse;
 import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.RangeResponse;
 import dev.ordinal.proto.etcd.RequestOp;
@@ -43,6 +46,18 @@ final class EtcdPlacements implements PlacementStore {
   @Override
   public void createNodes() {
     // The first placement on a node creates its row.
+  }
+
+  /** The put makes a revision that is not compacted yet. */
+  @Override
+  public void compact() {
+    EtcdAnswer<PutResponse> put = new EtcdAnswer<>();
+    store.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("compacted")).build(), put);
+    long revision = put.orTimeout(2, TimeUnit.MINUTES).join().getHeader().getRevision();
+    EtcdAnswer<CompactionResponse> done = new EtcdAnswer<>();
+    store.compact(
+        CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build(), done);
+    done.orTimeout(10, TimeUnit.MINUTES).join();
   }
 
   @Override

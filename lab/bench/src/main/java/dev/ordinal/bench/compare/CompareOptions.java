@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What is compared, and for how long. */
@@ -180,6 +181,8 @@ final class CompareOptions {
       description = "The program etcd, 3.5 or newer (default: the one on the PATH).")
   private @Nullable Path etcd;
 
+  @Mixin private ScenarioOptions placing = new ScenarioOptions();
+
   /** For the help. */
   static final class RowIds implements Iterable<String> {
     private static final List<String> ALL =
@@ -216,6 +219,7 @@ final class CompareOptions {
     } else if (plot != null && !plot.toString().matches("(?i).*\\.svg")) {
       problems.add("--plot must end in .svg, was '%s'".formatted(plot));
     }
+    problems.addAll(placing.problems(rows().stream().anyMatch(BenchRow::places)));
     return problems;
   }
 
@@ -315,6 +319,10 @@ final class CompareOptions {
             .map(each -> new Tuning(each, 1))
             .toList()
         : List.of(new Tuning(row.clients(), 1));
+  }
+
+  ScenarioOptions placing() {
+    return placing;
   }
 
   Duration roundTrip() {

@@ -38,6 +38,7 @@ final class Comparison implements AutoCloseable {
   Comparison(CompareOptions options, PrintWriter progress) {
     this.options = options;
     this.progress = progress;
+    notes.addAll(options.placing().notes());
     this.delay = new PeerDelay(options.roundTrip());
   }
 
@@ -51,7 +52,7 @@ final class Comparison implements AutoCloseable {
       say("%s: starting".formatted(system.name()));
       try {
         RunningSystem running = system.start(options.setup(system.workloads(), delay));
-        contenders.add(new Contender(system, running, progress));
+        contenders.add(new Contender(system, running, options.placing().scenario(), progress));
       } catch (ProgramMissing missing) {
         notes.add("%s is not measured: %s".formatted(system.name(), missing.getMessage()));
         say(notes.getLast());

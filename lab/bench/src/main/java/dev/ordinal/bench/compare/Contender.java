@@ -5,6 +5,7 @@ import dev.ordinal.bench.load.Lanes;
 import dev.ordinal.bench.load.LoadClients;
 import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.load.Tuning;
+import dev.ordinal.bench.placement.Scenario;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.RunningSystem;
@@ -20,13 +21,15 @@ final class Contender {
   private static final int PROGRESS_SECONDS = 10;
 
   private final TestedSystem tested;
+  private final Scenario scenario;
   private final PrintWriter progress;
   private RunningSystem system;
   private boolean isUsed;
   private int keys;
   private long saidNanos;
 
-  Contender(TestedSystem tested, RunningSystem system, PrintWriter progress) {
+  Contender(TestedSystem tested, RunningSystem system, Scenario scenario, PrintWriter progress) {
+    this.scenario = scenario;
     this.tested = tested;
     this.system = system;
     this.progress = progress;
@@ -42,7 +45,8 @@ final class Contender {
 
   /** Starts new replicas of the same system. The caller closes them. */
   Contender startAnother(CompareOptions options, PeerDelay delay) throws InterruptedException {
-    return new Contender(tested, tested.start(options.setup(tested.workloads(), delay)), progress);
+    return new Contender(
+        tested, tested.start(options.setup(tested.workloads(), delay)), scenario, progress);
   }
 
   /** Replaces replicas that have had any load. The old ones stay if the new ones do not start. */
@@ -55,6 +59,10 @@ final class Contender {
       isUsed = false;
       old.close();
     }
+  }
+
+  LoadClients start(BenchRow row, RandomRows rows, Tuning tuning) {
+    return LoadClients.start(system, row, rows, tuning, scenario);
   }
 
   boolean does(BenchRow row) {
@@ -104,7 +112,7 @@ final class Contender {
   void warmUp(RandomRows rows, Tuning tuning, int seconds, long commitsMin)
       throws InterruptedException {
     long commits = 0;
-    try (LoadClients clients = LoadClients.start(system, BenchRow.PUT, rows, tuning)) {
+    try (LoadClients clients = start(BenchRow.PUT, rows, tuning)) {
       for (int second = 1; second <= seconds || commits < commitsMin; second++) {
         TimeUnit.SECONDS.sleep(1);
         commits += clients.load().take().operations();

@@ -90,7 +90,7 @@ final class Course {
       throws InterruptedException {
     contender.system().deleteObsoleteFiles();
     try {
-      LoadClients started = LoadClients.start(contender.system(), row, rows, clients);
+      LoadClients started = contender.start(row, rows, clients);
       try (started) {
         Thread.sleep(ramp);
         return Optional.of(window(started.load(), seconds));

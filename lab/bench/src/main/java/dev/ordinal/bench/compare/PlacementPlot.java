@@ -106,6 +106,9 @@ final class PlacementPlot {
       if (!result.system().equals(OrdinalSystem.NAME)) {
         return new Series(result.system(), "#adb5bd");
       }
+      if (result.row().placesByPools()) {
+        return new Series("ordinal, pools", "#14508f");
+      }
       return result.row().placesByReadSets()
           ? new Series("ordinal, plain read sets", "#91bff0")
           : new Series("ordinal, counters", "#2b7bd6");

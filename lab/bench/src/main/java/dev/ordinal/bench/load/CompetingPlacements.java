@@ -1,10 +1,10 @@
 package dev.ordinal.bench.load;
 
 import dev.ordinal.bench.placement.Binding;
-import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.placement.CompetingScheduler;
 import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.placement.PlacementTally;
+import dev.ordinal.bench.placement.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -27,17 +27,18 @@ public final class CompetingPlacements implements RowLoad {
   private final List<PlacementStore> stores = new ArrayList<>();
   private final PlacementTally tally = new PlacementTally();
   private final Map<String, Long> findings = new TreeMap<>();
-  private final ClusterTrace trace;
+  private final Scenario scenario;
   private final RandomRows rows = new RandomRows(1, ROW_BYTES, 1);
   private final List<CompetingScheduler> schedulers;
   private final Lanes lanes;
 
   /** Fills the cluster if it is empty, and starts a scheduler on each connection. */
-  public CompetingPlacements(Supplier<PlacementStore> connect, ClusterTrace trace, Tuning tuning) {
-    this.trace = trace;
+  public CompetingPlacements(Supplier<PlacementStore> connect, Scenario scenario, Tuning tuning) {
+    this.scenario = scenario;
 
     List<Binding> present;
     try (PlacementStore store = connect.get()) {
+      store.compact();
       present = store.list();
       if (present.isEmpty()) {
         present = fill(store);
@@ -72,7 +73,7 @@ public final class CompetingPlacements implements RowLoad {
     AtomicLong tasks = new AtomicLong(byAge.isEmpty() ? 0 : byAge.getLast().task());
     var run =
         new CompetingScheduler.Run(
-            trace, byAge, connections.size(), batch, tasks::incrementAndGet, rows::value, tally);
+            scenario, byAge, connections.size(), batch, tasks::incrementAndGet, rows::value, tally);
     List<CompetingScheduler> following = new ArrayList<>();
     for (PlacementStore store : connections) {
       following.add(new CompetingScheduler(run, following.size(), store));

@@ -1,6 +1,6 @@
 package dev.ordinal.bench.load;
 
-import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.Scenario;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.RunningSystem;
@@ -23,12 +23,13 @@ public final class LoadClients implements AutoCloseable {
   private final List<Driver> drivers = new ArrayList<>();
   private final RowLoad load;
 
-  private LoadClients(RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning) {
+  private LoadClients(
+      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning, Scenario scenario) {
     this.system = system;
     this.workload = workload;
     this.rows = rows;
     try {
-      this.load = started(tuning);
+      this.load = started(tuning, scenario);
     } catch (RuntimeException | Error failed) {
       drivers.forEach(Driver::close);
       throw failed;
@@ -37,18 +38,19 @@ public final class LoadClients implements AutoCloseable {
 
   /** Connects the clients and starts the load, which is spread evenly over the connections. */
   public static LoadClients start(
-      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning) {
-    return new LoadClients(system, workload, rows, tuning);
+      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning, Scenario scenario) {
+    return new LoadClients(system, workload, rows, tuning, scenario);
   }
 
   public RowLoad load() {
     return load;
   }
 
-  private RowLoad started(Tuning tuning) {
+  private RowLoad started(Tuning tuning, Scenario scenario) {
     if (workload.places()) {
-      ClusterTrace trace = ClusterTrace.builtIn();
-      return new CompetingPlacements(() -> system.connectScheduler(workload, trace), trace, tuning);
+
+      return new CompetingPlacements(
+          () -> system.connectScheduler(workload, scenario.trace()), scenario, tuning);
     }
     int connections = tuning.connections();
     List<Driver> clients =
@@ -100,7 +102,10 @@ public final class LoadClients implements AutoCloseable {
           PLACEMENTS_16,
           READ_SETS_1,
           READ_SETS,
-          READ_SETS_16 ->
+          READ_SETS_16,
+          POOLS_1,
+          POOLS,
+          POOLS_16 ->
           throw new IllegalArgumentException(workload + " have no lanes");
     };
   }

@@ -1,20 +1,23 @@
 package dev.ordinal.bench.placement;
 
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** One scheduler's copy of the free resources. It checks each commit for overbooking. */
 final class ClusterCache {
   private final ClusterTrace trace;
   private final Resources[] free;
   private final int[] placementsSeen;
-  private final long gpuMilli;
-  private long usedGpuMilli;
+  private final ToLongFunction<Resources> scarcest;
+  private final long capacity;
+  private long used;
 
   ClusterCache(ClusterTrace trace, List<Binding> present) {
     this.trace = trace;
     this.free = trace.nodes().toArray(Resources[]::new);
     this.placementsSeen = new int[free.length];
-    this.gpuMilli = trace.gpuMilli();
+    this.scarcest = trace.scarcest();
+    this.capacity = trace.capacity(scarcest);
     present.forEach(this::take);
   }
 
@@ -23,12 +26,18 @@ final class ClusterCache {
     for (Binding binding : ended) {
       Resources need = trace.need(binding.task());
       free[binding.node()] = free[binding.node()].plus(need);
-      usedGpuMilli -= need.gpuMilli();
+      used -= scarcest.applyAsLong(need);
     }
     for (Binding binding : placed) {
       take(binding);
       placementsSeen[binding.node()]++;
     }
+  }
+
+  /** Takes over what the store itself has counted for {@code node}. */
+  void set(int node, Resources measured) {
+    used += scarcest.applyAsLong(free[node]) - scarcest.applyAsLong(measured);
+    free[node] = measured;
   }
 
   private void take(Binding binding) {
@@ -40,7 +49,7 @@ final class ClusterCache {
               .formatted(binding.node(), binding.task(), need, room));
     }
     free[binding.node()] = room.minus(need);
-    usedGpuMilli += need.gpuMilli();
+    used += scarcest.applyAsLong(need);
   }
 
   /** A copy of each node's free resources, as they will be after {@code ends}. */
@@ -54,8 +63,8 @@ final class ClusterCache {
     return placementsSeen[node];
   }
 
-  /** The allocated share of all GPUs. */
+  /** The allocated share of the scarcest resource. */
   double allocation() {
-    return (double) usedGpuMilli / gpuMilli;
+    return (double) used / capacity;
   }
 }

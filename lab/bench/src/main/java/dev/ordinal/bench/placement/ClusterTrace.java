@@ -4,7 +4,10 @@ import dev.ordinal.demo.model.Node;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.workload.BuiltInWorkload;
 import dev.ordinal.demo.workload.PlacementWorkload;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /** The capacities of the nodes, and the requests that tasks make in turn. */
 public record ClusterTrace(List<Resources> nodes, List<Resources> requests) {
@@ -15,7 +18,10 @@ public record ClusterTrace(List<Resources> nodes, List<Resources> requests) {
 
   /** The openb trace. Its scarcest resource is GPU. */
   public static ClusterTrace builtIn() {
-    PlacementWorkload workload = BuiltInWorkload.load();
+    return of(BuiltInWorkload.load());
+  }
+
+  public static ClusterTrace of(PlacementWorkload workload) {
     return new ClusterTrace(
         workload.cluster().nodes().stream()
             .map(Node::shape)
@@ -32,7 +38,27 @@ public record ClusterTrace(List<Resources> nodes, List<Resources> requests) {
     return requests.get((int) (task % requests.size()));
   }
 
-  long gpuMilli() {
-    return nodes.stream().mapToLong(Resources::gpuMilli).sum();
+  /** Whether a task needs some of the scarcest resource, and fits on an empty node. */
+  public boolean hasWork() {
+    ToLongFunction<Resources> scarcest = scarcest();
+    return requests.stream()
+        .distinct()
+        .anyMatch(need ->
+            scarcest.applyAsLong(need) > 0 && nodes.stream().anyMatch(node -> node.covers(need)));
+  }
+
+  /** The resource that the tasks use up first. */
+  ToLongFunction<Resources> scarcest() {
+    return Stream.<ToLongFunction<Resources>>of(
+            Resources::gpuMilli, Resources::cpuMilli, Resources::memoryMib)
+        .filter(resource -> capacity(resource) > 0)
+        .max(
+            Comparator.comparingDouble(resource ->
+                (double) requests.stream().mapToLong(resource).sum() / capacity(resource)))
+        .orElse(Resources::cpuMilli);
+  }
+
+  long capacity(ToLongFunction<Resources> resource) {
+    return nodes.stream().mapToLong(resource).sum();
   }
 }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A scheduler with its own connection and cache. In each round it ends its oldest tasks and places
- * new ones on any node, so that it keeps its part of a cluster that is 90 % full.
+ * new ones, so that it keeps its part of a cluster that is 90 % full.
  */
 public final class CompetingScheduler implements PlacementStore.Listener {
   /** The largest batch. With its ends, it stays within every system's limit of operations. */
@@ -28,15 +28,17 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   private final Run run;
   private final PlacementStore store;
   private final ClusterCache cache;
-  private final SplittableRandom random;
-  private final long shareGpuMilli;
+  private final ClusterTrace trace;
+  private final NodeChoice policy;
+  private final ToLongFunction<Resources> scarcest;
+  private final long share;
   private final Queue<Binding> running = new ArrayDeque<>();
 
   /** The tasks that are not placed yet, with the time of their first attempt. */
   private final Map<Long, Long> waiting = new LinkedHashMap<>();
 
-  private long heldGpuMilli;
-  private long lastPlacedGpuMilli;
+  private long held;
+  private long lastPlaced;
   private long position;
   private long awaitedPosition;
   private CompletableFuture<Long> caughtUp = CompletableFuture.completedFuture(0L);
@@ -51,7 +53,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
    * @param rows gives the value of each new row
    */
   public record Run(
-      ClusterTrace trace,
+      Scenario scenario,
       List<Binding> present,
       int schedulers,
       int batch,
@@ -63,9 +65,11 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   public CompetingScheduler(Run run, int index, PlacementStore store) {
     this.run = run;
     this.store = store;
-    this.cache = new ClusterCache(run.trace, run.present);
-    this.random = new SplittableRandom(index);
-    this.shareGpuMilli = (long) (ALLOCATION * run.trace.gpuMilli() / run.schedulers);
+    this.trace = run.scenario.trace();
+    this.scarcest = trace.scarcest();
+    this.cache = new ClusterCache(trace, run.present);
+    this.policy = new NodeChoice(run.scenario, index, run.schedulers);
+    this.share = (long) (ALLOCATION * trace.capacity(scarcest) / run.schedulers);
     for (int i = index; i < run.present.size(); i += run.schedulers) {
       hold(run.present.get(i));
     }
@@ -83,33 +87,40 @@ public final class CompetingScheduler implements PlacementStore.Listener {
 
   /** Whether the next round must end tasks to stay within this scheduler's part. */
   public synchronized boolean isFull() {
-    return heldGpuMilli + lastPlacedGpuMilli > shareGpuMilli;
+    return held + lastPlaced > share;
   }
 
   private synchronized Decision decide() {
     run.tally.decided(cache.allocation());
     List<Binding> ends = new ArrayList<>();
     while (isFull() && ends.size() < ENDS_MAX && !running.isEmpty()) {
-      ends.add(running.remove());
-      heldGpuMilli -= run.trace.need(ends.getLast().task()).gpuMilli();
+      ends.add(endOldest());
     }
     Resources[] free = cache.freeAfter(ends);
     List<Decision.Choice> choices = new ArrayList<>();
     List.copyOf(waiting.keySet()).forEach(task -> choose(task, free, choices));
     long now = System.nanoTime();
-    for (int drawn = 0;
-        choices.size() < run.batch && drawn < run.trace.requests().size();
-        drawn++) {
+    for (int drawn = 0; choices.size() < run.batch && drawn < trace.requests().size(); drawn++) {
       long task = run.tasks.getAsLong();
       waiting.put(task, now);
       choose(task, free, choices);
     }
+    if (choices.isEmpty() && ends.isEmpty() && !running.isEmpty()) {
+      // Fragmentation keeps some lists of tasks below the share.
+      ends.add(endOldest());
+    }
     return new Decision(position, ends, choices);
   }
 
+  private Binding endOldest() {
+    Binding oldest = running.remove();
+    held -= scarcest.applyAsLong(trace.need(oldest.task()));
+    return oldest;
+  }
+
   private void choose(long task, Resources[] free, List<Decision.Choice> choices) {
-    Resources need = run.trace.need(task);
-    List<Integer> nodes = NodeChoice.of(need, free, random);
+    Resources need = trace.need(task);
+    List<Integer> nodes = policy.of(need, free);
     if (nodes.isEmpty()) {
       waiting.remove(task);
       run.tally.skipped();
@@ -122,12 +133,12 @@ public final class CompetingScheduler implements PlacementStore.Listener {
 
   private synchronized CompletableFuture<Long> answered(PlacementStore.Answer answer) {
     long now = System.nanoTime();
-    long before = heldGpuMilli;
+    long before = held;
     for (Binding binding : answer.placed()) {
       run.tally.placed(now - Objects.requireNonNull(waiting.remove(binding.task())));
       hold(binding);
     }
-    lastPlacedGpuMilli = heldGpuMilli - before;
+    lastPlaced = held - before;
     run.tally.refused(waiting.size());
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
@@ -142,7 +153,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
 
   private void hold(Binding binding) {
     running.add(binding);
-    heldGpuMilli += run.trace.need(binding.task()).gpuMilli();
+    held += scarcest.applyAsLong(trace.need(binding.task()));
   }
 
   @Override
@@ -153,6 +164,11 @@ public final class CompetingScheduler implements PlacementStore.Listener {
     } catch (IllegalStateException overbooked) {
       failed(overbooked);
     }
+  }
+
+  @Override
+  public synchronized void measured(Map<Integer, Resources> free) {
+    free.forEach(cache::set);
   }
 
   @Override

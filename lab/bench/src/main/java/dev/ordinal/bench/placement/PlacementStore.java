@@ -1,6 +1,7 @@
 package dev.ordinal.bench.placement;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** One scheduler's connection to a store of bindings. The store must never overbook a node. */
@@ -18,6 +19,9 @@ public interface PlacementStore extends AutoCloseable {
     /** One commit. {@code position} is the store's own number for it, or 0 if it needs none. */
     void committed(long position, List<Binding> ended, List<Binding> placed);
 
+    /** In place of the commits: the free resources of changed nodes, if the store counts them. */
+    void measured(Map<Integer, Resources> free);
+
     /** The commits at hand are delivered, so the scheduler may decide again. */
     void delivered();
 
@@ -27,6 +31,9 @@ public interface PlacementStore extends AutoCloseable {
 
   /** Creates the rows of the nodes, unless they exist. */
   void createNodes();
+
+  /** Drops the history of earlier loads, if that makes the store faster. It is not measured. */
+  default void compact() {}
 
   /** Reads all bindings. */
   List<Binding> list();

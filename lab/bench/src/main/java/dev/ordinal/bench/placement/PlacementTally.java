@@ -20,7 +20,7 @@ public final class PlacementTally {
    *
    * @param refused of all attempts to place a task
    * @param skipped of all tasks: those that fitted on no node
-   * @param allocation of all GPUs, as the mean over all decisions
+   * @param allocation of the scarcest resource, as the mean over all decisions
    */
   public record Contention(double refused, double skipped, double allocation) {}
 

@@ -7,7 +7,7 @@ public record Resources(long cpuMilli, long memoryMib, long gpuMilli) {
         cpuMilli + other.cpuMilli, memoryMib + other.memoryMib, gpuMilli + other.gpuMilli);
   }
 
-  Resources minus(Resources other) {
+  public Resources minus(Resources other) {
     return new Resources(
         cpuMilli - other.cpuMilli, memoryMib - other.memoryMib, gpuMilli - other.gpuMilli);
   }

@@ -47,14 +47,20 @@ public enum BenchRow {
   PUT_10M("put-10m", 256, 10_000_000),
   /** One scheduler places and ends tasks. Ordinal uses counters and alternatives. */
   PLACEMENTS_1("placements-1", 1, 1, Figure.RATE),
+  /** The same on Ordinal with resource pools. */
+  POOLS_1("pools-1", 1, 1, Figure.RATE),
   /** The same on Ordinal with plain read sets. */
   READ_SETS_1("read-sets-1", 1, 1, Figure.RATE),
   /** As {@link #PLACEMENTS_1}, with 4 competing schedulers. */
   PLACEMENTS("placements", 4, 1, Figure.RATE),
+  /** The same on Ordinal with resource pools. */
+  POOLS("pools", 4, 1, Figure.RATE),
   /** The same on Ordinal with plain read sets. */
   READ_SETS("read-sets", 4, 1, Figure.RATE),
   /** As {@link #PLACEMENTS_1}, with 16 competing schedulers. */
   PLACEMENTS_16("placements-16", 16, 1, Figure.RATE),
+  /** The same on Ordinal with resource pools. */
+  POOLS_16("pools-16", 16, 1, Figure.RATE),
   /** The same on Ordinal with plain read sets. */
   READ_SETS_16("read-sets-16", 16, 1, Figure.RATE);
 
@@ -103,16 +109,25 @@ public enum BenchRow {
   /** The rows that other stores than Ordinal are measured in. */
   public static Set<BenchRow> common() {
     return EnumSet.complementOf(
-        EnumSet.of(PUT_UNARY, COUNTER, PUT_10M, READ_SETS_1, READ_SETS, READ_SETS_16));
+        EnumSet.of(
+            PUT_UNARY,
+            COUNTER,
+            PUT_10M,
+            READ_SETS_1,
+            READ_SETS,
+            READ_SETS_16,
+            POOLS_1,
+            POOLS,
+            POOLS_16));
   }
 
   /** The row of the other systems that this one is compared with. */
   public BenchRow ofOthers() {
     return switch (this) {
       case PUT_UNARY -> PUT;
-      case READ_SETS_1 -> PLACEMENTS_1;
-      case READ_SETS -> PLACEMENTS;
-      case READ_SETS_16 -> PLACEMENTS_16;
+      case READ_SETS_1, POOLS_1 -> PLACEMENTS_1;
+      case READ_SETS, POOLS -> PLACEMENTS;
+      case READ_SETS_16, POOLS_16 -> PLACEMENTS_16;
       default -> this;
     };
   }
@@ -124,7 +139,11 @@ public enum BenchRow {
 
   /** Whether its clients are schedulers that do without Ordinal's counters and alternatives. */
   public boolean placesByReadSets() {
-    return places() && this != ofOthers();
+    return EnumSet.of(READ_SETS_1, READ_SETS, READ_SETS_16).contains(this);
+  }
+
+  public boolean placesByPools() {
+    return EnumSet.of(POOLS_1, POOLS, POOLS_16).contains(this);
   }
 
   public int clients() {

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 
 /** Placements by counters and alternatives: the store takes the first node that still has room. */
 final class CounterPlacements extends OrdinalPlacements {
+  /** Each repeats the row, so more would cost more than they gain. */
+  private static final int ALTERNATIVES = 3;
+
   private final ClusterTrace trace;
   private final List<Counters> nodes;
 
@@ -81,7 +84,7 @@ final class CounterPlacements extends OrdinalPlacements {
 
   private Part part(Decision.Choice choice) {
     Group.Builder group = Group.builder();
-    for (int i = 0; i < choice.nodes().size(); i++) {
+    for (int i = 0; i < Math.min(ALTERNATIVES, choice.nodes().size()); i++) {
       Binding binding = choice.binding(i);
       List<Operation> operations = new ArrayList<>();
       nodes

@@ -5,25 +5,25 @@ import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.GroupOutcome;
-import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.OrderId;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
-import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /** Bindings in Ordinal. A decision is one transaction, whose groups commit or are refused alone. */
 abstract class OrdinalPlacements implements PlacementStore {
   protected final OrdinalClient client;
   private final String prefix;
+  private boolean isLoaded;
 
   /** This closes {@code client}. The bindings are under {@code prefix}. */
   OrdinalPlacements(OrdinalClient client, String prefix) {
@@ -49,27 +49,27 @@ abstract class OrdinalPlacements implements PlacementStore {
 
   @Override
   public final void follow(Listener listener) {
-    OrderId now = client.snapshot().order();
-    listener.committed(now.value(), List.of(), List.of());
-    client.subscribe(now, List.of(Key.of(prefix)), new Follower(prefix, listener));
+    Mirror mirror = client.mirrorKeys(List.of(Key.of(prefix)));
+    mirror.preferLeader();
+    mirror.awaitLoaded().orTimeout(2, TimeUnit.MINUTES).join();
+    mirror.listen(event -> deliver(event, listener));
+    mirror.listenForRefusals(listener::failed);
+    mirror.awaitCurrent().orTimeout(2, TimeUnit.MINUTES).join();
   }
 
-  private record Follower(String prefix, Listener listener) implements Subscription.Handler {
-    @Override
-    public void accept(JournalRecord record) {
-      List<Binding> ended = new ArrayList<>();
-      List<Binding> placed = new ArrayList<>();
+  private void deliver(MirrorEvent event, Listener listener) {
+    List<Binding> ended = new ArrayList<>();
+    List<Binding> placed = new ArrayList<>();
+    if (event instanceof MirrorEvent.Changed record) {
       for (Change change : record.changes()) {
         (change.isDeletion() ? ended : placed).add(Binding.parse(prefix, change.key().text()));
       }
-      listener.committed(record.order().value(), ended, placed);
-      listener.delivered();
+    } else if (isLoaded) {
+      listener.failed(new SystemFailure("the mirror has missed commits"));
     }
-
-    @Override
-    public void onEnd(OrdinalException cause) {
-      listener.failed(cause);
-    }
+    isLoaded = true;
+    listener.committed(event.view().order().value(), ended, placed);
+    listener.delivered();
   }
 
   /** Commits {@code parts} after the ends, which {@code transaction} has as its first group. */

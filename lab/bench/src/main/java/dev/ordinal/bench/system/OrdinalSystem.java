@@ -82,6 +82,9 @@ public final class OrdinalSystem implements TestedSystem {
 
   /** The connection of a scheduler in {@code row}. It closes {@code client}. */
   public static PlacementStore scheduler(OrdinalClient client, BenchRow row, ClusterTrace trace) {
+    if (row.placesByPools()) {
+      return new PoolPlacements(client, trace);
+    }
     return row.placesByReadSets()
         ? new ReadSetPlacements(client)
         : new CounterPlacements(client, trace);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.placement.PlacementStore;
+import dev.ordinal.bench.placement.Scenario;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalDriver;
@@ -47,7 +48,9 @@ class LoadClientsIT {
   }
 
   private static void run(RunningSystem system, BenchRow row, int operations) {
-    LoadClients clients = LoadClients.start(system, row, ROWS, new Tuning(3, 32));
+    LoadClients clients =
+        LoadClients.start(
+            system, row, ROWS, new Tuning(3, 32), new Scenario(ClusterTrace.builtIn(), false));
     try (clients) {
       for (long done = 0; done < operations; done += clients.load().take().operations()) {
         assertThat(clients.load().failures()).as(row.id()).isEmpty();

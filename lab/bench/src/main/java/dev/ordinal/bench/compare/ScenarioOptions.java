@@ -1,0 +1,83 @@
+package dev.ordinal.bench.compare;
+
+import dev.ordinal.bench.placement.ClusterTrace;
+import dev.ordinal.bench.placement.Scenario;
+import dev.ordinal.demo.workload.BuiltInWorkload;
+import dev.ordinal.demo.workload.PlacementWorkload;
+import dev.ordinal.demo.workload.WorkloadReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What the rows of schedulers place, and by which policy. */
+final class ScenarioOptions {
+  @Option(
+      names = "--own-nodes",
+      description = "Each scheduler tries its own part of the nodes first, on every system.")
+  private boolean ownNodes;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "FILE",
+      description = "Nodes as CSV, as for demo (default: those of the openb trace).")
+  private @Nullable Path nodes;
+
+  @Option(
+      names = "--pods",
+      paramLabel = "FILE",
+      description = "Tasks as CSV, as for demo (default: those of the openb trace).")
+  private @Nullable Path pods;
+
+  private @Nullable Scenario scenario;
+
+  /** Reads the files. Returns what is wrong, in words. */
+  List<String> problems(boolean hasSchedulers) {
+    if (!hasSchedulers && !notes().isEmpty()) {
+      return List.of("--own-nodes, --nodes and --pods need a row of schedulers in --rows");
+    }
+    try {
+      return scenario().trace().hasWork()
+          ? List.of()
+          : List.of("no task of --pods needs resources that a node has");
+    } catch (UncheckedIOException e) {
+      return List.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  Scenario scenario() {
+    if (scenario == null) {
+      scenario = new Scenario(ClusterTrace.of(workload()), ownNodes);
+    }
+    return scenario;
+  }
+
+  private PlacementWorkload workload() {
+    PlacementWorkload builtIn = BuiltInWorkload.load();
+    try {
+      return new PlacementWorkload(
+          nodes == null ? builtIn.cluster() : WorkloadReader.readNodes(nodes),
+          pods == null ? builtIn.tasks() : WorkloadReader.readTasks(pods, (task, _) -> task));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e.getMessage(), e);
+    }
+  }
+
+  /** How it differs from the default, for the report. */
+  List<String> notes() {
+    List<String> notes = new ArrayList<>();
+    if (ownNodes) {
+      notes.add("each scheduler tries its own nodes first");
+    }
+    if (nodes != null) {
+      notes.add("the nodes are those of " + nodes.getFileName());
+    }
+    if (pods != null) {
+      notes.add("the tasks are those of " + pods.getFileName());
+    }
+    return notes;
+  }
+}
