@@ -41,6 +41,7 @@ class StalledPoolTest {
     cluster.close();
   }
 
+  /** The key is read once, which caches it. A value that is only on the disk needs the pool. */
   @Test
   void theWritesOfKubernetesAreAnswered() {
     var put = RequestOp.newBuilder().setRequestPut(Etcd.putOf("pod", "v"));
@@ -48,7 +49,9 @@ class StalledPoolTest {
     var delete = RequestOp.newBuilder().setRequestDeleteRange(key);
 
     long created = ifModifiedAt(0, put).getHeader().getRevision();
+    assertThat(writesOf("pod")).isEqualTo(1);
     TxnResponse updated = ifModifiedAt(created, put);
+    long _ = cluster.server(1).replica().journal().flush();
     TxnResponse stale = ifModifiedAt(created, put);
     TxnResponse deleted = ifModifiedAt(created + 1, delete);
 
