@@ -1,15 +1,17 @@
-import dev.ordinal.kit.Policy;
-import dev.ordinal.kit.WaitingTask;
-import dev.ordinal.scheduler.chain.Choice;
-import dev.ordinal.scheduler.chain.Strategy;
+import dev.ordinal.batch.policy.JobPlan;
+import dev.ordinal.batch.policy.JobPolicy;
+import dev.ordinal.proto.scheduler.v1.Job;
 import java.util.Comparator;
 
-/** Starts the tasks that need the least GPU first. */
+/** Starts the jobs that need the least GPU first. */
 public class SmallFirst {
-  static Policy policy() {
-    Comparator<WaitingTask> bySize = Comparator.comparing(task -> task.need().gpu().totalMilli());
-    Choice choice = Choice.by(new Strategy.LeastFragmented());
-    return Policy.ofWaiting(
-        (seen, waiting) -> waiting.stream().sorted(bySize).map(task -> task.run(choice)).toList());
+  static JobPolicy policy() {
+    Comparator<Job> bySize =
+        Comparator.comparingInt(job -> job.getNeed().getGpus() * job.getNeed().getGpuMilli());
+    return state -> {
+      JobPlan plan = new JobPlan();
+      state.jobs(Job.Phase.WAITING).stream().sorted(bySize).forEach(plan::start);
+      return plan;
+    };
   }
 }

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Photographs the console of a running {@code ./ordinal demo --watch} for the README. */
+/** Photographs the console of a running {@code ./ordinal demo --watch} for the manual. */
 @Tag("speed")
 @EnabledIfSystemProperty(
     named = "ordinal.console",

@@ -29,6 +29,15 @@ class ManualTest {
         .isEmpty();
   }
 
+  /** {@link TutorialsIT} runs that tutorial. */
+  @Test
+  void theReadmeShowsThePythonSchedulerOfTheTutorial() {
+    assertThat(Page.read(Page.PROJECT.resolve("README.md")).blocks())
+        .filteredOn(block -> block.language().equals("python"))
+        .isNotEmpty()
+        .isSubsetOf(Page.read(DOCS.resolve("start/python-scheduler.md")).blocks());
+  }
+
   @Test
   void everyGuaranteeNamesATest() {
     assertThat(guarantees().lines().filter(line -> line.startsWith("| ")))

@@ -49,7 +49,7 @@ class TutorialsIT {
   static List<Page> ofAClusterWithTheAwsCli() throws IOException {
     return pagesIn(TUTORIALS)
         .filter(page -> page.text().contains(CLOUD) && !page.path().equals(WITH_BOTO3))
-        .filter(page -> !page.path().equals(WITH_PYTHON))
+        .filter(page -> !page.path().equals(WITH_PYTHON) && !page.path().equals(WITH_MAVEN))
         .toList();
   }
 
@@ -65,6 +65,13 @@ class TutorialsIT {
   @MethodSource("ofTheStore")
   void aTutorialPrintsWhatItShows(Page page) throws Exception {
     follow("", page);
+  }
+
+  @Test
+  void theProgramOfTheReadmePrintsWhatItShows() throws Exception {
+    Page readme = Page.read(Page.PROJECT.resolve("README.md"));
+    assertThat(Tutorial.of(readme.text()).steps()).hasAtLeastOneElementOfType(Tutorial.Save.class);
+    follow("", readme);
   }
 
   /** {@link ExamplesIT} runs their programs too, without comparing the output. */

@@ -5,25 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GuideTest {
-  @Test
-  void theGuideShowsTheExampleAsItIs() throws IOException {
-    assertThat(Files.readString(Path.of("../../docs/develop/schedulers.md")))
-        .contains(Files.readString(Path.of("src/test/java/dev/ordinal/examples/ByType.java")));
-  }
-
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "src/test/java/dev/ordinal/examples/ByTypeTest.java",
-        "../../cluster/testkit/src/test/java/dev/ordinal/examples/GuaranteeTest.java"
-      })
-  void thePageOnTestingShowsTheTestAsItIs(Path test) throws IOException {
-    assertThat(Files.readString(Path.of("../../docs/develop/testing.md")))
-        .contains(Files.readString(test));
+  @CsvSource({
+    "schedulers.md, src/test/java/dev/ordinal/examples/ByType.java",
+    "schedulers.md, src/test/java/dev/ordinal/examples/ByTypeTest.java",
+    "testing.md, ../../cluster/testkit/src/test/java/dev/ordinal/examples/GuaranteeTest.java"
+  })
+  void aPageShowsItsExampleAsItIs(String page, Path example) throws IOException {
+    assertThat(Files.readString(Path.of("../../docs/develop", page)))
+        .contains(Files.readString(example));
   }
 }
