@@ -21,12 +21,21 @@ class ManualTest {
 
   @Test
   void theIndexListsEveryPage() throws IOException {
-    Page index = Page.read(DOCS.resolve("README.md"));
+    Page index = Page.read(DOCS.resolve("contents.md"));
     assertThat(Page.all())
         .filteredOn(page -> page.path().startsWith(DOCS) && !page.equals(index))
         .filteredOn(page -> !index.text().contains("(" + DOCS.relativize(page.path()) + ")"))
-        .as("pages that docs/README.md does not list")
+        .as("pages that docs/contents.md does not list")
         .isEmpty();
+  }
+
+  /** {@link TutorialsIT} runs that tutorial. */
+  @Test
+  void theReadmeShowsThePythonSchedulerOfTheTutorial() {
+    assertThat(Page.read(Page.PROJECT.resolve("README.md")).blocks())
+        .filteredOn(block -> block.language().equals("python"))
+        .isNotEmpty()
+        .isSubsetOf(Page.read(DOCS.resolve("start/python-scheduler.md")).blocks());
   }
 
   @Test
