@@ -49,6 +49,11 @@
       <zipfileset src="${rocksdb}" excludes="*.so,*.jnilib,*.dll"/>
     </zip>
 
+    <exec executable="bash" failonerror="true">
+      <arg value="${scripts}/wheel"/>
+      <arg value="${product}/python"/>
+    </exec>
+
     <!-- For the launcher's version line. It stays empty outside a git checkout. -->
     <mkdir dir="${product}/config"/>
     <exec executable="git" dir="${root}" output="${product}/config/commit" error="${out}/git.log" failifexecutionfails="false">

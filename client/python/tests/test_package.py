@@ -5,6 +5,8 @@ import re
 import shutil
 import subprocess
 import sys
+import tomllib
+from importlib.metadata import Distribution
 from pathlib import Path
 from typing import Any
 
@@ -87,7 +89,7 @@ def test_it_has_the_version_of_the_project() -> None:
     assert f'version = "{version}"' in (PACKAGE / "pyproject.toml").read_text()
 
 
-@pytest.mark.parametrize("way", ["wheel", "git"])
+@pytest.mark.parametrize("way", ["wheel", "archive", "git"])
 def test_it_installs(way: str, tmp_path: Path) -> None:
     repository, target = tmp_path / "repository", tmp_path / "target"
     shutil.copytree(PACKAGE, repository / "client/python")
@@ -95,6 +97,10 @@ def test_it_installs(way: str, tmp_path: Path) -> None:
     if way == "wheel":
         call(*pip, "wheel", *offline, "--wheel-dir", tmp_path, repository / "client/python")
         source = str(next(tmp_path.glob("ordinal-*-py3-none-any.whl")))
+    elif way == "archive":
+        call(PROJECT / "packaging/scripts/wheel", tmp_path)
+        source = str(next(tmp_path.glob("ordinal-*-py3-none-any.whl")))
+        call(sys.executable, "-m", "wheel", "unpack", "--dest", tmp_path, source)  # It checks the hashes.
     else:
         for command in ("init", "add .", "-c user.name=test -c user.email=test@localhost commit --no-gpg-sign -m test"):
             call("git", "-C", repository, *command.split())
@@ -102,3 +108,7 @@ def test_it_installs(way: str, tmp_path: Path) -> None:
     call(*pip, "install", *offline, "--target", target, source)
     subprocess.run([sys.executable, "-c", "import ordinal.scheduler, ordinal.store"], cwd=target, env={}, check=True)
     assert (target / "ordinal/py.typed").exists()
+    [info] = target.glob("*.dist-info")
+    assert next(info.rglob("LICENSE")).read_text() == (PROJECT / "LICENSE").read_text()
+    project, installed = tomllib.loads((PACKAGE / "pyproject.toml").read_text())["project"], Distribution.at(info)
+    assert (installed.version, installed.requires) == (project["version"], project["dependencies"])

@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 public final class Build {
   /** The files beside the main sources that go into the packages. */
   private static final Pattern PACKED =
-      Pattern.compile("LICENSE|ordinal|packaging/.*(?<!\\.md)|.*/src/main/.*|.*pom\\.xml");
+      Pattern.compile(
+          "LICENSE|ordinal|client/python/(src/.*|pyproject\\.toml)|"
+              + "packaging/.*(?<!\\.md)|.*/src/main/.*|.*pom\\.xml");
 
   private static final Pattern NOT_PACKED =
       Pattern.compile("(examples|lab/(ci|testbed|test-support))/.*");
