@@ -5,6 +5,7 @@ import dev.ordinal.common.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -99,13 +100,20 @@ public interface OrdinalClient extends AutoCloseable {
 
   /**
    * As {@link #transact(Function)}, asynchronously. The body runs on {@code executor}, where its
-   * reads may block. The future fails with what {@code transact} would throw. Cancelling it does
-   * not stop a transaction that has begun.
+   * reads may block. The future fails with what {@code transact} would throw. After it is cancelled
+   * or timed out, no further attempt begins. The present attempt may still commit.
    */
   default <T extends @Nullable Object> CompletableFuture<Transacted<T>> transactAsync(
       Function<TransactionView, T> body, Executor executor) {
-    return Promise.<Transacted<T>>on(host(), () -> {})
-        .completeAsync(() -> transact(body), executor);
+    CompletableFuture<Transacted<T>> result = Promise.on(host(), () -> {});
+    Function<TransactionView, T> whileWanted =
+        view -> {
+          if (result.isDone()) {
+            throw new CancellationException("nobody waits for this transaction");
+          }
+          return body.apply(view);
+        };
+    return result.completeAsync(() -> transact(whileWanted), executor);
   }
 
   /**

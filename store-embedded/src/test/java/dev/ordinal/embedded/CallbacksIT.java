@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -314,5 +315,24 @@ class CallbacksIT {
     EmbeddedStore store = EmbeddedStore.start();
     store.client().leaseFor(Duration.ofMillis(300)).lost().thenRun(store::close).join();
     assertThat(store.folder()).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAbandonedTransactionBeginsNoFurtherAttempt(boolean cancels) {
+    List<Runnable> tasks = new CopyOnWriteArrayList<>();
+    CompletableFuture<CompletableFuture<?>> call = new CompletableFuture<>();
+    Function<TransactionView, Boolean> body =
+        view -> {
+          view.delete(view.get(KEY).orElseThrow().key());
+          seen.add(put());
+          return cancels
+              ? call.join().cancel(true)
+              : call.join().completeExceptionally(new TimeoutException());
+        };
+    call.complete(client.transactAsync(body, tasks::add));
+    tasks.forEach(Runnable::run);
+    assertThat(seen).hasSize(1);
+    assertThat(client.snapshot().get(KEY)).isPresent();
   }
 }
