@@ -1,13 +1,29 @@
 """The client against a real store. These tests delete all keys under t/ of the store at ORDINAL_TEST_ADDRESSES."""
 
+import asyncio
 import os
-from collections.abc import Iterator
+import subprocess
+import sys
+from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
 
+import grpc
 import pytest
 
-from ordinal.store import Client, Counter, NotRetainedError, RefusedError, StoreError, Transaction, View, Writes
-from ordinal.store._wire import message
+from ordinal.store import (
+    Client,
+    Counter,
+    NotRetainedError,
+    OutcomeUnknownError,
+    RefusedError,
+    StoreError,
+    Transaction,
+    View,
+    Writes,
+)
+from ordinal.store._wire import Message, message
 
 PATIENCE = 300
 
@@ -151,3 +167,112 @@ def test_a_holder_learns_from_its_renewal_that_the_lease_has_ended(
 def test_a_key_expires(client: Client) -> None:
     with client.subscribe("t/", after=client.put("t/k", "", ttl=0.1).order) as records:
         assert next(records).changes == {b"t/k": None}
+
+
+def test_after_a_fork_a_call_works_or_fails_at_once(client: Client) -> None:
+    program = [sys.executable, str(Path(__file__).with_name("forking.py")), os.environ["ORDINAL_TEST_ADDRESSES"]]
+    subprocess.run(program, check=True, env=os.environ | {"PYTHONPATH": os.pathsep.join(sys.path)})
+    assert list(contents(client)) == [b"t/before", b"t/closed", b"t/unused"]
+
+
+def generator(transaction: Transaction) -> Iterator[int]:
+    yield increment(transaction)
+
+
+async def coroutine(transaction: Transaction) -> int:
+    return increment(transaction)
+
+
+async def async_generator(transaction: Transaction) -> AsyncIterator[int]:
+    yield increment(transaction)
+
+
+@pytest.mark.parametrize("body", [generator, coroutine, async_generator, lambda transaction: coroutine(transaction)])
+def test_a_body_that_would_run_later_is_refused(client: Client, body: Callable[[Transaction], object]) -> None:
+    with client.mirror("t/") as mirror, pytest.raises(TypeError, match="without async and yield"):
+        client.transact(body, mirror=mirror)
+
+
+def test_a_transaction_is_closed_when_its_body_returns(client: Client) -> None:
+    late = client.transact(lambda transaction: transaction.put("t/a", "")).value
+    for write in late.delete, late.require_exists, lambda key: late.label(key, ""), lambda _: late.one_of(Writes()):
+        with pytest.raises(ValueError, match="has returned"):
+            write("t/a")
+    assert [row.key for row in client.transact(lambda transaction: transaction.scan("t/")).value] == [b"t/a"]
+
+
+def test_a_cancelled_wait_loses_no_record(client: Client) -> None:
+    async def follow() -> None:
+        with client.subscribe("t/") as records:
+            assert not records.wait(0)
+            for _ in range(3):
+                with pytest.raises(TimeoutError):
+                    await asyncio.wait_for(asyncio.to_thread(records.wait, PATIENCE), 0.01)
+                order = client.put("t/a", "").order
+                assert await asyncio.to_thread(records.wait, PATIENCE)
+                assert records.order < order == next(records).order == records.order
+        assert records.wait(PATIENCE)
+        assert list(records) == []
+
+    asyncio.run(follow())
+
+
+class Wire(grpc.UnaryUnaryClientInterceptor):  # type: ignore[misc]
+    """Notes the turns that reads ask for, and can lose the request or the reply of a commit."""
+
+    def __init__(self) -> None:
+        self.turns: list[bytes] = []
+        self.loses = ""
+
+    def intercept_unary_unary(self, send: Any, details: Any, request: Message) -> Any:
+        if details.method.endswith("/Read") and request.HasField("turn"):
+            self.turns.append(request.turn.key)
+        if details.method.endswith("/Commit") and self.loses:
+            if self.loses == "reply":
+                send(details, request).exception()
+            details, self.loses = details._replace(method="/lost/Lost"), ""
+        return send(details, request)
+
+
+@pytest.fixture
+def wire(monkeypatch: pytest.MonkeyPatch) -> Wire:
+    wire, connect = Wire(), grpc.insecure_channel
+    monkeypatch.setattr(grpc, "insecure_channel", lambda *target: grpc.intercept_channel(connect(*target), wire))
+    return wire
+
+
+def test_an_unknown_outcome_can_be_asked_for_after_later_commits(wire: Wire, client: Client) -> None:
+    def lose(what: str, transaction: Transaction) -> OutcomeUnknownError:
+        wire.loses = what
+        with pytest.raises(OutcomeUnknownError) as raised:
+            client.commit(transaction)
+        client.put("t/later", "")
+        return raised.value
+
+    choice = Transaction().put("t/a", "").one_of(Writes().require_exists("t/x"), Writes().put("t/b", ""))
+    committed, row = client.query_outcome(lose("reply", choice)), client.get("t/b")
+    assert committed and row and (committed.order, committed.choices) == (row.modified_at, {0: 1})
+    assert client.query_outcome(lose("request", choice)) is None
+    refused = lose("reply", Transaction().require_absent("t/a").delete("t/b"))
+    with pytest.raises(RefusedError, match="GUARD"):
+        client.query_outcome(refused)
+    client._replicas.call("Store/CloseSession", message("CloseSessionRequest", session=refused._session))
+    with pytest.raises(OutcomeUnknownError):
+        client.query_outcome(refused)
+
+
+def test_it_takes_turns_after_a_conflict_until_it_only_reads_the_key(wire: Wire, client: Client) -> None:
+    def beaten_once(transaction: Transaction) -> None:
+        transaction.get("t/other")
+        if increment(transaction) == 1:
+            client.put("t/n", "5")
+
+    def turns_of(body: Callable[[Transaction], object]) -> set[bytes]:
+        wire.turns.clear()
+        client.transact(body)
+        return set(wire.turns)
+
+    assert turns_of(beaten_once) == turns_of(increment) == {b"t/n"}
+    client.transact(lambda transaction: transaction.get("t/n"))
+    assert turns_of(increment) == set()
+    assert contents(client) == {b"t/n": b"8"}

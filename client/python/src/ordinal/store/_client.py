@@ -9,14 +9,16 @@ from typing import Generic, TypeVar
 
 from .._backoff import pauses
 from .._settings import split, variables
-from ._errors import NotRetainedError, StoreError
+from ._errors import NotRetainedError, OutcomeUnknownError, RefusedError, StoreError
+from ._forks import is_inherited, refuse_inherited
+from ._hot_keys import HotKeys
 from ._lease import Lease
 from ._mirror import Mirror
 from ._replicas import Replicas
 from ._security import Tls, tls_of, token_of
 from ._sessions import Sessions
 from ._subscription import Subscription
-from ._transaction import Transaction, read_committed, write_request
+from ._transaction import Transaction, read_committed, run_body, write_request
 from ._values import Committed, Data, Range, Row, encode
 from ._view import Position, Snapshot, View, find_position
 
@@ -38,6 +40,13 @@ def _is_outdated(error: StoreError) -> bool:
     return isinstance(error, NotRetainedError) or error.reason == "CONFLICT"
 
 
+def _contended_key(transaction: Transaction, error: StoreError) -> bytes | None:
+    """Returns a key that the transaction wanted to change, and that another has changed first."""
+    refusals = error.refusals if isinstance(error, RefusedError) else ()
+    wanted = transaction._read_keys & transaction._written_keys
+    return next((each.key for each in refusals if each.key in wanted), None)
+
+
 class Client(AbstractContextManager["Client"]):
     """A connection to a store, for any number of threads. It finds the leader, and retries for `timeout` seconds.
 
@@ -55,6 +64,7 @@ class Client(AbstractContextManager["Client"]):
         name: str = "python",
         timeout: float = 30,
     ) -> None:
+        refuse_inherited()
         settings = variables(profile)
         addresses = settings.get("ORDINAL_ADDRESSES", USUAL_ADDRESSES) if addresses is None else addresses
         seeds = split(addresses) if isinstance(addresses, str) else addresses
@@ -66,6 +76,7 @@ class Client(AbstractContextManager["Client"]):
         bearer = token.strip if isinstance(token, str) else token or token_of(settings)
         self._replicas = Replicas(seeds, tls, bearer, timeout)
         self._sessions = Sessions(self._replicas, name)
+        self._hot = HotKeys()
 
     def get(self, key: Data) -> Row | None:
         """Reads one key, linearizably."""
@@ -90,21 +101,41 @@ class Client(AbstractContextManager["Client"]):
 
     def commit(self, transaction: Transaction) -> Committed:
         """Commits at most once, however often it has to send the transaction. Otherwise it raises a `StoreError`."""
-        return read_committed(transaction, self._sessions.commit(write_request(transaction)))
+        try:
+            return read_committed(self._sessions.commit(write_request(transaction)), len(transaction._choices))
+        except OutcomeUnknownError as error:
+            error._choices = len(transaction._choices)
+            raise
+
+    def query_outcome(self, unknown: OutcomeUnknownError) -> Committed | None:
+        """Asks what became of the transaction that raised this error. It returns or raises what `commit` would have.
+
+        None means that the store has not applied it, but may still. It raises `OutcomeUnknownError` if the store does
+        not answer, or has forgotten the outcome.
+        """
+        committed = self._sessions.query(unknown)
+        return None if committed is None else read_committed(committed, unknown._choices)
 
     def transact(self, body: Callable[[Transaction], T], *, mirror: Mirror | None = None) -> Transacted[T]:
         """Runs `body` on the current state, and commits its writes.
 
         After a conflict it repeats both, until the timeout. So the body must have no other effects.
-        With `mirror`, its first run reads from memory.
+        With `mirror`, its first run reads from memory. The transaction takes no writes after the body has returned.
         """
+        refuse_inherited()
         deadline, backoff = time.monotonic() + self._replicas.timeout, pauses(0.002, 0.2)
         if mirror and (done := self._try_stale(body, mirror.view())):
             return done
+        contended: bytes | None = None
         while True:
-            transaction = Transaction(Snapshot(self._replicas))
+            snapshot = Snapshot(self._replicas, hot=self._hot)
+            if contended:
+                snapshot.get(contended)  # Only the first read can wait for a turn, and the body may begin with another.
+            transaction, began = Transaction(snapshot), time.monotonic()
             try:
-                value = body(transaction)
+                value = run_body(body, transaction)
+                # A turn for a key that stays as it is would only delay others.
+                self._hot.forget(transaction._read_keys - transaction._written_keys)
                 if transaction.is_read_only:
                     return Transacted(value, Committed(transaction.order))
                 return Transacted(value, self.commit(transaction))
@@ -112,6 +143,8 @@ class Client(AbstractContextManager["Client"]):
                 pause = next(backoff)
                 if not _is_outdated(error) or time.monotonic() + pause >= deadline:
                     raise
+                if contended := _contended_key(transaction, error):
+                    self._hot.add(contended, time.monotonic() - began)
                 time.sleep(pause)
 
     def subscribe(self, *prefixes: Data, after: View | int | None = None, through: int | None = None) -> Subscription:
@@ -129,6 +162,8 @@ class Client(AbstractContextManager["Client"]):
 
     def close(self) -> None:
         """Ends its session, subscriptions and mirrors. Leases that are still open expire."""
+        if is_inherited():
+            return  # The parent still uses them.
         self._sessions.close()
         self._replicas.close()
 
@@ -139,7 +174,7 @@ class Client(AbstractContextManager["Client"]):
         """Only a commit validates the reads. Any other result may come from the stale view, so it returns None."""
         transaction = Transaction(view)
         try:
-            value = body(transaction)
+            value = run_body(body, transaction)
         except Exception:
             return None
         try:

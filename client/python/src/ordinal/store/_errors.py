@@ -31,7 +31,11 @@ class NotRetainedError(StoreError):
 
 
 class OutcomeUnknownError(StoreError):
-    """The transaction may have committed, or may still. Only the state can tell."""
+    """The transaction may have committed, or may still. Ask `Client.query_outcome`."""
+
+    _session = 0
+    _sequence = 0
+    _choices = 0
 
 
 class RefusedError(StoreError):
@@ -43,6 +47,25 @@ class RefusedError(StoreError):
         self.order = order
 
 
+def error_of(outcome: Message) -> StoreError:
+    """Returns the error for an `Outcome` that is no commit."""
+    match kind := outcome.WhichOneof("kind"):
+        case "refused":
+            refusals = [read_refusal(each.refusal) for each in outcome.refused.groups if each.HasField("refusal")]
+            reason = "CONFLICT" if any(each.kind in _CONFLICTS for each in refusals) else "VIOLATION"
+            text = f"the transaction was refused: {refusals[:1]}"
+            return RefusedError(text, reason, refusals[:_REFUSALS_MAX], outcome.refused.current_order)
+        case "too_old" | "out_of_range":
+            reason = "NOT_RETAINED" if kind == "too_old" else "BEYOND_HEAD"
+            return NotRetainedError("the store lacked the transaction's snapshot; take a new one", reason)
+        case "malformed":
+            return StoreError(outcome.malformed.reason, "MALFORMED")
+        case _:
+            return OutcomeUnknownError("the store no longer has the outcome; read the state", (kind or "").upper())
+
+
+_REFUSALS_MAX = 16
+_CONFLICTS = {"WRITE", "DELETE", "PHANTOM", "JOURNAL_MOVED"}
 _TYPES = {"UNAUTHENTICATED": DeniedError, "PERMISSION_DENIED": DeniedError, "OUT_OF_RANGE": NotRetainedError}
 _FINAL_CODES = {*_TYPES, "INVALID_ARGUMENT", "UNIMPLEMENTED"}
 # After these reasons, this attempt of a commit has had no effect. After any other, it may have.

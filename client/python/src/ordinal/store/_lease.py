@@ -6,6 +6,7 @@ import time
 from contextlib import AbstractContextManager, suppress
 
 from ._errors import StoreError, UnavailableError
+from ._forks import is_inherited, refuse_inherited
 from ._replicas import Replicas
 from ._sessions import random_id
 from ._values import millis
@@ -16,12 +17,12 @@ GRANTS_MAX = 3
 
 
 class Lease(AbstractContextManager["Lease"]):
-    """A lease, which a thread renews until it or its client is closed. The event `lost` is set when that has ended."""
+    """A lease, which a thread renews until it or its client is closed."""
 
     def __init__(self, replicas: Replicas, ttl: float) -> None:
         self.id = random_id()
         self.ttl = ttl
-        self.lost = threading.Event()
+        self._lost = threading.Event()
         self._replicas = replicas
         self._lock = threading.Lock()
         request = message("LeaseGrantRequest", lease=self.id, ttl_millis=millis(ttl))
@@ -35,8 +36,15 @@ class Lease(AbstractContextManager["Lease"]):
         threading.Thread(target=self._keep_alive, name="ordinal-lease", daemon=True).start()
 
     @property
+    def lost(self) -> threading.Event:
+        """It is set when the renewals have ended."""
+        refuse_inherited()
+        return self._lost
+
+    @property
     def is_held(self) -> bool:
         """Whether the lease surely still lives. Once it is false, it stays so."""
+        refuse_inherited()
         with self._lock:
             if time.monotonic() >= self._held_until or self._replicas.closed.is_set():
                 self.lost.set()
@@ -44,6 +52,8 @@ class Lease(AbstractContextManager["Lease"]):
 
     def close(self) -> None:
         """Revokes the lease: the store deletes its keys and releases its claims. After an error, it expires."""
+        if is_inherited():
+            return  # The parent still holds it.
         self.lost.set()
         try:
             self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id))

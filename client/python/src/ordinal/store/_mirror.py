@@ -7,6 +7,7 @@ from contextlib import AbstractContextManager
 from weakref import WeakSet
 
 from ._errors import NotRetainedError, StoreError
+from ._forks import is_inherited, refuse_inherited
 from ._replicas import Replicas
 from ._subscription import Feed
 from ._values import Data, Range, Record, Row, encode
@@ -48,11 +49,13 @@ class _MirrorView(View):
         return self._store.position
 
     def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        refuse_inherited()
         wanted = set(map(encode, keys))
         inside = {key for key in wanted if any(key in range for range in self._scope)}
         return {row.key: row for row in self._rows(inside)} | self._store.get_all(wanted - inside)
 
     def scan(self, keys: Range | Data) -> Iterator[Row]:
+        refuse_inherited()
         range = Range.of(keys)
         if not any(each.covers(range) for each in self._scope):
             return self._store.scan(range)
@@ -70,6 +73,7 @@ class Mirror(AbstractContextManager["Mirror"]):
     """Follows some prefixes in a thread. It loads them again if it falls behind the store's retention."""
 
     def __init__(self, replicas: Replicas, prefixes: Sequence[bytes]) -> None:
+        replicas.begin_use()
         self._replicas = replicas
         self._scope = [Range.of(prefix) for prefix in prefixes or [b""]]
         self._feed = Feed(replicas, prefixes, None)
@@ -85,6 +89,7 @@ class Mirror(AbstractContextManager["Mirror"]):
 
     def view(self) -> View:
         """Returns its present state, which may be stale and never changes. Other keys are read from the store."""
+        refuse_inherited()
         with self._changed:
             if self._end:
                 raise self._end
@@ -92,6 +97,7 @@ class Mirror(AbstractContextManager["Mirror"]):
 
     def wait_for(self, order: int, timeout: float | None = None) -> bool:
         """Waits until it has reached an order ID. It returns False after `timeout` seconds."""
+        refuse_inherited()
         with self._changed:
             self._changed.wait_for(lambda: self._end or self._position.order >= order, timeout)
             if self._end:
@@ -99,6 +105,8 @@ class Mirror(AbstractContextManager["Mirror"]):
             return self._position.order >= order
 
     def close(self) -> None:
+        if is_inherited():
+            return
         self._stop(StoreError("the mirror is closed"))
         self._feed.close()
 

@@ -9,6 +9,7 @@ import grpc
 
 from .._backoff import pauses
 from ._errors import DeniedError, Failure, StoreError, UnavailableError
+from ._forks import note_closed, note_connected, refuse_inherited
 from ._security import Tls, credentials, is_loopback
 from ._wire import Message, message, stub
 
@@ -22,6 +23,7 @@ _OPTIONS = [
     ("grpc.max_reconnect_backoff_ms", 1000),
     ("grpc.keepalive_time_ms", 10_000),
     ("grpc.keepalive_timeout_ms", 10_000),
+    ("grpc.http2.ping_timeout_ms", 10_000),  # New versions of grpcio use this one instead.
     ("grpc.http2.max_pings_without_data", 0),
     ("grpc.use_local_subchannel_pool", 1),
     ("grpc.enable_http_proxy", 0),
@@ -46,10 +48,18 @@ class Replicas:
         self._channels: dict[str, Any] = {}
         self._lock = threading.Lock()
 
+    def begin_use(self) -> None:
+        """Raises an error if the client is closed or inherited. A client that was never used survives a fork."""
+        refuse_inherited()
+        with self._lock:
+            self._require_open()
+            note_connected(self)
+
     def call(
         self, method: str, request: Message, deadline: float | None = None, failures: list[Failure] | None = None
     ) -> Message:
         """Repeats a call until it succeeds, fails for good, or the deadline passes. It appends to `failures`."""
+        self.begin_use()
         deadline = deadline or time.monotonic() + self.timeout
         failures = [] if failures is None else failures
         limit, backoff = FIRST_ATTEMPT_SECONDS, pauses(0.01, 0.5)
@@ -73,6 +83,7 @@ class Replicas:
 
     def stream(self, address: str, method: str, request: Message) -> Any:
         """Opens a stream of replies."""
+        self.begin_use()
         self._learn_members(address, FIRST_ATTEMPT_SECONDS)
         headers = self._headers(self._history)
         with self._lock:
@@ -104,6 +115,7 @@ class Replicas:
             for channel in self._channels.values():
                 channel.close()
             self._channels.clear()
+            note_closed(self)
 
     def _attempt(self, address: str, method: str, request: Message, seconds: float) -> Message:
         sent = self._history

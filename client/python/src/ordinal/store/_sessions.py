@@ -1,13 +1,12 @@
 """Commits that take effect at most once."""
 
-import math
 import secrets
 import threading
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field
 
-from ._errors import WITHOUT_EFFECT, Failure, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError
+from ._errors import WITHOUT_EFFECT, Failure, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, error_of
 from ._replicas import Replicas
 from ._values import millis
 from ._wire import Message, message
@@ -27,6 +26,12 @@ class _Session:
     used_at: float
     next: int = 1
     pending: set[int] = field(default_factory=set)
+    # These sequences are never acknowledged, so the store keeps their outcomes until the session expires.
+    in_doubt: set[int] = field(default_factory=set)
+    has_ended: bool = False
+
+    def is_usable(self, now: float) -> bool:
+        return not (self.has_ended or self.in_doubt) and now - self.used_at <= IDLE_SECONDS_MAX
 
     @property
     def settled_through(self) -> int:
@@ -34,7 +39,7 @@ class _Session:
 
 
 class Sessions:
-    """Numbers the transactions of all threads. It replaces a session that has ended or was idle."""
+    """Numbers the transactions of all threads. It replaces a session that has ended, was idle, or has a doubt."""
 
     def __init__(self, replicas: Replicas, name: str) -> None:
         self._replicas = replicas
@@ -45,6 +50,7 @@ class Sessions:
 
     def commit(self, request: Message) -> Message:
         """Sends a `CommitRequest` until its outcome is known, and returns the `Committed`."""
+        self._replicas.begin_use()
         deadline = time.monotonic() + self._replicas.timeout
         while True:
             session = self._open(deadline)
@@ -57,10 +63,10 @@ class Sessions:
             except StoreError as error:
                 has_ended = error.reason in ("SESSION_UNKNOWN", "SEQUENCE_FORGOTTEN")
                 if has_ended:
-                    session.used_at = -math.inf
+                    session.has_ended = True
                 is_refused = isinstance(error, RefusedError | NotRetainedError) and error.reason in WITHOUT_EFFECT
                 if not is_refused and any(each.reason not in WITHOUT_EFFECT for each in failures):
-                    raise OutcomeUnknownError(f"the transaction may have committed: {error}", error.reason) from error
+                    raise self._doubt(session, request.transaction.sequence, error) from error
                 if not has_ended:
                     raise
             finally:
@@ -68,16 +74,38 @@ class Sessions:
                     session.pending.remove(request.transaction.sequence)
                     self._settled.notify_all()
 
+    def query(self, unknown: OutcomeUnknownError) -> Message | None:
+        """Returns the `Committed`, or None if the store has not applied the transaction."""
+        if not unknown._session:
+            raise ValueError(f"{unknown!r} names no transaction; give the error that the commit has raised")
+        request = message("QueryOutcomeRequest", session=unknown._session, sequence=unknown._sequence)
+        try:
+            reply = self._replicas.call("Store/QueryOutcome", request)
+        except StoreError as error:
+            raise unknown from error  # Any other error would say that the transaction had no effect.
+        if not reply.HasField("outcome"):
+            return None
+        if not reply.outcome.HasField("committed"):
+            raise error_of(reply.outcome)
+        return reply.outcome.committed
+
     def close(self) -> None:
-        if session := self._session:
+        if (session := self._session) and not session.in_doubt:
             request = message("CloseSessionRequest", session=session.id)
             with suppress(StoreError):  # The session then expires.
                 self._replicas.call("Store/CloseSession", request, time.monotonic() + CLOSE_SECONDS)
 
+    def _doubt(self, session: _Session, sequence: int, cause: StoreError) -> OutcomeUnknownError:
+        with self._settled:
+            session.in_doubt.add(sequence)
+        error = OutcomeUnknownError(f"the transaction may have committed: {cause}", cause.reason)
+        error._session, error._sequence = session.id, sequence
+        return error
+
     def _open(self, deadline: float) -> _Session:
         with self._opening:
             now = time.monotonic()
-            if self._session is None or now - self._session.used_at > IDLE_SECONDS_MAX:
+            if self._session is None or not self._session.is_usable(now):
                 # It outlives the retries of its last transaction, so it needs no keep-alives.
                 ttl = millis(IDLE_SECONDS_MAX + 2 * self._replicas.timeout)
                 request = message(
@@ -95,6 +123,6 @@ class Sessions:
                 raise self._replicas.unavailable("an earlier transaction has no outcome yet")
             transaction.session = session.id
             transaction.sequence = session.next
-            transaction.acknowledged_through = session.settled_through
+            transaction.acknowledged_through = min(session.pending | session.in_doubt, default=session.next) - 1
             session.pending.add(session.next)
             session.next += 1

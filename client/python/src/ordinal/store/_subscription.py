@@ -1,5 +1,6 @@
 """Follows the journal across replicas."""
 
+import logging
 import threading
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
@@ -9,10 +10,14 @@ import grpc
 
 from .._backoff import pauses
 from ._errors import Failure, NotRetainedError, StoreError
+from ._forks import is_inherited, refuse_inherited
 from ._replicas import Replicas
 from ._values import Record, Row, read_record, read_row
 from ._view import Position
 from ._wire import message
+
+FAILURES_BEFORE_WARNING = 5
+_LOG = logging.getLogger("ordinal.store")
 
 Event = list[Row] | Record | None
 """The whole initial state, a record, or mere progress."""
@@ -33,13 +38,13 @@ class Feed:
         self._stream: Any = None
 
     def events(self) -> Iterator[tuple[Position, Event]]:
-        backoff = pauses(0.05, 1)
+        failures, backoff = 0, pauses(0.05, 1)
         while not self._has_ended():
             address = self._replicas.current
             try:
                 for position, event in self._read(address):
                     self.position = position
-                    self.failure, backoff = None, pauses(0.05, 1)
+                    self.failure, failures, backoff = None, 0, pauses(0.05, 1)
                     yield self.position, event
                     if self._has_ended():
                         return
@@ -48,6 +53,9 @@ class Feed:
                     return
                 previous, self.failure = self.failure, Failure(error)
                 self._replicas.recover(address, self.failure, previous)
+                failures += 1
+                if failures == FAILURES_BEFORE_WARNING:
+                    _LOG.warning("a subscription cannot resume at %s, and keeps trying: %s", address, self.failure.text)
             except StoreError:
                 if not self._has_ended():
                     raise
@@ -55,8 +63,8 @@ class Feed:
 
     def close(self) -> None:
         self._closed.set()
-        if self._stream is not None:
-            self._stream.cancel()
+        if (stream := self._stream) is not None:
+            stream.cancel()
 
     def _has_ended(self) -> bool:
         is_complete = self.position is not None and 0 < self._through <= self.position.order
@@ -84,6 +92,7 @@ class Feed:
                     raise NotRetainedError(text, "NOT_RETAINED")
         finally:
             stream.cancel()
+            self._stream = None
 
 
 class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):
@@ -97,22 +106,69 @@ class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):
         self.order = after.order
         self._feed = Feed(replicas, prefixes, after, through or 0)
         self._events = self._feed.events()
+        self._changed = threading.Condition()
+        self._is_reading = False
+        # What the next call of `next` returns or raises.
+        self._ahead: Record | Exception | None = None
         if through is not None and through <= after.order:
             self.close()
 
     def __next__(self) -> Record:
+        refuse_inherited()
+        while True:
+            with self._changed:
+                self._changed.wait_for(lambda: not self._is_reading)
+                ahead, self._ahead = self._ahead, None
+                if isinstance(ahead, Exception):
+                    raise ahead
+                if ahead:
+                    self.order = ahead.order
+                    return ahead
+                self._is_reading = True
+            self._read_ahead()
+
+    def wait(self, timeout: float) -> bool:
+        """Waits until `next` has a record, an error or the end at hand. It returns False after `timeout` seconds.
+
+        It consumes nothing. So `asyncio.to_thread(records.wait, 1)` may be cancelled without losing a record.
+        """
+        refuse_inherited()
+        with self._changed:
+            return self._changed.wait_for(self._request_next, timeout)
+
+    def close(self) -> None:
+        if is_inherited():
+            return  # The parent still reads the stream.
+        self._feed.close()
+        self._events = iter(())  # The old stream would keep gRPC running.
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    def _request_next(self) -> bool:
+        if self._ahead is None and not self._is_reading:
+            threading.Thread(target=self._read_ahead, name="ordinal-subscription", daemon=True).start()
+            self._is_reading = True
+        return self._ahead is not None
+
+    def _read_ahead(self) -> None:
+        ahead: Record | Exception | None = None
+        try:
+            ahead = self._read()
+        except Exception as error:
+            ahead = error
+        finally:
+            with self._changed:
+                self._ahead, self._is_reading = ahead, False
+                self._changed.notify_all()
+
+    def _read(self) -> Record:
         try:
             for position, event in self._events:
-                self.order = position.order
                 if isinstance(event, Record):
                     return event
+                self.order = position.order
         except BaseException:
             self._events = self._feed.events()  # The next call tries again. A failed generator would seem complete.
             raise
         raise StopIteration
-
-    def close(self) -> None:
-        self._feed.close()
-
-    def __exit__(self, *_: object) -> None:
-        self.close()

@@ -1,7 +1,8 @@
 """Builds transactions."""
 
-from collections.abc import Iterable, Iterator
-from typing import Self
+import inspect
+from collections.abc import Callable, Iterable, Iterator
+from typing import Self, TypeVar
 
 from ._lease import Lease
 from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
@@ -9,6 +10,8 @@ from ._view import Position, View
 from ._wire import Message, message
 
 INT64_MAX = 2**63 - 1
+
+T = TypeVar("T")
 
 
 def _id_of(lease: Lease | int) -> int:
@@ -22,6 +25,7 @@ class Writes:
         self._alternative = message("Alternative")
         self._written_keys: set[bytes] = set()
         self._written_ranges: list[Range] = []
+        self._is_closed = False
 
     def put(self, key: Data, value: Data, *, lease: Lease | int | None = None, ttl: float | None = None) -> Self:
         """Sets a value. The key is deleted when `lease` ends, or after `ttl` seconds."""
@@ -78,14 +82,20 @@ class Writes:
         return self._require(lease_alive=_id_of(lease))
 
     def _write(self, key: Data, **operation: object) -> Self:
+        self._require_open()
         # The read set lists every read, so no write needs to count as one.
         self._alternative.operations.add(key=encode(key), blind=True, **operation)
         self._written_keys.add(encode(key))
         return self
 
     def _require(self, **guard: object) -> Self:
+        self._require_open()
         self._alternative.guards.add(**guard)
         return self
+
+    def _require_open(self) -> None:
+        if self._is_closed:
+            raise ValueError("the body of this transaction has returned, so nothing more commits; write in the body")
 
 
 class Transaction(Writes, View):
@@ -126,6 +136,7 @@ class Transaction(Writes, View):
 
     def one_of(self, *alternatives: Writes) -> Self:
         """Takes the first alternative whose guards and bounds hold, after the transaction's own writes."""
+        self._require_open()
         if any(isinstance(each, Transaction) for each in alternatives):
             raise TypeError("an alternative cannot be a Transaction; build it with Writes()")
         self._choices.append(message("Group", alternatives=[each._alternative for each in alternatives]))
@@ -136,6 +147,7 @@ class Transaction(Writes, View):
 
     def label(self, name: str, value: str) -> Self:
         """Adds metadata to its record."""
+        self._require_open()
         self._labels[name] = value
         return self
 
@@ -149,6 +161,23 @@ class Transaction(Writes, View):
         for key in keys:
             if key in self._written_keys or any(key in range for range in self._written_ranges):
                 raise ValueError(f"the transaction has written {key!r}, and would read its old state; read it first")
+
+
+def run_body(body: Callable[[Transaction], T], transaction: Transaction) -> T:
+    """Runs a body of `transact`, and closes its transaction."""
+    try:
+        value = body(transaction)
+    finally:
+        transaction._is_closed = True
+    if inspect.iscoroutine(value):
+        value.close()
+    # A plain body may return a generator, such as that of a scan.
+    if inspect.iscoroutine(value) or inspect.isasyncgen(value) or inspect.isgeneratorfunction(body):
+        raise TypeError(
+            f"the body has returned {value!r}, which would run after the commit; give a function without async and "
+            "yield. Under asyncio, call asyncio.to_thread(client.transact, body)"
+        )
+    return value
 
 
 def write_request(source: Transaction) -> Message:
@@ -174,8 +203,8 @@ def write_request(source: Transaction) -> Message:
     return request
 
 
-def read_committed(source: Transaction, committed: Message) -> Committed:
-    groups = committed.groups[len(committed.groups) - len(source._choices) :]
+def read_committed(committed: Message, choice_count: int) -> Committed:
+    groups = committed.groups[len(committed.groups) - choice_count :]
     choices = {at: each.alternative for at, each in enumerate(groups) if each.HasField("alternative")}
     refusals = {at: read_refusal(each.refusal) for at, each in enumerate(groups) if at not in choices}
     return Committed(committed.order, choices, refusals)

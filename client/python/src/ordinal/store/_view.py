@@ -5,6 +5,8 @@ from abc import ABC, abstractmethod
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from ._forks import refuse_inherited
+from ._hot_keys import HotKeys
 from ._replicas import Replicas
 from ._values import Data, Range, Row, encode, read_row
 from ._wire import Message, message
@@ -49,15 +51,20 @@ def find_position(replicas: Replicas, order: int | None) -> Position:
 
 
 class Snapshot(View):
-    """Reads from the store. Without a position, its first read is linearizable and gives it one."""
+    """Reads from the store. Without a position, its first read is linearizable and gives it one.
 
-    def __init__(self, replicas: Replicas, position: Position | None = None) -> None:
+    That read waits for its turn if it names a `hot` key.
+    """
+
+    def __init__(self, replicas: Replicas, position: Position | None = None, hot: HotKeys | None = None) -> None:
+        self._hot = hot
         self._replicas = replicas
         self._position = position
         self._first_read = threading.Lock()
 
     @property
     def position(self) -> Position:
+        refuse_inherited()
         with self._first_read:
             self._position = self._position or find_position(self._replicas, None)
             return self._position
@@ -80,11 +87,15 @@ class Snapshot(View):
             request.continuation = page.continuation
 
     def _page(self, request: Message) -> Message:
+        refuse_inherited()
         with self._first_read:
             if self._position is None:
                 request.linearizable.SetInParent()
+                if self._hot and (turn := self._hot.turn(request.keys)):
+                    request.turn.CopyFrom(turn)
                 page = self._replicas.call("Store/Read", request)
                 self._position = Position(page.order, page.history)
                 return page
+        request.ClearField("turn")
         request.at, request.history = self._position
         return self._replicas.call("Store/Read", request)
