@@ -39,8 +39,10 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
   public static boolean isDelete(Transaction transaction) {
     return transaction.hasOperation(
             each -> each instanceof Operation.Delete || each instanceof Operation.DeleteRange)
-        && !transaction.hasOperation(
-            each -> each instanceof Operation.Put || each instanceof Operation.CreateCounter);
+        && !transaction.hasOperation(each ->
+            each instanceof Operation.Put
+                || each instanceof Operation.CreateCounter
+                || each instanceof Operation.CreatePool);
   }
 
   /**

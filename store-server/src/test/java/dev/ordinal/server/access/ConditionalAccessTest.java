@@ -2,6 +2,7 @@ package dev.ordinal.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.transaction.Condition;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -77,6 +78,11 @@ class ConditionalAccessTest {
     Step delete = new Operation.Delete(Key.of("a"), true);
     assertThat(DiskSpace.isDelete(otherwise(delete))).isTrue();
     assertThat(DiskSpace.isDelete(otherwise(delete, new Step.Update(Key.of("b"), null, null))))
+        .isFalse();
+    assertThat(
+            DiskSpace.isDelete(
+                otherwise(
+                    delete, new Operation.CreatePool(Key.of("b"), Amounts.of("cpu=1"), true))))
         .isFalse();
   }
 
