@@ -7,8 +7,10 @@ import static dev.ordinal.server.testing.Requests.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.StatusReply;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,19 @@ class SnapshotTest {
   void aReplicaThatTheLogDoesNotReachGetsASnapshotAndGoesOn() {
     try (TestCluster cluster = TestCluster.start(folder, 3, TestCluster.keepingLogOf(64 << 10))) {
       int late = cluster.aFollower();
+      await()
+          .until(() ->
+              cluster.server(late).replica().journal().head().settings().level()
+                  == FeatureLevel.NEWEST);
       cluster.stop(late);
+      var _ =
+          cluster
+              .stub(cluster.awaitLeader())
+              .commit(
+                  commit(
+                      transaction(
+                          Requests.createPool("pool", "cpu=4"),
+                          Requests.allocate("task", "cpu=3", "pool"))));
       int leader = fillBeyondTheLog(cluster, "before");
 
       cluster.start(late);
@@ -41,11 +55,19 @@ class SnapshotTest {
                   .getValue())
           .isEqualTo(bytes("7".repeat(800)));
 
+      // The late replica must know the old allocation to free it.
+      var _ =
+          cluster
+              .stub(leader)
+              .commit(commit(transaction(Requests.allocate("task", "cpu=2", "pool"))));
       fill(cluster, leader, "after");
       cluster.stop(late);
       cluster.start(late);
       long later = cluster.status(cluster.awaitLeader()).getCurrentOrder();
       await().until(() -> cluster.status(late).getCurrentOrder() >= later);
+      ReadRequest pool = ReadRequest.newBuilder().addKeys(bytes("pool")).build();
+      assertThat(cluster.stub(late).read(pool).getRows(0).getValue())
+          .isEqualTo(bytes("cpu=2/4 allocations=1"));
     }
   }
 

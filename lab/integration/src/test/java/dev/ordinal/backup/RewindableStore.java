@@ -3,6 +3,8 @@ package dev.ordinal.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -28,6 +30,9 @@ import java.util.stream.Stream;
 /** One replica whose disk can be exchanged, and the rows that it had at each order ID. */
 final class RewindableStore implements AutoCloseable {
   static final String PREFIX = "k/";
+
+  /** Each other row holds one slot of it. */
+  private static final Key POOL = Key.of(PREFIX + "pool");
 
   /** The rows of an order ID, and a time before its commit. */
   record Commit(Map<String, String> rows, Instant before) {}
@@ -74,10 +79,17 @@ final class RewindableStore implements AutoCloseable {
     String deleted = PREFIX + (key + 1 + random.nextInt(8));
     rows.put(PREFIX + key, value);
     rows.remove(deleted);
+    rows.remove(POOL.text());
+    rows.put(POOL.text(), "slots=%d/8 allocations=%d".formatted(rows.size(), rows.size()));
+    Transaction.Builder start =
+        order() == 0
+            ? Transaction.blind().createPool(POOL, Amounts.of("slots", 8))
+            : Transaction.blind();
     past.add(new Commit(rows, Instant.now().minusMillis(1)));
     Transaction change =
-        Transaction.blind()
-            .put(Key.of(PREFIX + key), Value.of(value))
+        start
+            .allocate(
+                Key.of(PREFIX + key), Value.of(value), Demand.of(Amounts.of("slots", 1), POOL))
             .delete(Key.of(deleted))
             .build();
     assertThat(client.commit(change)).isInstanceOf(Outcome.Committed.class);

@@ -164,10 +164,21 @@ final class BackupReplay implements BackupSink {
       leases.apply(
           BackupCodec.terms(change.getLeasesList()), BackupCodec.ties(change.getTiesList()));
     } else if (change.getSlot() >= slot) {
-      settings = change.hasSettings() ? settings(change.getSettings()) : settings;
+      settings = change.hasSettings() ? changed(change.getSettings()) : settings;
       leases.apply(BackupCodec.interlude(change));
       slot = change.getSlot();
     }
+  }
+
+  /**
+   * A message without a retention policy has only a level. The level never falls, although an older
+   * program may have saved a lower one.
+   */
+  private Interlude.Settings changed(ReplicatedSettings message) {
+    Interlude.Settings sent = settings(message);
+    Interlude.Settings rest = message.hasRetention() ? sent : settings;
+    FeatureLevel level = sent.level().isAtLeast(settings.level()) ? sent.level() : settings.level();
+    return new Interlude.Settings(level, rest.quotaBytes(), rest.retention());
   }
 
   private void commit(JournalRecord record) {

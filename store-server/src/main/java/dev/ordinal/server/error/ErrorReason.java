@@ -93,6 +93,11 @@ public enum ErrorReason {
       "The store does not continue the backup: it was formatted again or rolled back.",
       "Restore the backup, or save this store in a new destination.",
       ""),
+  BACKUP_PROGRAM_TOO_OLD(
+      Code.FAILED_PRECONDITION,
+      "The backup would have a resource pool, and the caller does not know feature level 0.7.",
+      "Upgrade the backup program. It continues the same backup.",
+      ""),
   NODE_NOT_CONNECTED(
       Code.FAILED_PRECONDITION,
       "The node has not connected to the leader.",

@@ -28,6 +28,7 @@ import dev.ordinal.proto.store.v1.ChangeRetentionRequest;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.RetentionGrpc;
 import dev.ordinal.server.testing.AccessChanges;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.SavedStore;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
@@ -42,6 +43,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,8 +105,7 @@ class BackupServiceTest {
   void aBaseThatIsReadSlowlyStaysAtItsOrderIdWhileCommitsGoOn() {
     write(40, "a".repeat(250_000));
     SavedStore before = SavedStore.of(store.channel(1));
-    Iterator<BasePart> stream =
-        BackupGrpc.newBlockingStub(store.channel(1)).base(BaseRequest.getDefaultInstance());
+    Iterator<BasePart> stream = BackupGrpc.newBlockingStub(store.channel(1)).base(SavedStore.BASE);
     List<BasePart> parts = new ArrayList<>(List.of(stream.next()));
 
     write(41, "changed");
@@ -265,5 +267,53 @@ class BackupServiceTest {
     assertThat(calls)
         .map(call -> failure(call).getStatus().getCode())
         .containsOnly(Status.Code.PERMISSION_DENIED);
+  }
+
+  @Test
+  void anOldProgramGetsAllBeforeTheFirstPoolAndANewOneContinuesItsBackup() {
+    var stub = BackupGrpc.newBlockingStub(store.channel(1));
+    SavedStore saved = new SavedStore(new ArrayList<>(), new ArrayList<>());
+    stub.base(BaseRequest.getDefaultInstance()).forEachRemaining(saved.base()::add);
+    ChangeRetentionRequest.Builder quota = ChangeRetentionRequest.newBuilder();
+    quota.getSetQuotaBuilder().setBytes(1L << 30);
+    change(quota);
+    write(2, "plain");
+    var _ =
+        store
+            .stub(1)
+            .commit(
+                commit(
+                    transaction(
+                        Requests.createPool("pool", "cpu=2"),
+                        Requests.allocate("task", "cpu=1", "pool"))));
+
+    assertThat(
+            List.of(
+                failure(() ->
+                    stub.follow(FollowRequest.getDefaultInstance())
+                        .forEachRemaining(saved.batches()::add)),
+                failure(
+                    () -> stub.base(BaseRequest.getDefaultInstance()).forEachRemaining(_ -> {}))))
+        .map(Requests::reason)
+        .containsOnly("BACKUP_PROGRAM_TOO_OLD");
+
+    assertThat(saved.end()).isEqualTo(2);
+    assertThat(restored(saved).settings().level()).isEqualTo(FeatureLevel.V0_4);
+    saved.catchUp(store.channel(1));
+    assertThat(restored(saved)).isEqualTo(LogicalState.of(journal()));
+  }
+
+  private LogicalState restored(SavedStore saved) {
+    Path dir = folder.resolve("restored");
+    var _ =
+        saved.restore(
+            new RestorePlan(
+                UUID.randomUUID(),
+                store.members(),
+                Map.of(1, dir),
+                null,
+                saved.end(),
+                saved.end()));
+    return LogicalState.in(dir, 1);
   }
 }

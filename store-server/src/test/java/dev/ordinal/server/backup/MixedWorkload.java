@@ -34,7 +34,7 @@ final class MixedWorkload {
     this.random = new Random(seed);
     Operation.Builder counter = Operation.newBuilder().setKey(bytes("counter"));
     counter.getCreateCounterBuilder().setInitial(0).setLow(-100_000).setHigh(100_000);
-    commit(counter.build());
+    commit(counter.build(), Requests.createPool("pool", "cpu=1000000"));
     grant(1);
   }
 
@@ -54,7 +54,9 @@ final class MixedWorkload {
       case 8 -> regrantOrRevoke(lease);
       case 9 -> addRule();
       case 10 -> operation.setKey(bytes("key/18")).getDeleteRangeBuilder().setEnd(bytes("key/3"));
-      default -> operation.getPutBuilder();
+      default ->
+          operation.mergeFrom(
+              Requests.allocate(operation.getKey().toStringUtf8(), "cpu=" + steps, "pool"));
     }
     if (!List.of(0, 6, 8, 9).contains((steps - 1) % 12)) {
       commit(operation.build());

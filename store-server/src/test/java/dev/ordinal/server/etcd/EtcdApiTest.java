@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
@@ -39,6 +40,7 @@ import dev.ordinal.proto.etcd.TxnRequest;
 import dev.ordinal.proto.etcd.UnlockRequest;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.forward.WriteCallback;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -289,5 +291,42 @@ class EtcdApiTest {
     assertThatThrownBy(() ->
             AuthGrpc.newBlockingStub(etcd).authenticate(AuthenticateRequest.getDefaultInstance()))
         .hasMessage("FAILED_PRECONDITION: etcdserver: authentication is not enabled");
+  }
+
+  @Test
+  void aPoolIsAValueWhoseSumCannotBeBroken() {
+    await()
+        .until(() ->
+            cluster.server(1).replica().journal().head().settings().level() == FeatureLevel.NEWEST);
+    var _ =
+        cluster
+            .stub(1)
+            .commit(
+                Requests.commit(
+                    Requests.transaction(
+                        Requests.createPool("pool/a", "cpu=4"),
+                        Requests.allocate("deleted/1", "cpu=1", "pool/a"),
+                        Requests.allocate("revoked/1", "cpu=2", "pool/a"))));
+    long lease = Etcd.grant(etcd, 3_600);
+
+    assertThatThrownBy(() -> Etcd.put(etcd, "pool/a", "x"))
+        .hasMessageContaining("pool/a is a resource pool");
+    assertThatThrownBy(() -> Etcd.kv(etcd).deleteRange(Etcd.deletionUnder("pool").build()))
+        .hasMessageContaining("has 2 allocations");
+    Etcd.put(etcd, "deleted/1", "running");
+    var _ =
+        Etcd.kv(etcd).put(Etcd.putOf("revoked/1", "").setIgnoreValue(true).setLease(lease).build());
+    var _ = Etcd.kv(etcd).put(Etcd.putOf("revoked/1", "running").setIgnoreLease(true).build());
+    assertThat(pool()).isEqualTo("cpu=3/4 allocations=2");
+
+    var _ = Etcd.kv(etcd).deleteRange(Etcd.deletionUnder("deleted").build());
+    assertThat(pool()).isEqualTo("cpu=2/4 allocations=1");
+    var _ = Etcd.leases(etcd).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
+    assertThat(pool()).isEqualTo("cpu=0/4 allocations=0");
+    assertThat(Etcd.kv(etcd).deleteRange(Etcd.deletionUnder("pool").build()).getDeleted()).isOne();
+  }
+
+  private String pool() {
+    return Etcd.kv(etcd).range(Etcd.under("pool").build()).getKvs(0).getValue().toStringUtf8();
   }
 }

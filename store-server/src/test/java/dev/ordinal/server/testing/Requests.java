@@ -62,4 +62,22 @@ public final class Requests {
   public static String reason(StatusRuntimeException error) {
     return detail(error, ErrorInfo.class).getReason();
   }
+
+  public static Operation createPool(String key, String capacity) {
+    Operation.Builder operation = Operation.newBuilder().setKey(bytes(key));
+    operation.getCreatePoolBuilder().setCapacity(capacity);
+    return operation.build();
+  }
+
+  /** The row's value is its key. */
+  public static Operation allocate(String key, String amounts, String pool) {
+    Operation.Builder operation = Operation.newBuilder().setKey(bytes(key));
+    operation
+        .getAllocateBuilder()
+        .setPut(put(key, key).getPut())
+        .addDemandsBuilder()
+        .setAmounts(amounts)
+        .addPools(bytes(pool));
+    return operation.build();
+  }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.server.testing;
 
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.backup.v1.BackupGrpc;
 import dev.ordinal.proto.backup.v1.BaseHeader;
 import dev.ordinal.proto.backup.v1.BasePart;
@@ -20,10 +21,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A backup in memory: a base, and the batches of changes after it. */
 public record SavedStore(List<BasePart> base, List<ChangeBatch> batches) {
+  /** What a backup program of this version asks for. */
+  public static final BaseRequest BASE =
+      BaseRequest.newBuilder().setKnownFeatureLevel(FeatureLevel.NEWEST.number()).build();
+
   /** Takes a base from {@code replica}. */
   public static SavedStore of(Channel replica) {
     List<BasePart> parts = new ArrayList<>();
-    stub(replica).base(BaseRequest.getDefaultInstance()).forEachRemaining(parts::add);
+    stub(replica).base(BASE).forEachRemaining(parts::add);
     return new SavedStore(parts, new ArrayList<>());
   }
 
@@ -34,7 +39,11 @@ public record SavedStore(List<BasePart> base, List<ChangeBatch> batches) {
   /** Adds all changes that were acknowledged before the call. */
   public void catchUp(Channel replica) {
     FollowRequest request =
-        FollowRequest.newBuilder().setHistory(header().getHistory()).setAfterOrder(end()).build();
+        FollowRequest.newBuilder()
+            .setKnownFeatureLevel(FeatureLevel.NEWEST.number())
+            .setHistory(header().getHistory())
+            .setAfterOrder(end())
+            .build();
     try (Context.CancellableContext call = Context.current().withCancellation()) {
       call.run(() -> {
         Iterator<ChangeBatch> stream = stub(replica).follow(request);

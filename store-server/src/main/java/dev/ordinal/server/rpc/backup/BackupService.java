@@ -52,7 +52,8 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
 
   private void beginBase(BaseRequest request, long beganMillis, RpcCall<BasePart> call) {
     boolean _ = ContinuityCheck.require(request.getEnd(), folder);
-    BaseStream base = new BaseStream(folder, beganMillis);
+    BaseStream base =
+        new BaseStream(folder, beganMillis, KnownLevel.of(request.getKnownFeatureLevel()));
     send(base.header(), base, call);
   }
 
@@ -79,7 +80,9 @@ public final class BackupService extends BackupGrpc.BackupImplBase {
 
   private void beginChanges(FollowRequest request, RpcCall<ChangeBatch> call) {
     boolean _ = ContinuityCheck.require(request.getEnd(), folder);
-    ChangeStream changes = new ChangeStream(folder, request.getAfterOrder());
+    ChangeStream changes =
+        new ChangeStream(
+            folder, request.getAfterOrder(), KnownLevel.of(request.getKnownFeatureLevel()));
     new FollowCall(call, changes, request.getHistory(), timer).round();
   }
 

@@ -34,6 +34,7 @@ final class BaseStream {
   private static final int ENTRY_BYTES = 48;
 
   private final DataFolder folder;
+  private final KnownLevel known;
   private final long order;
   private final BaseHeader header;
   private final StateHasher hasher;
@@ -43,11 +44,13 @@ final class BaseStream {
   private @Nullable Key nextKey = Key.EMPTY;
 
   /** Takes the present state of {@code folder}, and may block meanwhile. */
-  BaseStream(DataFolder folder, long completeAtMillis) {
+  BaseStream(DataFolder folder, long completeAtMillis, KnownLevel known) {
     SavedState saved = folder.state().saved();
     Head head = saved.head();
-    Interlude.Settings settings = new Interlude.Settings(head.settings(), head.retention());
+    Interlude.Settings settings =
+        known.shown(new Interlude.Settings(head.settings(), head.retention()));
     this.folder = folder;
+    this.known = known;
     this.order = head.order().order();
     this.hasher = new StateHasher(settings, saved.leases());
     this.leases = new ArrayDeque<>(saved.leases());
@@ -112,6 +115,9 @@ final class BaseStream {
 
   private ByteString rowsFrom(Key from) {
     ScanPage page = folder.journal().reader().scan(new KeyRange(from, null), order, PAGE);
+    if (page.rows().stream().anyMatch(row -> KnownLevel.usesPools(row.version().state()))) {
+      known.requirePools(order);
+    }
     nextKey = page.resumeAt();
     page.rows().stream().filter(row -> !Roster.ROWS.contains(row.key())).forEach(hasher::add);
     return BackupCodec.encodeRows(page.rows());

@@ -6,11 +6,13 @@ import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.retention.NotRetained;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.state.LatestInterlude;
 import dev.ordinal.proto.backup.v1.Change;
 import dev.ordinal.proto.backup.v1.ChangeBatch;
 import dev.ordinal.proto.backup.v1.ChangeList;
+import dev.ordinal.proto.backup.v1.ReplicatedSettings;
 import dev.ordinal.server.data.DataFolder;
 import dev.ordinal.server.error.Errors;
 import java.util.ArrayDeque;
@@ -24,6 +26,7 @@ final class ChangeStream {
   private static final long NO_SLOT = -1;
 
   private final DataFolder folder;
+  private final KnownLevel known;
 
   /** Records that were read and did not fit into the last batch. */
   private final Deque<JournalRecord> ahead = new ArrayDeque<>();
@@ -34,8 +37,9 @@ final class ChangeStream {
   /** The slot through which the interlude after {@link #cursor} was sent. */
   private long sentSlot = NO_SLOT;
 
-  ChangeStream(DataFolder folder, long afterOrder) {
+  ChangeStream(DataFolder folder, long afterOrder, KnownLevel known) {
     this.folder = folder;
+    this.known = known;
     this.cursor = afterOrder;
   }
 
@@ -56,6 +60,11 @@ final class ChangeStream {
     long bytes = 0;
     while (cursor < last && bytes < BATCH_BYTES) {
       JournalRecord record = nextRecord();
+      if (bytes > 0 && !known.hasPools() && usesPools(record)) {
+        // The caller gets all that it can restore, before the next batch fails.
+        ahead.addFirst(record);
+        break;
+      }
       bytes += add(record, list, head);
       if (record.origin().stamp().timeMillis() != 0) {
         times.accept(record.origin().stamp().timeMillis());
@@ -87,6 +96,10 @@ final class ChangeStream {
           Errors.retained(record.order(), head.order().order(), head.history()));
     }
     int bytes = add(side.before(), record.origin().slot(), list);
+    if (usesPools(record)) {
+      known.requirePools(record.order());
+      bytes += addLevel(record.origin().slot(), list);
+    }
     Change change =
         BackupCodec.toMessage(side.leases(), side.ties())
             .setOrder(record.order())
@@ -98,11 +111,33 @@ final class ChangeStream {
     return bytes + change.getSerializedSize();
   }
 
+  private static boolean usesPools(JournalRecord record) {
+    return record.effects().stream().anyMatch(effect -> KnownLevel.usesPools(effect.state()));
+  }
+
+  /** An older program may have saved the base, or the rise of the level, as level 0.4. */
+  private int addLevel(long slot, ChangeList.Builder list) {
+    Change change =
+        Change.newBuilder()
+            .setOrder(cursor)
+            .setSlot(slot)
+            .setSettings(
+                ReplicatedSettings.newBuilder().setFeatureLevel(FeatureLevel.V0_7.number()))
+            .build();
+    list.addChanges(change);
+    return change.getSerializedSize();
+  }
+
   private int add(Interlude interlude, long slot, ChangeList.Builder list) {
     if (interlude.isEmpty()) {
       return 0;
     }
-    Change change = BackupCodec.toMessage(interlude).setOrder(cursor).setSlot(slot).build();
+    Interlude.Settings settings = interlude.settings();
+    Interlude shown =
+        settings == null
+            ? interlude
+            : new Interlude(interlude.leases(), interlude.listsAllLeases(), known.shown(settings));
+    Change change = BackupCodec.toMessage(shown).setOrder(cursor).setSlot(slot).build();
     list.addChanges(change);
     return change.getSerializedSize();
   }

@@ -11,7 +11,6 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.StoreMoment;
-import dev.ordinal.client.Value;
 import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.terminal.MomentArgument;
@@ -93,7 +92,9 @@ public final class BackupSpan implements AutoCloseable {
     var counter = effect.getCounter();
     Content content =
         switch (effect.getStateCase()) {
-          case VALUE -> Value.of(effect.getValue().toByteArray());
+          case VALUE ->
+              BackupSnapshot.value(
+                  effect.getValue(), effect.getIsPool(), effect.getAllocationsList());
           case COUNTER -> new Counter(counter.getValue(), counter.getLow(), counter.getHigh());
           case DELETED, STATE_NOT_SET -> null;
         };

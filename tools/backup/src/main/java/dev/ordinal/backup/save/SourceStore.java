@@ -6,6 +6,7 @@ import dev.ordinal.backup.format.Frames;
 import dev.ordinal.client.BackupCalls;
 import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.backup.v1.BackupEnd;
 import dev.ordinal.proto.backup.v1.BackupHold;
 import dev.ordinal.proto.backup.v1.BaseRequest;
@@ -99,12 +100,18 @@ public final class SourceStore implements AutoCloseable {
   }
 
   BackupCalls.Replies base(BackupEnd end) {
-    return calls.base(BaseRequest.newBuilder().setEnd(end).build().toByteArray());
+    return calls.base(
+        BaseRequest.newBuilder()
+            .setKnownFeatureLevel(FeatureLevel.NEWEST.number())
+            .setEnd(end)
+            .build()
+            .toByteArray());
   }
 
   BackupCalls.Replies follow(long history, long afterOrder, BackupEnd end) {
     return calls.follow(
         FollowRequest.newBuilder()
+            .setKnownFeatureLevel(FeatureLevel.NEWEST.number())
             .setHistory(history)
             .setAfterOrder(afterOrder)
             .setEnd(end)

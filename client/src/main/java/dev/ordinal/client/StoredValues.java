@@ -1,0 +1,35 @@
+package dev.ordinal.client;
+
+import dev.ordinal.common.Internal;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** Makes values as a read returns them, for programs that take rows from a backup or a file. */
+@Internal
+public final class StoredValues {
+  private StoredValues() {}
+
+  /** The row of a pool; {@code text} is what the store wrote. */
+  public static Value pool(String text) {
+    return Value.of(Utf8.of(text), true, List.of());
+  }
+
+  /** The row of a pool. */
+  public static Value pool(Amounts capacity, Amounts used, long allocations, boolean closed) {
+    StringJoiner text = new StringJoiner(" ");
+    capacity.toMap().forEach((name, all) -> text.add(name + "=" + used.get(name) + "/" + all));
+    return pool(text.add("allocations=" + allocations + (closed ? " closed" : "")).toString());
+  }
+
+  /** The bytes of {@code value}, in a row with exactly these allocations. */
+  public static Value holding(Value value, List<Allocation> allocations) {
+    return Value.of(value.bytes(), false, allocations.stream().map(StoredValues::message).toList());
+  }
+
+  private static dev.ordinal.proto.store.v1.Allocation message(Allocation allocation) {
+    return dev.ordinal.proto.store.v1.Allocation.newBuilder()
+        .setPool(allocation.pool().bytes())
+        .setAmounts(allocation.amounts().toString())
+        .build();
+  }
+}
