@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordinal.cli.OrdinalMain;
 import dev.ordinal.client.AccessControl;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Consistency;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
@@ -61,6 +63,7 @@ import picocli.CommandLine.Model.CommandSpec;
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OnePrefixIT {
   private static final Key KEY = Key.of("app/a");
+  private static final Key POOL = Key.of("app/pool");
   private static final Value VALUE = Value.of("1");
   private static final List<Key> PREFIXES = List.of(Key.of("app/"));
   private static final Transaction PUT = Transaction.blind().put(KEY, VALUE).build();
@@ -251,7 +254,11 @@ class OnePrefixIT {
   private static void transacts(OrdinalClient client, CallRecorder calls) {
     Key counter = Key.of("app/counter");
     client
-        .commit(Transaction.blind().createCounter(counter, new Counter(0, 0, 9)).build())
+        .commit(
+            Transaction.blind()
+                .createCounter(counter, new Counter(0, 0, 9))
+                .createPool(POOL, Amounts.of("cpu", 1))
+                .build())
         .orThrow();
     client.transact(view -> writesAll(calls.of(TransactionView.class, view), counter)).orThrow();
     client.transact(view -> readsAll(calls.of(TransactionView.class, view))).orThrow();
@@ -268,6 +275,7 @@ class OnePrefixIT {
     view.delete(Key.of("app/gone"));
     view.deleteRange(KeyRange.prefix("app/old/"));
     view.add(counter, 1);
+    view.allocate(Key.of("app/task"), VALUE, Demand.of(Amounts.of("cpu", 1), POOL));
     view.operation(Operation.put(Key.of("app/hint"), VALUE, Tenure.limited(LONG)));
     view.require(Guard.counterAtLeast(counter, 0));
     view.label("why", "test");
@@ -288,6 +296,13 @@ class OnePrefixIT {
       readsAll(mirror.awaitOrder(written).join());
       readsAll(mirror.view());
       assertThat(event.join()).isNotNull();
+    }
+    CompletableFuture<JournalRecord> ofKeys = new CompletableFuture<>();
+    try (Mirror keys = client.mirrorKeys(PREFIXES);
+        Subscription _ =
+            client.subscribeKeys(before.history(), start, PREFIXES, ofKeys::complete)) {
+      readsAll(keys.awaitOrder(written).join());
+      assertThat(ofKeys.join().order()).isEqualTo(written);
     }
     CompletableFuture<JournalRecord> first = new CompletableFuture<>();
     CompletableFuture<JournalRecord> second = new CompletableFuture<>();

@@ -8,6 +8,7 @@ import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.server.testing.TokenMint;
@@ -43,7 +44,11 @@ final class StoreWithRules implements AutoCloseable {
     store.awaitLeader();
     // Records have a time only from this level on.
     try (OrdinalClient early = OrdinalClient.builder(store.addresses()).build()) {
-      await().until(() -> "0.4".equals(early.health(address()).orElseThrow().featureLevel()));
+      await()
+          .until(() ->
+              FeatureLevel.NEWEST
+                  .version()
+                  .equals(early.health(address()).orElseThrow().featureLevel()));
     }
     AccessChanges.add(store.channel(1), List.of(mint.rule()));
     AccessChanges.add(store.channel(1), AccessChanges.administeredBy("boss"));

@@ -1,11 +1,14 @@
 package dev.ordinal.cli.print;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.ordinal.client.Allocation;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Pool;
 import dev.ordinal.client.RecordStamp;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Value;
@@ -17,6 +20,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -41,23 +45,49 @@ public final class Shown {
     }
   }
 
-  /** A key and what it holds: a value, a counter, or nothing if it was deleted. */
+  /** A resource pool. {@code used} has every dimension of the capacity. */
+  public record PoolState(
+      Map<String, Long> capacity, Map<String, Long> used, long allocations, boolean closed) {
+    static PoolState of(Pool pool) {
+      Map<String, Long> used = pool.capacity().toMap();
+      used.replaceAll((dimension, _) -> pool.used().get(dimension));
+      return new PoolState(pool.capacity().toMap(), used, pool.allocations(), pool.isClosed());
+    }
+  }
+
+  /** What a row holds of a pool. */
+  public record Allocated(Bytes pool, Map<String, Long> amounts) {
+    static Allocated of(Allocation allocation) {
+      return new Allocated(Bytes.of(allocation.pool().toBytes()), allocation.amounts().toMap());
+    }
+  }
+
+  /** A key and what it holds: a value, a counter, a pool, or nothing if it was deleted. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Entry(
       Bytes key,
       @Nullable Bytes value,
       @Nullable Counter counter,
+      @Nullable PoolState pool,
+      @Nullable List<Allocated> allocations,
       @Nullable Boolean deleted,
       long modifiedAt) {
     public static Entry of(Row row) {
       return of(row.key(), row.content(), row.modifiedAt().value());
     }
 
-    static Entry of(Key key, @Nullable Content content, long modifiedAt) {
-      Bytes value = content instanceof Value bytes ? Bytes.of(bytes.toBytes()) : null;
-      Counter counter = content instanceof Counter bounded ? bounded : null;
-      return new Entry(
-          Bytes.of(key.toBytes()), value, counter, content == null ? true : null, modifiedAt);
+    public static Entry of(Key key, @Nullable Content content, long modifiedAt) {
+      Bytes name = Bytes.of(key.toBytes());
+      return switch (content) {
+        case null -> new Entry(name, null, null, null, null, true, modifiedAt);
+        case Counter counter -> new Entry(name, null, counter, null, null, null, modifiedAt);
+        case Value value -> {
+          PoolState pool = value.pool().map(PoolState::of).orElse(null);
+          Bytes bytes = pool == null ? Bytes.of(value.toBytes()) : null;
+          List<Allocated> held = value.allocations().stream().map(Allocated::of).toList();
+          yield new Entry(name, bytes, null, pool, held.isEmpty() ? null : held, null, modifiedAt);
+        }
+      };
     }
   }
 
@@ -100,10 +130,23 @@ public final class Shown {
   public static String text(@Nullable Content content) {
     return switch (content) {
       case null -> "(deleted)";
-      case Value value -> text(value);
+      case Value value ->
+          value
+              .pool()
+              .map(pool -> pool + "  (pool)")
+              .orElseGet(() -> text(value) + note(value.allocations()));
       case Counter(long value, long low, long high) ->
           "%,d in [%,d, %,d]".formatted(value, low, high);
     };
+  }
+
+  private static String note(List<Allocation> allocations) {
+    StringJoiner note = new StringJoiner(", ", "  (holds ", ")").setEmptyValue("");
+    for (Allocation each : allocations) {
+      String amounts = each.amounts().equals(Amounts.NONE) ? "0" : each.amounts().toString();
+      note.add(amounts + " of " + each.pool());
+    }
+    return note.toString();
   }
 
   /** A value that looks like a counter or a deletion gets its bracket escaped. */

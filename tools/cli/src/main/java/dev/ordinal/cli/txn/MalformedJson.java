@@ -4,7 +4,6 @@ import dev.ordinal.common.Printable;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -77,7 +76,7 @@ final class MalformedJson {
     if (Collection.class.isAssignableFrom(type)) {
       return "a list: [...]";
     }
-    return Map.class.isAssignableFrom(type) ? "an object of texts: {...}" : "an object: {...}";
+    return "an object: {...}";
   }
 
   private static String place(@Nullable TokenStreamLocation location) {

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordinal.client.Alternative;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.HistoryId;
@@ -181,7 +183,8 @@ public record TransactionFile(
   /**
    * Exactly one kind of operation beside the key; {@code blind}: the key does not count as read.
    *
-   * @param delete true, or not there
+   * @param delete true, or not there; so are {@code closePool} and {@code openPool}
+   * @param allocate the demands of a put
    */
   public record OperationJson(
       @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String key,
@@ -191,24 +194,45 @@ public record TransactionFile(
       @Nullable Long add,
       @Nullable Counter createCounter,
       @Nullable BoundsJson setBounds,
+      @Nullable List<DemandJson> allocate,
+      @Nullable Map<String, Long> createPool,
+      @Nullable Map<String, Long> resizePool,
+      @Nullable Boolean closePool,
+      @Nullable Boolean openPool,
       boolean blind) {
     Operation operation() {
-      Boolean deleted = Boolean.TRUE.equals(delete) ? true : null;
+      if (allocate != null && put == null) {
+        throw new IllegalArgumentException(
+            "\"allocate\" on %s needs the row's value in \"put\"".formatted(Printable.of(key)));
+      }
       onlyOne(
           "operation on " + Printable.of(key),
           put,
-          deleted,
+          ifTrue(delete),
           deleteUntil,
           add,
           createCounter,
-          setBounds);
+          setBounds,
+          createPool,
+          resizePool,
+          ifTrue(closePool),
+          ifTrue(openPool));
       Operation operation = plain(Key.of(key));
       return blind ? operation.asBlind() : operation;
     }
 
+    private static @Nullable Boolean ifTrue(@Nullable Boolean given) {
+      return Boolean.TRUE.equals(given) ? true : null;
+    }
+
     private Operation plain(Key on) {
       if (put != null) {
-        return Operation.put(on, Value.of(put));
+        return allocate == null
+            ? Operation.put(on, Value.of(put))
+            : Operation.allocate(
+                on,
+                Value.of(put),
+                allocate.stream().map(DemandJson::demand).toArray(Demand[]::new));
       }
       if (deleteUntil != null) {
         return Operation.deleteRange(KeyRange.between(on, Key.of(deleteUntil)));
@@ -222,7 +246,25 @@ public record TransactionFile(
       if (setBounds != null) {
         return Operation.setBounds(on, setBounds.low, setBounds.high);
       }
-      return Operation.delete(on);
+      if (createPool != null) {
+        return Operation.createPool(on, Amounts.of(createPool));
+      }
+      if (resizePool != null) {
+        return Operation.resizePool(on, Amounts.of(resizePool));
+      }
+      if (Boolean.TRUE.equals(closePool)) {
+        return Operation.closePool(on);
+      }
+      return Boolean.TRUE.equals(openPool) ? Operation.openPool(on) : Operation.delete(on);
+    }
+  }
+
+  /** See {@link Demand}. */
+  public record DemandJson(
+      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) Map<String, Long> amounts,
+      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) List<String> pools) {
+    Demand demand() {
+      return Demand.of(Amounts.of(amounts), pools.stream().map(Key::of).toList());
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
@@ -12,10 +11,14 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  * read sets, do not expire during a long run.
  */
 public final class GuardedWriter {
-  /** Covers the tags, lengths and numbers of one key's guards and operations. */
-  private static final int OVERHEAD_BYTES = 128;
+  /** The most that a pool counts against a transaction's limit on changed pools. */
+  private static final int POOL_BYTES = 1 << 10;
+
+  /** A change of a pool conflicts with other clients' allocations, which do not matter to it. */
+  private static final int ATTEMPTS_MAX = 32;
 
   /** Leaves room for the labels and the session. */
   private static final int BYTES_MAX = Transaction.BYTES_MAX - (4 << 10);
@@ -36,8 +42,13 @@ public final class GuardedWriter {
 
   private final OrdinalClient client;
   private final Map<String, String> labels;
-  private final Map<Key, KeyDifference> pending = new LinkedHashMap<>();
-  private int operations;
+
+  /** What each key must hold before the queued operations. Null: it must not exist. */
+  private final Map<Key, @Nullable KeyContent> expected = new LinkedHashMap<>();
+
+  private final List<Operation> operations = new ArrayList<>();
+  private final List<KeyDifference> completed = new ArrayList<>();
+  private final Set<Key> pools = new HashSet<>();
   private long bytes;
   private final DifferenceCounts written = new DifferenceCounts();
   private long transactions;
@@ -50,7 +61,11 @@ public final class GuardedWriter {
     private final transient @Nullable Outcome outcome;
 
     private Stopped(Key changed) {
-      super("another client changed %s meanwhile, and its write was kept".formatted(changed));
+      this("another client changed %s meanwhile, and its write was kept".formatted(changed));
+    }
+
+    Stopped(String reason) {
+      super(reason);
       this.outcome = null;
     }
 
@@ -59,7 +74,7 @@ public final class GuardedWriter {
       this.outcome = outcome;
     }
 
-    /** Empty if another client changed a key, which the message names. */
+    /** Empty if the message has the reason. */
     public Optional<Outcome> outcome() {
       return Optional.ofNullable(outcome);
     }
@@ -78,106 +93,108 @@ public final class GuardedWriter {
 
   /** Queues a difference whose key is not pending. May commit, and throw {@link Stopped}. */
   public void add(KeyDifference difference) {
-    int parts = operations(difference).size();
-    long size =
-        OVERHEAD_BYTES
-            + 2L * parts * difference.key().toBytes().length
-            + size(content(difference.before()))
-            + size(content(difference.after()));
-    if (operations + parts > Transaction.OPERATIONS_MAX || bytes + size > BYTES_MAX) {
+    addLast(new KeyWrite(difference), difference);
+  }
+
+  /** Queues the write that completes {@code whole}. */
+  void addLast(KeyWrite write, KeyDifference whole) {
+    addPart(write);
+    completed.add(whole);
+  }
+
+  /** Queues a write after those that its key already has. */
+  void addPart(KeyWrite write) {
+    List<Operation> parts = write.operations();
+    Set<Key> changed = write.pools();
+    long size = write.bytes();
+    long poolBytes = (long) POOL_BYTES * (pools.size() + changed.size());
+    if (operations.size() + parts.size() > Transaction.OPERATIONS_MAX
+        || bytes + size + poolBytes > BYTES_MAX) {
       flush();
     }
-    pending.put(difference.key(), difference);
-    operations += parts;
+    expect(write.difference().key(), write.difference().before());
+    write.closedPools().forEach(this::expect);
+    operations.addAll(parts);
+    pools.addAll(changed);
     bytes += size;
   }
 
+  private void expect(Key key, @Nullable KeyContent content) {
+    if (!isPending(key)) {
+      expected.put(key, content);
+    }
+  }
+
   boolean isPending(Key key) {
-    return pending.containsKey(key);
+    return expected.containsKey(key);
   }
 
   /** Commits what is queued, or throws {@link Stopped}. */
   public void flush() {
-    if (pending.isEmpty()) {
+    if (operations.isEmpty()) {
       return;
     }
-    Transaction.Builder transaction = begin();
-    labels.forEach(transaction::label);
-    for (KeyDifference difference : pending.values()) {
-      guards(difference).forEach(transaction::require);
-      operations(difference).forEach(transaction::operation);
+    Outcome outcome = commit();
+    for (int i = 1;
+        i < ATTEMPTS_MAX && changedKey(outcome).filter(pools::contains).isPresent();
+        i++) {
+      outcome = commit();
     }
-    Outcome outcome = client.commit(transaction.build());
     if (!(outcome instanceof Outcome.Committed committed)) {
-      Key changed =
-          outcome instanceof Outcome.Refused refused && !refused.refusals().isEmpty()
-              ? refused.refusals().getFirst().key()
-              : null;
-      throw changed == null ? new Stopped(outcome) : new Stopped(changed);
+      Optional<Key> changed = changedKey(outcome);
+      throw changed.isEmpty() ? new Stopped(outcome) : new Stopped(changed.get());
     }
     last = committed.order();
     transactions++;
-    pending.values().forEach(written::count);
-    pending.clear();
-    operations = 0;
+    completed.forEach(written::count);
+    completed.clear();
+    expected.clear();
+    operations.clear();
+    pools.clear();
     bytes = 0;
   }
 
+  private static Optional<Key> changedKey(Outcome outcome) {
+    return outcome instanceof Outcome.Refused refused
+            && !refused.refusals().isEmpty()
+            && refused.poolRefusal(0).isEmpty()
+        ? Optional.ofNullable(refused.refusals().getFirst().key())
+        : Optional.empty();
+  }
+
+  private Outcome commit() {
+    Transaction.Builder transaction = begin();
+    labels.forEach(transaction::label);
+    expected.forEach((key, seen) -> {
+      if (seen == null) {
+        transaction.require(Guard.absent(key));
+      } else if (seen.content() instanceof Value value && value.pool().isEmpty()) {
+        transaction.require(Guard.valueEquals(key, value));
+      }
+    });
+    operations.forEach(transaction::operation);
+    return client.commit(transaction.build());
+  }
+
   /**
-   * No guard covers a lease or a counter's bounds. So the keys are compared at a new snapshot, and
-   * a transaction with counters conflicts with any later write to its keys.
+   * No guard covers a lease, a counter's bounds, a capacity or an allocation. So the keys are
+   * compared at a new snapshot, and a transaction with counters or pools conflicts with any later
+   * write to its keys.
    */
   private Transaction.Builder begin() {
     List<Key> existing =
-        pending.values().stream()
-            .filter(each -> each.before() != null)
-            .map(KeyDifference::key)
-            .toList();
+        expected.keySet().stream().filter(key -> expected.get(key) != null).toList();
     Snapshot now = client.snapshot();
     Map<Key, LeasedRow> rows = now.getAllWithLeases(existing);
     boolean hasCounters = false;
-    for (KeyDifference difference : pending.values()) {
-      KeyContent seen = difference.before();
-      if (seen != null && !seen.isSameAs(KeyContent.of(rows.get(difference.key())))) {
-        throw new Stopped(difference.key());
+    for (Key key : existing) {
+      KeyContent seen = Objects.requireNonNull(expected.get(key));
+      if (!seen.isWrittenAs(KeyContent.of(rows.get(key)))) {
+        throw new Stopped(key);
       }
-      hasCounters |= content(seen) instanceof Counter;
+      hasCounters |= seen.content() instanceof Counter;
     }
-    return hasCounters ? Transaction.reading(now) : Transaction.blind();
-  }
-
-  private static @Nullable Content content(@Nullable KeyContent side) {
-    return side == null ? null : side.content();
-  }
-
-  private static List<Guard> guards(KeyDifference difference) {
-    Key key = difference.key();
-    return switch (content(difference.before())) {
-      case null -> List.of(Guard.absent(key));
-      case Value value -> List.of(Guard.valueEquals(key, value));
-      case Counter _ -> List.of();
-    };
-  }
-
-  /** Neither a put nor a new counter can replace a counter, and a new counter replaces nothing. */
-  private static List<Operation> operations(KeyDifference difference) {
-    Key key = difference.key();
-    Operation delete = Operation.delete(key);
-    return switch (content(difference.after())) {
-      case null -> List.of(delete);
-      case Value value ->
-          content(difference.before()) instanceof Counter
-              ? List.of(delete, Operation.put(key, value))
-              : List.of(Operation.put(key, value));
-      case Counter counter ->
-          difference.before() == null
-              ? List.of(Operation.createCounter(key, counter))
-              : List.of(delete, Operation.createCounter(key, counter));
-    };
-  }
-
-  static int size(@Nullable Content content) {
-    return content instanceof Value value ? value.size() : 0;
+    return hasCounters || !pools.isEmpty() ? Transaction.reading(now) : Transaction.blind();
   }
 
   /** The differences that were committed. */

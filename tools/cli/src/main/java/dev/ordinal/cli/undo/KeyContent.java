@@ -1,7 +1,12 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.LeasedRow;
+import dev.ordinal.client.Pool;
+import dev.ordinal.client.Value;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,10 +36,32 @@ public record KeyContent(Content content, long lease) {
     return lease < 0;
   }
 
+  /** Null unless {@code side} is a pool. */
+  static @Nullable Pool pool(@Nullable KeyContent side) {
+    return side != null && side.content instanceof Value value ? value.pool().orElse(null) : null;
+  }
+
+  static List<Allocation> allocations(@Nullable KeyContent side) {
+    return side != null && side.content instanceof Value value ? value.allocations() : List.of();
+  }
+
   /** Two times to live are the same, because a row does not tell their length. */
   boolean isSameAs(@Nullable KeyContent other) {
     return other != null
-        && content.equals(other.content)
+        && hasContentOf(other)
         && (lease == other.lease || (hasTimeToLive() && other.hasTimeToLive()));
+  }
+
+  boolean hasContentOf(KeyContent other) {
+    return content.equals(other.content)
+        && Objects.equals(pool(this), pool(other))
+        && allocations(this).equals(allocations(other));
+  }
+
+  /** As {@link #isSameAs}, but without the use of a pool, which only follows from other rows. */
+  boolean isWrittenAs(@Nullable KeyContent other) {
+    return pool(this) instanceof Pool own && pool(other) instanceof Pool theirs
+        ? own.capacity().equals(theirs.capacity()) && own.isClosed() == theirs.isClosed()
+        : isSameAs(other);
   }
 }

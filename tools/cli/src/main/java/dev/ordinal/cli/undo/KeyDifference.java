@@ -16,9 +16,27 @@ public record KeyDifference(Key key, @Nullable KeyContent before, @Nullable KeyC
 
   /** Whether only the key's lease or time to live could undo this difference. */
   public boolean needsOldLease() {
-    return before != null
-        && after != null
-        && !before.isPermanent()
-        && before.content().equals(after.content());
+    return before != null && after != null && !before.isPermanent() && before.hasContentOf(after);
+  }
+
+  /** Whether the key is a pool that differs only in its use. */
+  public boolean isOnlyUse() {
+    return before != null && before.isWrittenAs(after);
+  }
+
+  /** Whether the key is a pool in either state. */
+  boolean isOfPool() {
+    return KeyContent.pool(before) != null || KeyContent.pool(after) != null;
+  }
+
+  boolean changesAllocations() {
+    return !KeyContent.allocations(before).equals(KeyContent.allocations(after));
+  }
+
+  /** Whether the key has allocations in both states, and they differ. */
+  boolean isMove() {
+    return changesAllocations()
+        && !KeyContent.allocations(before).isEmpty()
+        && !KeyContent.allocations(after).isEmpty();
   }
 }

@@ -17,6 +17,7 @@ public final class RowImport {
 
   private final OrdinalClient client;
   private final GuardedWriter writer;
+  private final PoolChanges pools;
   private final Consumer<KeyDifference> each;
   private final Map<Key, Content> wanted = new LinkedHashMap<>();
   private long bytes;
@@ -25,16 +26,19 @@ public final class RowImport {
    * Passes the differences to {@code each}.
    *
    * @param writer is flushed before one of its keys is read again
+   * @param pools forgets a key that is read again
    */
-  public RowImport(OrdinalClient client, GuardedWriter writer, Consumer<KeyDifference> each) {
+  public RowImport(
+      OrdinalClient client, GuardedWriter writer, PoolChanges pools, Consumer<KeyDifference> each) {
     this.client = client;
     this.writer = writer;
+    this.pools = pools;
     this.each = each;
   }
 
   public void add(RowLines.Line line) {
     wanted.put(line.key(), line.content());
-    bytes += GuardedWriter.size(line.content());
+    bytes += KeyWrite.size(line.content());
     if (wanted.size() == KEYS_MAX || bytes >= BYTES_MAX) {
       flush();
     }
@@ -49,7 +53,8 @@ public final class RowImport {
     wanted.forEach((key, content) -> {
       KeyContent before = KeyContent.of(present.get(key));
       KeyContent after = KeyContent.permanent(content);
-      if (!after.isSameAs(before)) {
+      pools.forget(key);
+      if (!after.isWrittenAs(before)) {
         each.accept(new KeyDifference(key, before, after));
       }
     });

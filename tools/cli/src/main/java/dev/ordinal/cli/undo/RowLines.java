@@ -1,8 +1,12 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.Allocation;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
 import dev.ordinal.terminal.TextLines;
@@ -13,9 +17,12 @@ import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -39,7 +46,19 @@ public final class RowLines {
   private RowLines() {}
 
   /** What one line says. */
-  public record Line(Key key, Content content) {}
+  public record Line(Key key, Content content) {
+    /** The same line, with other names for the pools of its allocations. */
+    public Line withPools(UnaryOperator<Key> rename) {
+      if (!(content instanceof Value value) || value.allocations().isEmpty()) {
+        return this;
+      }
+      List<Allocation> renamed =
+          value.allocations().stream()
+              .map(each -> new Allocation(rename.apply(each.pool()), each.amounts()))
+              .toList();
+      return new Line(key, StoredValues.holding(value, renamed));
+    }
+  }
 
   /**
    * Passes each line of {@code in} that is not empty to {@code each}.
@@ -90,10 +109,11 @@ public final class RowLines {
   }
 
   private static Line line(JsonNode line, UnaryOperator<byte[]> rename) {
-    requireOnly(line, "a line", List.of("key", "value", "counter", "modifiedAt"));
-    if (!line.has("key") || line.has("value") == line.has("counter")) {
+    requireOnly(
+        line, "a line", List.of("key", "value", "counter", "pool", "allocations", "modifiedAt"));
+    if (!line.has("key") || Stream.of("value", "counter", "pool").filter(line::has).count() != 1) {
       throw new IllegalArgumentException(
-          "a line needs a key, and either a value or a counter, as in " + EXAMPLE);
+          "a line needs a key, and one of value, counter and pool, as in " + EXAMPLE);
     }
     Key key = Key.of(rename.apply(bytes(line.get("key"), "the key")));
     if (GuardedWriter.isInternal(key)) {
@@ -101,15 +121,62 @@ public final class RowLines {
           "%s is a row of the access rules or of an election, and cannot be imported"
               .formatted(key));
     }
-    Content content =
-        line.has("value")
-            ? Value.of(bytes(line.get("value"), "the value"))
-            : counter(line.get("counter"));
+    Content content = content(line);
     if (ExpiringKeys.isLock(content)) {
       throw new IllegalArgumentException(
           "%s is a held lock, which would never be released; remove this line".formatted(key));
     }
     return new Line(key, content);
+  }
+
+  private static Content content(JsonNode line) {
+    if (line.has("value")) {
+      Value value = Value.of(bytes(line.get("value"), "the value"));
+      return line.has("allocations")
+          ? StoredValues.holding(value, allocations(line.get("allocations")))
+          : value;
+    }
+    if (line.has("allocations")) {
+      throw new IllegalArgumentException("only a line with a value can have allocations");
+    }
+    return line.has("pool") ? pool(line.get("pool")) : counter(line.get("counter"));
+  }
+
+  private static List<Allocation> allocations(JsonNode list) {
+    if (!list.isArray() || list.size() > Demand.PER_ROW_MAX) {
+      throw new IllegalArgumentException(
+          "allocations must be a list of at most %d objects".formatted(Demand.PER_ROW_MAX));
+    }
+    return list.valueStream().map(RowLines::allocation).toList();
+  }
+
+  private static Allocation allocation(JsonNode node) {
+    requireOnly(node, "an allocation", List.of("pool", "amounts"));
+    return new Allocation(Key.of(bytes(node.path("pool"), "the pool")), amounts(node, "amounts"));
+  }
+
+  /** Only a dry run shows the use. The store computes it from the rows. */
+  private static Value pool(JsonNode pool) {
+    requireOnly(pool, "a pool", List.of("capacity", "used", "allocations", "closed"));
+    if (pool.has("closed") && !pool.get("closed").isBoolean()) {
+      throw new IllegalArgumentException("a pool needs 'closed' as true or false");
+    }
+    return StoredValues.pool(
+        amounts(pool, "capacity"),
+        pool.has("used") ? amounts(pool, "used") : Amounts.NONE,
+        pool.has("allocations") ? number(pool, "a pool", "allocations") : 0,
+        pool.has("closed") && pool.get("closed").booleanValue());
+  }
+
+  private static Amounts amounts(JsonNode parent, String field) {
+    JsonNode node = parent.path(field);
+    if (!node.isObject()) {
+      throw new IllegalArgumentException(
+          "'%s' must be a JSON object, such as {\"cpu\": 500}".formatted(field));
+    }
+    Map<String, Long> amounts = new HashMap<>();
+    node.propertyNames().forEach(name -> amounts.put(name, number(node, "'" + field + "'", name)));
+    return Amounts.of(amounts);
   }
 
   private static byte[] bytes(JsonNode node, String what) {
@@ -136,14 +203,17 @@ public final class RowLines {
 
   private static Counter counter(JsonNode counter) {
     requireOnly(counter, "a counter", List.of("value", "low", "high"));
-    return new Counter(number(counter, "value"), number(counter, "low"), number(counter, "high"));
+    return new Counter(
+        number(counter, "a counter", "value"),
+        number(counter, "a counter", "low"),
+        number(counter, "a counter", "high"));
   }
 
-  private static long number(JsonNode counter, String field) {
-    JsonNode number = counter.path(field);
+  private static long number(JsonNode parent, String what, String field) {
+    JsonNode number = parent.path(field);
     if (!number.isIntegralNumber() || !number.canConvertToLong()) {
       throw new IllegalArgumentException(
-          "a counter needs '%s' as a whole number of 64 bits".formatted(field));
+          "%s needs '%.63s' as a whole number of 64 bits".formatted(what, field));
     }
     return number.longValue();
   }

@@ -5,6 +5,7 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.DifferenceCounts;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.KeyDifference;
+import dev.ordinal.cli.undo.PoolChanges;
 import java.io.IOException;
 import java.util.function.Consumer;
 
@@ -13,6 +14,7 @@ final class Applying {
   private final Store store;
   private final Printer out;
   private final GuardedWriter writer;
+  private final PoolChanges pools;
 
   /** Finds differences, and passes them to {@code each}. */
   interface Differences {
@@ -23,24 +25,32 @@ final class Applying {
   private record Result(
       boolean complete, long added, long changed, long deleted, long transactions, long order) {}
 
-  Applying(Store store, Printer out, GuardedWriter writer) {
+  Applying(Store store, Printer out, GuardedWriter writer, PoolChanges pools) {
     this.store = store;
     this.out = out;
     this.writer = writer;
+    this.pools = pools;
   }
 
   /** Prints the differences, and changes nothing. */
   ExitCode dryRun(Differences differences) throws IOException {
     DifferenceLines lines = new DifferenceLines(out);
-    differences.find(lines);
-    store.say("dry run, nothing was written: " + lines.finish());
-    return ExitCode.OK;
+    try {
+      differences.find(lines.andThen(pools.holdingBack(_ -> {})));
+      store.say("dry run, nothing was written: " + lines.finish());
+      pools.check();
+      return ExitCode.OK;
+    } catch (GuardedWriter.Stopped stopped) {
+      store.say("it would be refused: " + stopped.getMessage());
+      return ExitCode.REFUSED;
+    }
   }
 
   /** {@code again} says how to continue after a failure. */
   ExitCode apply(Differences differences, String again) throws IOException {
     try {
-      differences.find(writer::add);
+      differences.find(pools.holdingBack(writer::add));
+      pools.writeTo(writer);
       writer.flush();
     } catch (GuardedWriter.Stopped stopped) {
       store.say(

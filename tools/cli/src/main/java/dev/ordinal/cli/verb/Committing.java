@@ -3,16 +3,22 @@ package dev.ordinal.cli.verb;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.print.Shown.Bytes;
 import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RefusalReason;
 import dev.ordinal.common.Printable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the outcome of a commit. */
@@ -25,15 +31,34 @@ final class Committing {
       String outcome,
       @Nullable Long order,
       @Nullable List<ShownGroup> groups,
-      @Nullable String why) {}
+      @Nullable String why,
+      @Nullable List<ShownPlacement> placements) {
+    Shown(
+        String outcome,
+        @Nullable Long order,
+        @Nullable List<ShownGroup> groups,
+        @Nullable String why) {
+      this(outcome, order, groups, why, null);
+    }
+  }
+
+  /** The pool of each demand of a row. */
+  private record ShownPlacement(Bytes key, List<Bytes> pools) {}
 
   /** An accepted group has an alternative, a refused one a refusal. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
   private record ShownGroup(@Nullable Integer alternative, @Nullable ShownRefusal refusal) {}
 
   /** See {@code Refusal} in the wire contract. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   private record ShownRefusal(
-      String kind, String what, long order, long session, long shortfall, long present) {}
+      String kind,
+      String what,
+      long order,
+      long session,
+      long shortfall,
+      long present,
+      @Nullable String dimension) {}
 
   static ExitCode print(Outcome outcome, Printer out) {
     out.print(shown(outcome), () -> Printable.line(text(outcome)));
@@ -54,10 +79,15 @@ final class Committing {
 
   private static Shown shown(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed(var order, var groups) ->
-          new Shown("committed", order.value(), groups(groups), null);
+      case Outcome.Committed done ->
+          new Shown(
+              "committed",
+              done.order().value(),
+              groups(done, done.groups()),
+              null,
+              placements(done));
       case Outcome.Refused(var groups, var current) ->
-          new Shown("refused", current.value(), groups(groups), null);
+          new Shown("refused", current.value(), groups(outcome, groups), null);
       case Outcome.TooOld(_, var current) ->
           new Shown("too-old", current.value(), null, text(outcome));
       case Outcome.OutOfRange(var current, _) ->
@@ -68,34 +98,48 @@ final class Committing {
     };
   }
 
-  private static List<ShownGroup> groups(List<GroupOutcome> groups) {
-    return groups.stream()
-        .map(group ->
-            switch (group) {
+  private static @Nullable List<ShownPlacement> placements(Outcome.Committed committed) {
+    List<ShownPlacement> all = new ArrayList<>();
+    committed
+        .placements()
+        .forEach((row, pools) ->
+            all.add(
+                new ShownPlacement(bytes(row), pools.stream().map(Committing::bytes).toList())));
+    return all.isEmpty() ? null : all;
+  }
+
+  private static Bytes bytes(Key key) {
+    return Bytes.of(key.toBytes());
+  }
+
+  private static List<ShownGroup> groups(Outcome outcome, List<GroupOutcome> groups) {
+    return IntStream.range(0, groups.size())
+        .mapToObj(i ->
+            switch (groups.get(i)) {
               case GroupOutcome.Accepted(int alternative) -> new ShownGroup(alternative, null);
               case GroupOutcome.NotJudged() -> new ShownGroup(null, null);
               case GroupOutcome.Refused(Refusal why) ->
-                  new ShownGroup(
-                      null,
-                      new ShownRefusal(
-                          kind(why),
-                          what(why),
-                          why.order().value(),
-                          why.session(),
-                          why.shortfall(),
-                          why.present()));
+                  new ShownGroup(null, refusal(why, outcome.poolRefusal(i)));
             })
         .toList();
   }
 
+  private static ShownRefusal refusal(Refusal why, Optional<PoolRefusal> ofPool) {
+    return new ShownRefusal(
+        ofPool.map(pool -> "pool-" + name(pool.problem())).orElseGet(() -> name(why.kind())),
+        what(why),
+        why.order().value(),
+        why.session(),
+        why.shortfall(),
+        why.present(),
+        ofPool.map(PoolRefusal::dimension).filter(name -> !name.isEmpty()).orElse(null));
+  }
+
   static String text(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed(var order, var groups) ->
-          "committed at order ID " + order + picks(groups);
-      case Outcome.Refused refused ->
-          refused.refusals().stream()
-              .map(Committing::explain)
-              .collect(Collectors.joining("; ", "refused: ", ""));
+      case Outcome.Committed done ->
+          "committed at order ID " + done.order() + picks(done) + chosenPools(done);
+      case Outcome.Refused refused -> reasons(refused);
       case Outcome.TooOld(var horizon, var current) ->
           "refused: it read before order ID %s, the oldest that can be validated (now at %s)"
               .formatted(horizon, current);
@@ -110,20 +154,49 @@ final class Committing {
     };
   }
 
-  private static String picks(List<GroupOutcome> groups) {
-    return groups.size() == 1
+  private static String reasons(Outcome.Refused refused) {
+    StringJoiner text = new StringJoiner("; ", "refused: ", "");
+    for (int i = 0; i < refused.groups().size(); i++) {
+      if (refused.groups().get(i) instanceof GroupOutcome.Refused(Refusal why)) {
+        text.add(explain(why, refused.poolRefusal(i)));
+      }
+    }
+    return text.toString();
+  }
+
+  private static String chosenPools(Outcome.Committed committed) {
+    StringBuilder text = new StringBuilder();
+    committed
+        .placements()
+        .forEach((row, pools) -> {
+          String names = pools.stream().map(Key::toString).collect(Collectors.joining(" and "));
+          text.append("; ")
+              .append(row)
+              .append(pools.isEmpty() ? " holds nothing" : " is allocated from " + names);
+        });
+    return text.toString();
+  }
+
+  private static String picks(Outcome.Committed committed) {
+    int groups = committed.groups().size();
+    return groups == 1
         ? ""
-        : groups.stream()
-            .map(Committing::pick)
+        : IntStream.range(0, groups)
+            .mapToObj(group -> pick(committed, group))
             .collect(Collectors.joining(", ", " with groups: ", ""));
   }
 
-  private static String pick(GroupOutcome group) {
-    return switch (group) {
+  private static String pick(Outcome.Committed committed, int group) {
+    return switch (committed.groups().get(group)) {
       case GroupOutcome.Accepted(int alternative) -> "alternative " + alternative;
-      case GroupOutcome.Refused(Refusal why) -> "refused (" + explain(why) + ")";
+      case GroupOutcome.Refused(Refusal why) ->
+          "refused (" + explain(why, committed.poolRefusal(group)) + ")";
       case GroupOutcome.NotJudged() -> "not validated";
     };
+  }
+
+  private static String explain(Refusal why, Optional<PoolRefusal> ofPool) {
+    return ofPool.map(PoolRefusal::toString).orElseGet(() -> explain(why));
   }
 
   /** The reason for a refusal, as text. */
@@ -162,8 +235,8 @@ final class Committing {
     };
   }
 
-  private static String kind(Refusal why) {
-    return why.kind().name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private static String name(Enum<?> kind) {
+    return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   private static String what(Refusal why) {

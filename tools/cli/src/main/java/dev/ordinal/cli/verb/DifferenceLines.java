@@ -8,7 +8,7 @@ import dev.ordinal.cli.undo.KeyContent;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
-import dev.ordinal.client.Value;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,21 +29,22 @@ final class DifferenceLines implements Consumer<KeyDifference> {
   private record Side(
       Shown.@Nullable Bytes value,
       @Nullable Counter counter,
+      Shown.@Nullable PoolState pool,
+      @Nullable List<Shown.Allocated> allocations,
       @Nullable Long lease,
       @Nullable Boolean timeToLive) {
-    static @Nullable Side of(@Nullable KeyContent side) {
+    static @Nullable Side of(Key key, @Nullable KeyContent side) {
       if (side == null) {
         return null;
       }
-      return switch (side.content()) {
-        case Value value ->
-            new Side(
-                Shown.Bytes.of(value.toBytes()),
-                null,
-                side.hasLease() ? side.lease() : null,
-                side.hasTimeToLive() ? true : null);
-        case Counter counter -> new Side(null, counter, null, null);
-      };
+      Shown.Entry row = Shown.Entry.of(key, side.content(), 0);
+      return new Side(
+          row.value(),
+          row.counter(),
+          row.pool(),
+          row.allocations(),
+          side.hasLease() ? side.lease() : null,
+          side.hasTimeToLive() ? true : null);
     }
   }
 
@@ -55,7 +56,9 @@ final class DifferenceLines implements Consumer<KeyDifference> {
     if (out.isJson()) {
       Shown.Bytes shown = Shown.Bytes.of(key.toBytes());
       out.writeLine(
-          Printer.json(new Json(shown, Side.of(difference.before()), Side.of(difference.after()))));
+          Printer.json(
+              new Json(
+                  shown, Side.of(key, difference.before()), Side.of(key, difference.after()))));
       return;
     }
     if (difference.before() != null) {

@@ -8,7 +8,10 @@ import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
 import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
+import dev.ordinal.client.Allocation;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
@@ -52,6 +55,8 @@ public final class ExportVerb extends StoreVerb {
           () -> locks.addElections(rows));
       NamedKeys leftOut = new NamedKeys();
       NamedKeys expiring = new NamedKeys();
+      NamedKeys dependent = new NamedKeys();
+      KeyRange range = RowComparison.under(prefix);
       rows.scan(
           prefix,
           leased -> {
@@ -66,12 +71,16 @@ public final class ExportVerb extends StoreVerb {
             if (leased.lease() != LeasedRow.NO_LEASE) {
               expiring.add(row.key());
             }
+            if (!row.allocations().stream().map(Allocation::pool).allMatch(range::contains)) {
+              dependent.add(row.key());
+            }
             out.writeLine(Printer.json(Shown.Entry.of(row)));
             exported.run();
           });
       out.flush();
       leftOut.report(store::say, "left out, because they are locks or elections: ", "");
       expiring.report(store::say, "an import makes these expiring keys permanent: ", "");
+      dependent.report(store::say, "an import of these keys needs pools outside the prefix: ", "");
       store.say(
           "exported %,d %s at %s, without leases, times to live and claims"
               .formatted(

@@ -3,19 +3,24 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.PoolChanges;
 import dev.ordinal.cli.undo.RowImport;
 import dev.ordinal.cli.undo.RowLines;
 import dev.ordinal.cli.undo.RowProgress;
 import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,22 +53,36 @@ public final class ImportVerb extends StoreVerb {
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws IOException {
-    try (RereadInput input = RereadInput.open(file)) {
+    Set<Key> poolsOfFile = new HashSet<>();
+    try (RereadInput input = RereadInput.open(file);
+        PoolChanges pools = new PoolChanges(client, poolsOfFile::contains)) {
       RowProgress checked = new RowProgress("keys checked", store::say);
-      RowLines.read(input.name(), input.first(), this::renamed, _ -> checked.run());
+      RowLines.read(
+          input.name(),
+          input.first(),
+          this::renamed,
+          line -> {
+            if (line.content() instanceof Value value && value.pool().isPresent()) {
+              poolsOfFile.add(line.key());
+            }
+            checked.run();
+          });
+      Map<Key, Key> newNames =
+          poolsOfFile.stream().collect(Collectors.toMap(this::original, pool -> pool));
       GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"));
       RowProgress compared = new RowProgress("of %,d keys".formatted(checked.count()), store::say);
       Applying.Differences differences =
           each -> {
             SparedRows spared = new SparedRows(added);
-            RowImport rows = new RowImport(client, writer, spared.skipping(each));
-            Consumer<RowLines.Line> add = rows::add;
+            RowImport rows = new RowImport(client, writer, pools, spared.skipping(each));
+            Consumer<RowLines.Line> add =
+                line -> rows.add(line.withPools(pool -> newNames.getOrDefault(pool, pool)));
             RowLines.read(
                 input.name(), input.second(), this::renamed, add.andThen(_ -> compared.run()));
             rows.flush();
             spared.report(store::say);
           };
-      Applying applying = new Applying(store, out, writer);
+      Applying applying = new Applying(store, out, writer, pools);
       return dryRun
           ? applying.dryRun(differences)
           : applying.apply(differences, "run the same command again to import the rest");
@@ -76,10 +95,20 @@ public final class ImportVerb extends StoreVerb {
       throw new IllegalArgumentException(
           "%s does not start with '%s'".formatted(Key.of(key), Printable.of(stripped)));
     }
-    byte[] prefix = added.getBytes(StandardCharsets.UTF_8);
-    return ByteBuffer.allocate(prefix.length + key.length - old.length)
+    return withPrefix(added, key, old.length);
+  }
+
+  /** Undoes {@link #renamed}. */
+  private Key original(Key key) {
+    return Key.of(
+        withPrefix(stripped, key.toBytes(), added.getBytes(StandardCharsets.UTF_8).length));
+  }
+
+  private static byte[] withPrefix(String text, byte[] key, int replacedBytes) {
+    byte[] prefix = text.getBytes(StandardCharsets.UTF_8);
+    return ByteBuffer.allocate(prefix.length + key.length - replacedBytes)
         .put(prefix)
-        .put(key, old.length, key.length - old.length)
+        .put(key, replacedBytes, key.length - replacedBytes)
         .array();
   }
 }

@@ -5,9 +5,11 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -20,6 +22,9 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
   /** Half of a transaction's limit, because others may add keys before a batch is applied. */
   private static final int KEYS_A_STEP = Transaction.OPERATIONS_MAX / 2;
 
+  /** Each may change four pools of 1 KiB, and a transaction may change 4 MiB of pools. */
+  private static final int ALLOCATED_ROWS_A_STEP = 1_000;
+
   private static final int STEPS_A_WORD = 50;
 
   /** Range deletions skip the store's own keys, and a range with only those is refused. */
@@ -28,7 +33,9 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
   /** The outcome of the last transaction: the first that did not commit, if there is one. */
   Outcome delete(KeyRange range) {
     Outcome whole = commit(range);
-    if (!isTooLarge(whole)) {
+    boolean changesTooManyPools =
+        poolProblem(whole).equals(Optional.of(PoolRefusal.Problem.TOO_MANY_CHANGES));
+    if (!isTooLarge(whole) && !changesTooManyPools) {
       return whole;
     }
     say.accept(
@@ -53,6 +60,12 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
       if (isTooLarge(step)) {
         continue;
       }
+      if (poolProblem(step).isPresent()) {
+        step = deleteAllocated(new KeyRange(start, range.end())).orElse(step);
+        if (step.isCommitted()) {
+          continue;
+        }
+      }
       if (next.isEmpty() || !(step instanceof Outcome.Committed)) {
         return step;
       }
@@ -62,6 +75,35 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
       }
       start = next.get();
     }
+  }
+
+  /** Deletes the rows with allocations, so that their pools can follow. Empty if there are none. */
+  private Optional<Outcome> deleteAllocated(KeyRange range) {
+    Outcome last = null;
+    List<Key> keys = firstAllocated(range);
+    while (!keys.isEmpty() && (last == null || last.isCommitted())) {
+      Transaction.Builder transaction = Transaction.blind();
+      keys.forEach(transaction::delete);
+      last = client.commit(transaction.build());
+      keys = firstAllocated(new KeyRange(keys.getLast(), range.end()));
+    }
+    return Optional.ofNullable(last);
+  }
+
+  private List<Key> firstAllocated(KeyRange range) {
+    try (Stream<Row> rows = client.snapshot().scan(range)) {
+      return rows.filter(row -> !row.allocations().isEmpty())
+          .map(Row::key)
+          .filter(this::isDeleted)
+          .limit(ALLOCATED_ROWS_A_STEP)
+          .toList();
+    }
+  }
+
+  private static Optional<PoolRefusal.Problem> poolProblem(Outcome outcome) {
+    return outcome instanceof Outcome.Refused refused && !refused.groups().isEmpty()
+        ? refused.poolRefusal(0).map(PoolRefusal::problem)
+        : Optional.empty();
   }
 
   /** The first key after the next batch; empty if that batch reaches the end. */

@@ -8,10 +8,12 @@ import dev.ordinal.cli.undo.HistoryHold;
 import dev.ordinal.cli.undo.KeyDifference;
 import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
+import dev.ordinal.cli.undo.PoolChanges;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
 import dev.ordinal.cli.undo.SparedRows;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Snapshot;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -159,18 +162,29 @@ public final class RevertVerb extends StoreVerb {
         };
     GuardedWriter writer =
         new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
-    Applying applying = new Applying(store, out, writer);
-    return dryRun
-        ? applying.dryRun(differences)
-        : applying.apply(
-            differences,
-            "run it again with --to %s to revert the rest; --exclude leaves keys out"
-                .formatted(to));
+    try (PoolChanges pools = new PoolChanges(client, included())) {
+      Applying applying = new Applying(store, out, writer, pools);
+      return dryRun
+          ? applying.dryRun(differences)
+          : applying.apply(
+              differences,
+              "run it again with --to %s to revert the rest; --exclude leaves keys out"
+                  .formatted(to));
+    }
+  }
+
+  private Predicate<Key> included() {
+    KeyRange range = RowComparison.under(prefix);
+    List<Key> left = excluded.stream().map(Key::of).toList();
+    return key ->
+        range.contains(key)
+            && !GuardedWriter.isInternal(key)
+            && left.stream().noneMatch(key::startsWith);
   }
 
   private void findWrites(
       PastRows target, Snapshot present, ExpiringKeys expiring, Consumer<KeyDifference> each) {
-    List<Key> left = excluded.stream().map(Key::of).toList();
+    Predicate<Key> included = included();
     NamedKeys leased = new NamedKeys();
     NamedKeys irreversible = new NamedKeys();
     RowProgress compared = new RowProgress("keys compared", store::say);
@@ -181,7 +195,7 @@ public final class RevertVerb extends StoreVerb {
         compared,
         change -> {
           Key key = change.key();
-          if (GuardedWriter.isInternal(key) || left.stream().anyMatch(key::startsWith)) {
+          if (!included.test(key) || change.isOnlyUse()) {
             return;
           }
           if (change.needsOldLease()) {

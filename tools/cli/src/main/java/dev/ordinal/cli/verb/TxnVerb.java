@@ -16,14 +16,10 @@ import picocli.CommandLine.Parameters;
     description = "Commits the transaction in a JSON file.",
     footerHeading = "%nExample:%n",
     footer = {
-      "  {\"readOrder\": 17, \"groups\": [{",
-      "     \"read\": [\"node/n1\"],",
+      "  {\"groups\": [{",
       "     \"guards\": [{\"key\": \"task/t1\", \"exists\": false}],",
-      "     \"alternatives\": [",
-      "       {\"operations\": [{\"key\": \"node/n1/cpu\", \"add\": -4000},",
-      "                       {\"key\": \"task/t1\", \"put\": \"n1\"}]},",
-      "       {\"operations\": [{\"key\": \"node/n2/cpu\", \"add\": -4000},",
-      "                       {\"key\": \"task/t1\", \"put\": \"n2\"}]}]}]}",
+      "     \"operations\": [{\"key\": \"task/t1\", \"put\": \"web\", \"allocate\": [",
+      "       {\"amounts\": {\"cpu\": 4000}, \"pools\": [\"node/n1\", \"node/n2\"]}]}]}]}",
       "",
       "docs/reference/cli.md has every field."
     })

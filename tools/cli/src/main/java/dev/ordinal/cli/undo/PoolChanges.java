@@ -1,0 +1,177 @@
+package dev.ordinal.cli.undo;
+
+import dev.ordinal.client.Allocation;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.LeasedRow;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.StoredValues;
+import dev.ordinal.client.Value;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back the differences of pools and allocations, and writes them in the order of their
+ * dependencies. First rows free what they hold, then the pools change, and then rows allocate. So a
+ * transaction can end after any write.
+ */
+public final class PoolChanges implements AutoCloseable {
+  private static final int POOLS_A_READ = 256;
+
+  private final OrdinalClient client;
+  private final Predicate<Key> isIncluded;
+  private final Set<Key> tight = new HashSet<>();
+  private final Map<Key, KeyContent> closed = new HashMap<>();
+
+  /** Null until a difference is held back. */
+  private @Nullable DifferenceFile held;
+
+  /**
+   * {@code isIncluded} tells the pools that are reverted or imported. Only they get rows while
+   * closed.
+   */
+  public PoolChanges(OrdinalClient client, Predicate<Key> isIncluded) {
+    this.client = client;
+    this.isIncluded = isIncluded;
+  }
+
+  /** Keeps the differences that change a pool, and passes all others on to {@code each}. */
+  public Consumer<KeyDifference> holdingBack(Consumer<KeyDifference> each) {
+    return difference -> {
+      if (difference.isOfPool() || difference.changesAllocations()) {
+        hold(difference);
+      } else {
+        each.accept(difference);
+      }
+    };
+  }
+
+  private void hold(KeyDifference difference) {
+    try {
+      if (held == null) {
+        held = new DifferenceFile();
+      }
+      held.add(difference);
+    } catch (IOException e) {
+      throw new GuardedWriter.Stopped(
+          "cannot write a temporary file (%s); make room in %s"
+              .formatted(e, System.getProperty("java.io.tmpdir")));
+    }
+  }
+
+  /** Drops the difference of {@code key}, if one is held back. */
+  void forget(Key key) {
+    if (held != null) {
+      held.remove(key);
+    }
+  }
+
+  private void forEach(Consumer<KeyDifference> each) throws IOException {
+    if (held != null) {
+      held.forEach(each);
+    }
+  }
+
+  /** Throws {@link GuardedWriter.Stopped} unless the store's pools allow all the differences. */
+  public void check() throws IOException {
+    Map<Key, PoolBalance> balances = new TreeMap<>();
+    forEach(difference -> {
+      for (Key pool : new KeyWrite(difference).pools()) {
+        balances.computeIfAbsent(pool, PoolBalance::new).add(difference);
+      }
+      if (difference.isOfPool()) {
+        balances.computeIfAbsent(difference.key(), PoolBalance::new).become(difference.after());
+      }
+    });
+    balances.values().removeIf(PoolBalance::isOnlyFreed);
+    for (List<Key> keys :
+        balances.keySet().stream().gather(Gatherers.windowFixed(POOLS_A_READ)).toList()) {
+      Map<Key, LeasedRow> present = client.snapshot().getAllWithLeases(keys);
+      keys.forEach(key -> settle(key, Objects.requireNonNull(balances.get(key)), present.get(key)));
+    }
+  }
+
+  private void settle(Key pool, PoolBalance balance, @Nullable LeasedRow present) {
+    balance.startFrom(KeyContent.of(present));
+    Optional<String> problem = balance.problem(isIncluded.test(pool));
+    if (problem.isPresent()) {
+      throw new GuardedWriter.Stopped(problem.get());
+    }
+    if (balance.isTight()) {
+      tight.add(pool);
+    }
+    balance.ifClosed().ifPresent(content -> closed.put(pool, content));
+  }
+
+  /** Checks the differences, and then queues them. Throws as {@link GuardedWriter#add} does. */
+  public void writeTo(GuardedWriter writer) throws IOException {
+    check();
+    forEach(each -> write(each, each.before(), afterFreeing(each), writer));
+    forEach(each -> write(each, afterFreeing(each), beforeAllocating(each), writer));
+    forEach(each -> write(each, beforeAllocating(each), each.after(), writer));
+  }
+
+  /** A moving row keeps its allocations until it gets the new ones, unless they are in the way. */
+  private @Nullable KeyContent afterFreeing(KeyDifference difference) {
+    List<Allocation> old = KeyContent.allocations(difference.before());
+    if (old.isEmpty()
+        || (difference.isMove() && old.stream().map(Allocation::pool).noneMatch(tight::contains))) {
+      return difference.before();
+    }
+    return withoutAllocations(difference.after());
+  }
+
+  private @Nullable KeyContent beforeAllocating(KeyDifference difference) {
+    if (!difference.isOfPool()) {
+      return afterFreeing(difference);
+    }
+    return KeyContent.allocations(difference.after()).isEmpty() ? difference.after() : null;
+  }
+
+  private static @Nullable KeyContent withoutAllocations(@Nullable KeyContent side) {
+    return side != null && side.content() instanceof Value value && value.pool().isEmpty()
+        ? KeyContent.permanent(StoredValues.holding(value, List.of()))
+        : side;
+  }
+
+  private void write(
+      KeyDifference whole,
+      @Nullable KeyContent from,
+      @Nullable KeyContent to,
+      GuardedWriter writer) {
+    if (isSame(from, to)) {
+      return;
+    }
+    Map<Key, KeyContent> toOpen = new TreeMap<>();
+    for (Allocation each : KeyContent.allocations(to)) {
+      toOpen.computeIfAbsent(each.pool(), closed::get);
+    }
+    KeyWrite write = new KeyWrite(new KeyDifference(whole.key(), from, to), toOpen);
+    if (isSame(to, whole.after())) {
+      writer.addLast(write, whole);
+    } else {
+      writer.addPart(write);
+    }
+  }
+
+  private static boolean isSame(@Nullable KeyContent one, @Nullable KeyContent other) {
+    return one == null ? other == null : one.isSameAs(other);
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (held != null) {
+      held.close();
+    }
+  }
+}
