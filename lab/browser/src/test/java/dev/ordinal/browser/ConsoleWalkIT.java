@@ -2,6 +2,8 @@ package dev.ordinal.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -224,6 +226,26 @@ class ConsoleWalkIT {
     browser.open("/key?name=ecs/definitions/web/0000000001", "DATABASE_PASSWORD", "(hidden)");
     browser.open("/leases");
     check("Ends in", "ecs/");
+  }
+
+  @Test
+  void aRowLeadsToItsPool() {
+    Key pool = Key.of("pooled/node");
+    Transaction placement =
+        Transaction.blind()
+            .createPool(pool, Amounts.of("cpu", 4_000))
+            .allocate(
+                Key.of("pooled/task"), Value.of("web"), Demand.of(Amounts.of("cpu", 500), pool))
+            .closePool(pool)
+            .build();
+    cloud.client().commit(placement).orThrow();
+
+    browser.open("/data?prefix=pooled/");
+    check("500 of 4,000", "cpu=500 of pooled/node");
+    browser.open("/key?name=pooled/task");
+    check("Allocations", "pooled/node: cpu=500");
+    browser.click("pooled/node");
+    check("Resource pool", "1 allocation, closed");
   }
 
   @Test

@@ -25,7 +25,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -86,7 +85,7 @@ record DataPages(Sources sources) {
     Map<Key, Content> now = contents(after, shown);
     List<Comparison.Entry> entries =
         shown.stream()
-            .filter(key -> !Objects.equals(old.get(key), now.get(key)))
+            .filter(key -> Comparison.differ(old.get(key), now.get(key)))
             .map(key -> Comparison.ofKey(key, old.get(key), now.get(key)))
             .toList();
     return new Comparison(differing.size() - shown.size() + entries.size(), entries);

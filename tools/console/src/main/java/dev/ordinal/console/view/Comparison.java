@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,6 +30,9 @@ public record Comparison(int total, List<Entry> entries) {
   /** The most entries that a page shows. */
   public static final int ENTRIES_MAX = 200;
 
+  private static final Fact<Content> ALLOCATIONS =
+      new Fact<>("(allocations)", Comparison::allocations);
+
   /** What happened to a thing. */
   public enum Kind {
     ADDED,
@@ -42,12 +46,13 @@ public record Comparison(int total, List<Entry> entries) {
    * @param more whether other fields differ too
    */
   public record Entry(String id, String name, Kind kind, List<Field> fields, boolean more) {
-    private static Entry of(String id, String name, JsonNode before, JsonNode after) {
-      List<Field> fields = FieldChanges.between(before, after);
+    private static Entry of(String id, JsonNode before, JsonNode after, List<Field> first) {
+      List<Field> fields = new ArrayList<>(first);
+      fields.addAll(FieldChanges.between(before, after));
       int shown = Math.min(fields.size(), FieldChanges.FIELDS_MAX);
       Kind kind =
           after.isMissingNode() ? Kind.REMOVED : before.isMissingNode() ? Kind.ADDED : Kind.CHANGED;
-      return new Entry(id, name, kind, fields.subList(0, shown), fields.size() > shown);
+      return new Entry(id, id, kind, fields.subList(0, shown), fields.size() > shown);
     }
   }
 
@@ -108,7 +113,22 @@ public record Comparison(int total, List<Entry> entries) {
 
   /** Compares the contents of a key; null: it does not exist. */
   public static Entry ofKey(Key key, @Nullable Content before, @Nullable Content after) {
-    return Entry.of(KeyNames.of(key), KeyNames.of(key), tree(key, before), tree(key, after));
+    List<Field> held =
+        ALLOCATIONS.differs(before, after) ? List.of(ALLOCATIONS.change(before, after)) : List.of();
+    return Entry.of(KeyNames.of(key), tree(key, before), tree(key, after), held);
+  }
+
+  /** Whether two contents of a key differ, if only in their allocations. */
+  public static boolean differ(@Nullable Content before, @Nullable Content after) {
+    return !Objects.equals(before, after) || ALLOCATIONS.differs(before, after);
+  }
+
+  private static @Nullable String allocations(Content content) {
+    return content instanceof Value value && !value.allocations().isEmpty()
+        ? value.allocations().stream()
+            .map(each -> KeyNames.of(each.pool()) + ": " + each.amounts())
+            .collect(Collectors.joining(", "))
+        : null;
   }
 
   /** A change for a viewer who may not read what the key held before. */

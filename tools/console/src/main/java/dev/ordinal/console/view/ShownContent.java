@@ -3,10 +3,13 @@ package dev.ordinal.console.view;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.Pool;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -19,9 +22,17 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param text for a counter, its value; numbers are text because JavaScript rounds large ones
  * @param bytes the size of the whole value
+ * @param pool null unless the form is {@code POOL}
  */
 public record ShownContent(
-    Form form, String text, int bytes, boolean cut, @Nullable String low, @Nullable String high) {
+    Form form,
+    String text,
+    int bytes,
+    boolean cut,
+    @Nullable String low,
+    @Nullable String high,
+    @Nullable ShownPool pool,
+    List<ShownAllocation> allocations) {
   /** The length for a line of a table. */
   public static final int BRIEF = 160;
 
@@ -39,7 +50,33 @@ public record ShownContent(
     TEXT,
     JSON,
     COUNTER,
+    POOL,
     HIDDEN
+  }
+
+  /** A resource pool. */
+  public record ShownPool(List<Dimension> dimensions, long allocations, boolean closed) {
+    static ShownPool of(Pool pool) {
+      List<Dimension> all = new ArrayList<>();
+      pool.capacity()
+          .toMap()
+          .forEach((name, capacity) ->
+              all.add(
+                  new Dimension(name, Long.toString(pool.used().get(name)), capacity.toString())));
+      return new ShownPool(all, pool.allocations(), pool.isClosed());
+    }
+  }
+
+  /** One dimension of a pool. */
+  public record Dimension(String name, String used, String capacity) {}
+
+  /** What a row holds of a pool. */
+  public record ShownAllocation(String pool, String amounts) {
+    static List<ShownAllocation> of(Value value) {
+      return value.allocations().stream()
+          .map(each -> new ShownAllocation(KeyNames.of(each.pool()), each.amounts().toString()))
+          .toList();
+    }
   }
 
   public static ShownContent of(Key key, Content content, int lengthMax) {
@@ -51,7 +88,19 @@ public record ShownContent(
               0,
               false,
               Long.toString(low),
-              Long.toString(high));
+              Long.toString(high),
+              null,
+              List.of());
+      case Value value when value.pool().isPresent() ->
+          new ShownContent(
+              Form.POOL,
+              value.text(),
+              value.size(),
+              false,
+              null,
+              null,
+              ShownPool.of(value.pool().orElseThrow()),
+              List.of());
       case Value value ->
           document(key, value)
               .map(json -> cut(Form.JSON, written(json, lengthMax), value, lengthMax))
@@ -80,13 +129,22 @@ public record ShownContent(
         bytes.length,
         isCut,
         null,
-        null);
+        null,
+        null,
+        ShownAllocation.of(value));
   }
 
   private static ShownContent cut(Form form, String text, Value value, int lengthMax) {
     boolean isCut = text.length() > lengthMax;
     return new ShownContent(
-        form, isCut ? text.substring(0, lengthMax) : text, value.size(), isCut, null, null);
+        form,
+        isCut ? text.substring(0, lengthMax) : text,
+        value.size(),
+        isCut,
+        null,
+        null,
+        null,
+        ShownAllocation.of(value));
   }
 
   /** The value as a JSON object or array without its secrets; empty if it is neither, or hidden. */

@@ -2,6 +2,8 @@ package dev.ordinal.console.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.Allocation;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.BackupStatus;
 import dev.ordinal.client.CommitTimes;
 import dev.ordinal.client.HistoryId;
@@ -10,6 +12,7 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.client.StoreSpace;
+import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
 import dev.ordinal.manager.model.Moment;
@@ -158,7 +161,35 @@ class ViewsTest {
     assertThat(shown)
         .isEqualTo(
             new ShownContent(
-                ShownContent.Form.TEXT, "x".repeat(ShownContent.BRIEF), 1_000, true, null, null));
+                ShownContent.Form.TEXT,
+                "x".repeat(ShownContent.BRIEF),
+                1_000,
+                true,
+                null,
+                null,
+                null,
+                List.of()));
+  }
+
+  @Test
+  void aPoolShowsItsDimensionsAndAMoveIsAChange() {
+    Key key = Key.of("k");
+    Value pool = StoredValues.pool("cpu=1/4 allocations=1 closed");
+    Value here =
+        StoredValues.holding(
+            Value.of("[1]"), List.of(new Allocation(Key.of("a"), Amounts.of("cpu", 1))));
+    Value there =
+        StoredValues.holding(here, List.of(new Allocation(Key.of("b"), Amounts.of("cpu", 1))));
+
+    assertThat(ShownContent.of(key, pool, ShownContent.BRIEF).pool())
+        .isEqualTo(
+            new ShownContent.ShownPool(
+                List.of(new ShownContent.Dimension("cpu", "1", "4")), 1, true));
+    assertThat(ShownContent.of(key, here, ShownContent.BRIEF).allocations())
+        .containsExactly(new ShownContent.ShownAllocation("a", "cpu=1"));
+    assertThat(Comparison.differ(here, there)).isTrue();
+    assertThat(Comparison.ofKey(key, here, there).fields())
+        .containsExactly(new Comparison.Field("(allocations)", "a: cpu=1", "b: cpu=1"));
   }
 
   @ParameterizedTest

@@ -63,7 +63,7 @@ export function DataPage({ params, pulse }) {
     }),
   ];
   return [
-    h(Heading, { title: 'Data', about: 'Keys, counters and leases. Secrets are hidden.' }, dataTabs('/data')),
+    h(Heading, { title: 'Data', about: 'Keys, pools, counters and leases. Secrets are hidden.' }, dataTabs('/data')),
     h(TimeBar, { params, pulse, compares: true, ofKeys: true }),
     since && h(Difference, { view: 'data-difference', params: { at, since, prefix }, thing: 'key', linkOf: ({ id }) => keyLink(id) }),
     card({ tools, flush: true }, loaded(view, (data) => listing(data, params))),

@@ -5,7 +5,7 @@ import { link, linkHere } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { folderOf } from './data.js';
 import { Claims } from './leases.js';
-import { author, counter, labels, orderLink } from '../ui/content.js';
+import { allocation, author, counter, dimensions, labels, orderLink, poolState } from '../ui/content.js';
 import { fieldChanges } from '../ui/difference.js';
 import { Heading, badge, card } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
@@ -17,6 +17,7 @@ function value(content) {
   if (content.form === 'COUNTER') {
     return card({ title: 'Counter', about: 'The store refuses a transaction that would break a bound.' }, counter(content));
   }
+  if (content.form === 'POOL') return card({ title: 'Resource pool', about: poolState(content.pool) }, dimensions(content.pool));
   const about = `${bytes(content.bytes)}${content.cut ? ', of which the beginning is shown' : ''}`;
   return card({ title: 'Value', about, flush: true }, content.form === 'HIDDEN'
     ? h(Empty, { title: 'Hidden' }, 'This value may be a secret, so the console does not show it.')
@@ -48,6 +49,8 @@ export function KeyPage({ params, pulse }) {
     loaded(view, (key) => (key.content
       ? div({ class: 'grid two' },
         div({ class: 'stack' }, value(key.content),
+          key.content.allocations.length > 0
+            && card({ title: 'Allocations', about: 'Deleting this key frees them.' }, key.content.allocations.map(allocation)),
           key.content.form === 'COUNTER' && !at && pulse.administrator && h(Claims, { counter: name, offset: params.offset })),
         history(key))
       : card({}, h(Empty, { title: 'This key does not exist at this moment' },

@@ -2,7 +2,7 @@
 import { NONE, bytes, exact } from '../core/format.js';
 import { tags } from '../core/html.js';
 import { link } from '../core/route.js';
-import { bar } from './parts.js';
+import { bar, keyLink } from './parts.js';
 
 const { a, div, span, strong } = tags;
 
@@ -18,7 +18,24 @@ export function counter({ text, low, high }) {
     span({ class: 'note' }, `${bound(low)} to ${bound(high)}`));
 }
 
+export const poolState = ({ allocations, closed }) =>
+  `${exact(allocations)} ${Number(allocations) === 1 ? 'allocation' : 'allocations'}${closed ? ', closed' : ''}`;
+
+export const dimensions = (pool) =>
+  div({ class: 'dimensions' }, pool.dimensions.flatMap(({ name, used, capacity }) => [
+    span({ class: 'mono' }, name),
+    bar([['busy', Number(used)]], Number(capacity)),
+    span({ class: 'note' }, `${exact(used)} of ${exact(capacity)}`)]));
+
+export const allocation = ({ pool, amounts }) => div(span({ class: 'mono' }, amounts || '0'), ' of ', keyLink(pool));
+
 export function briefContent(content) {
+  if (content.form === 'POOL') return div(dimensions(content.pool), span({ class: 'note' }, `Pool, ${poolState(content.pool)}`));
+  if (content.allocations.length === 0) return briefValue(content);
+  return div(briefValue(content), div({ class: 'note' }, content.allocations.map(allocation)));
+}
+
+function briefValue(content) {
   if (content.form === 'COUNTER') return counter(content);
   if (content.form === 'HIDDEN') return span({ class: 'note' }, `Hidden, ${bytes(content.bytes)}`);
   return content.text ? span({ class: 'mono clip' }, content.text) : span({ class: 'note' }, 'Empty');
