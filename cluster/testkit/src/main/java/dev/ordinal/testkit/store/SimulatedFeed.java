@@ -1,11 +1,14 @@
 package dev.ordinal.testkit.store;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.ordinal.journal.Journal;
-import dev.ordinal.journal.codec.RecordCodec;
+import dev.ordinal.journal.codec.RecordEncoder;
 import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.feed.FeedEvent;
 import dev.ordinal.journal.feed.Selection;
 import dev.ordinal.journal.feed.Subscription;
+import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.proto.store.v1.Records;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.rpc.subscribe.SubscribeCalls;
@@ -17,9 +20,11 @@ final class SimulatedFeed {
 
   private final SimulatedCall<?, ?> call;
   private final Subscription subscription;
+  private final boolean keysOnly;
 
   SimulatedFeed(Journal journal, SubscribeRequest request, SimulatedCall<?, ?> call) {
     this.call = call;
+    this.keysOnly = request.getKeysOnly();
     Selection selection = SubscribeCalls.selection(request);
     this.subscription =
         request.getInitialState()
@@ -49,20 +54,28 @@ final class SimulatedFeed {
     }
   }
 
-  private static SubscribeReply message(FeedEvent event) {
+  private SubscribeReply message(FeedEvent event) {
     SubscribeReply.Builder reply = SubscribeReply.newBuilder().setHistory(SimulatedLog.HISTORY);
     switch (event) {
       case FeedEvent.State(long order, var rows, boolean last) -> {
         var state = reply.getStateBuilder().setOrder(order).setLast(last);
-        rows.forEach(row -> state.addRows(RowCodec.toMessage(row, false)));
+        rows.forEach(row -> state.addRows(RowCodec.toMessage(row, keysOnly)));
       }
       case FeedEvent.Records(var records) ->
-          records.forEach(
-              each -> reply.getRecordsBuilder().addRecords(RecordCodec.toMessage(each)));
+          records.forEach(each -> reply.getRecordsBuilder().mergeFrom(sent(each)));
       case FeedEvent.Progress(long order) -> reply.getProgressBuilder().setOrder(order);
       case FeedEvent.SnapshotRequired(long floor, long lastOrder) ->
           reply.getSnapshotRequiredBuilder().setFloor(floor).setCurrentOrder(lastOrder);
     }
     return reply.build();
+  }
+
+  private Records sent(JournalRecord record) {
+    try {
+      return Records.parseFrom(RecordEncoder.sent(record, keysOnly, true));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException(
+          "order ID %d is encoded wrongly".formatted(record.order()), e);
+    }
   }
 }

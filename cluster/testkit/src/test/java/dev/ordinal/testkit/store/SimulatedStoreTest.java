@@ -173,4 +173,15 @@ class SimulatedStoreTest {
     assertThatThrownBy(() -> client.membership().list())
         .hasMessageContaining("use an embedded store");
   }
+
+  @Test
+  void aMirrorOfKeysGetsNoValues() {
+    put("a").orThrow();
+    Mirror mirror = client.mirrorKeys(List.of(KEY));
+
+    assertThat(mirror.awaitLoaded().join().get(KEY).orElseThrow().value())
+        .hasToString("(left out)");
+    assertThat(mirror.awaitOrder(put("b").orThrow().order()).join().get(KEY).orElseThrow().value())
+        .hasToString("(left out)");
+  }
 }
