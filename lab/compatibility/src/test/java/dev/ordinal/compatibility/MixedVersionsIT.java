@@ -22,6 +22,7 @@ import dev.ordinal.client.Step;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.local.Digests;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
@@ -48,6 +49,7 @@ class MixedVersionsIT {
   /** The release 0.1.0. */
   private static final String WITHOUT_RULES = "52d86cf";
 
+  private static final String NEWEST = FeatureLevel.NEWEST.version();
   private static final int NODES = 3;
   private static final int CLIENTS = 4;
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -153,13 +155,14 @@ class MixedVersionsIT {
       awaitLevel("0.2", cluster.addresses().subList(0, 2), client);
 
       cluster.restart(3, Ordinal.launcher());
-      awaitLevel("0.4", cluster.addresses(), client);
+      awaitLevel(NEWEST, cluster.addresses(), client);
       assertThat(client.evaluate(conditional).changed()).isTrue();
       client.commit(large).orThrow();
       assertThatAllAgreeUnder(3, cluster, client);
 
       ReplicaProcess late = cluster.join(client.membership().list().cluster());
-      String refusal = "runs version 0.2, but the store is at feature level 0.4: start a newer";
+      String refusal =
+          "runs version 0.2, but the store is at feature level %s: start a newer".formatted(NEWEST);
       await()
           .atMost(PATIENCE)
           .untilAsserted(() -> assertThat(Files.readString(late.output())).contains(refusal));
@@ -187,15 +190,15 @@ class MixedVersionsIT {
         assertThatAllAgreeUnder(node, cluster, client);
       }
 
-      awaitLevel("0.4", cluster.addresses(), client);
+      awaitLevel(NEWEST, cluster.addresses(), client);
       client.commit(deletion).orThrow();
       assertThatAllAgreeUnder(1, cluster, client);
     }
   }
 
   /** {@code leader} takes a commit with a time to live, and all replicas reach the same digest. */
-  private static void assertThatAllAgreeUnder(
-      int leader, LocalCluster cluster, OrdinalClient client) throws InterruptedException {
+  static void assertThatAllAgreeUnder(int leader, LocalCluster cluster, OrdinalClient client)
+      throws InterruptedException {
     await()
         .atMost(PATIENCE)
         .ignoreExceptions()
@@ -211,7 +214,7 @@ class MixedVersionsIT {
   }
 
   /** The level never falls, so a wait for a level that has been passed fails. */
-  private static void awaitLevel(String level, List<String> addresses, OrdinalClient client) {
+  static void awaitLevel(String level, List<String> addresses, OrdinalClient client) {
     for (String address : addresses) {
       await()
           .atMost(PATIENCE)
