@@ -1,19 +1,19 @@
 """Places tasks on nodes. Any number of copies can compete: none overbooks a node or places a task twice.
 
-placer/free/NODE     a counter of the node's free CPUs, which the store keeps at 0 or more
+placer/node/NODE     a resource pool with the node's CPUs
 placer/waiting/TASK  the number of CPUs that the task needs
-placer/placed/TASK   the task's node, and the copy that placed it
+placer/placed/TASK   the copy that placed it. The row holds the task's CPUs until it is deleted
 """
 
 import argparse
 import random
 import sys
 
-from ordinal.store import Client, RefusedError, StoreError, Transaction, Writes
+from ordinal.store import Client, Demand, RefusedError, StoreError, Transaction
 
 ROOT = "placer"
 NODE_CPUS = 32
-ALTERNATIVES = 3
+CANDIDATES = 3
 TASKS_A_SNAPSHOT = 20
 
 
@@ -25,7 +25,7 @@ def fill(client: Client, nodes: int, tasks: int) -> None:
     """Creates empty nodes, and tasks of 1 to 4 CPUs."""
     transaction = Transaction()
     for n in range(nodes):
-        transaction.create_counter(key("free", f"node-{n}"), NODE_CPUS, low=0, high=NODE_CPUS)
+        transaction.create_pool(key("node", f"node-{n}"), {"cpu": NODE_CPUS})
     for n in range(tasks):
         transaction.put(key("waiting", f"task-{n}"), str(1 + n % 4))
     try:
@@ -36,12 +36,12 @@ def fill(client: Client, nodes: int, tasks: int) -> None:
 
 
 def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
-    """Returns the free CPUs by node, and the needed CPUs by waiting task."""
+    """Returns the free CPUs by open node, and the needed CPUs by waiting task."""
     free, waiting = {}, {}
     for row in client.scan(f"{ROOT}/"):
         match row.key.decode().split("/"):
-            case [_, "free", node]:
-                free[node] = row.counter.value
+            case [_, "node", node] if not row.pool.is_closed:
+                free[node] = row.pool.free.get("cpu", 0)
             case [_, "waiting", task]:
                 waiting[task] = int(row.value)
     return free, waiting
@@ -49,8 +49,9 @@ def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
 
 def placement(task: str, cpus: int, nodes: list[str], copy: str) -> Transaction:
     """Moves a task that still waits to the first of the nodes that still has room."""
-    ways = [Writes().add(key("free", node), -cpus).put(key("placed", task), f"{node} by {copy}") for node in nodes]
-    return Transaction().require_exists(key("waiting", task)).delete(key("waiting", task)).one_of(*ways)
+    waiting = key("waiting", task)
+    demand = Demand({"cpu": cpus}, [key("node", node) for node in nodes])
+    return Transaction().require_exists(waiting).delete(waiting).allocate(key("placed", task), copy, demand)
 
 
 def place(client: Client, copy: str) -> None:
@@ -70,11 +71,12 @@ def place(client: Client, copy: str) -> None:
             if not nodes:
                 continue
             try:
-                committed = client.commit(placement(task, cpus, nodes[:ALTERNATIVES], copy))
+                committed = client.commit(placement(task, cpus, nodes[:CANDIDATES], copy))
             except RefusedError:
                 refused += 1
                 break  # Another copy was faster, so the snapshot is outdated.
-            node = nodes[committed.choices[0]]
+            [[pool]] = committed.placements.values()
+            node = pool.decode().removeprefix(key("node", ""))
             free[node] -= cpus
             placed += 1
             print(f"{task} on {node} by {copy}", flush=True)

@@ -13,10 +13,14 @@ import grpc
 import pytest
 
 from ordinal.store import (
+    Allocation,
     Client,
     Counter,
+    Demand,
     NotRetainedError,
     OutcomeUnknownError,
+    Pool,
+    Refusal,
     RefusedError,
     StoreError,
     Transaction,
@@ -276,3 +280,59 @@ def test_it_takes_turns_after_a_conflict_until_it_only_reads_the_key(wire: Wire,
     client.transact(lambda transaction: transaction.get("t/n"))
     assert turns_of(increment) == set()
     assert contents(client) == {b"t/n": b"8"}
+
+
+def pool(client: Client, key: str) -> Pool:
+    return client.snapshot().get_all([key])[key.encode()].pool
+
+
+def test_a_row_holds_the_first_pool_with_room_until_it_is_deleted(client: Client) -> None:
+    client.commit(Transaction().create_pool("t/a", {"cpu": 4, "x/gpu": 1}).create_pool("t/b", {"cpu": 4}))
+    three = Demand({"cpu": 3, "disk": 0}, ["t/a", "t/b"])
+    assert client.commit(Transaction().allocate("t/1", "web", three)).pool_of("t/1") == b"t/a"
+    with client.lease(PATIENCE) as lease:
+        batch = Transaction(at_least=1)
+        for task in ("t/2", "t/3"):
+            batch.one_of(Writes().allocate(task, "web", three, lease=lease))
+        done = client.commit(batch)
+        assert (done.placements, done.pool_of("t/3")) == ({b"t/2": [b"t/b"]}, None)
+        assert done.refusals == {1: Refusal("POOL_EXHAUSTED", b"t/a", 2, "cpu")}
+    client.put("t/1", "running")
+    (row,) = set(client.scan("t/1"))
+    assert row.allocations == (Allocation(b"t/a", {"cpu": 3}),)
+    assert pool(client, "t/a").free == {"cpu": 1, "x/gpu": 1}
+    assert pool(client, "t/b").fits({"cpu": 4})
+    assert not pool(client, "t/b").fits({"x/gpu": 1})
+
+
+def test_a_pool_is_resized_closed_and_opened(client: Client) -> None:
+    client.commit(Transaction().create_pool("t/a", {}).resize_pool("t/a", {"allocations": 2}).close_pool("t/a"))
+    assert pool(client, "t/a") == Pool({"allocations": 2}, {"allocations": 0}, 0, is_closed=True)
+    placement = Transaction().allocate("t/1", "", Demand({"allocations": 2}, ["t/a"]))
+    with pytest.raises(RefusedError) as refused:
+        client.commit(placement)
+    assert refused.value.refusals == [Refusal("POOL_CLOSED", b"t/a", 0)]
+    client.commit(Transaction().open_pool("t/a"))
+    client.commit(placement)
+    client.commit(Transaction().allocate("t/1", "done").resize_pool("t/a", {}))
+    assert pool(client, "t/a") == Pool({}, {}, 0, is_closed=False)
+
+
+@pytest.mark.parametrize("amounts", [{"cpu": 0.5}, {"cpu": -1}, {"cpu": 2**63}, {"cpu=1 gpu": 1}])
+def test_wrong_amounts_are_refused_at_once(amounts: Any) -> None:
+    with pytest.raises(ValueError, match="cpu"):
+        Transaction().create_pool("t/a", amounts)
+
+
+def test_keys_only_keeps_pools_and_allocations(client: Client) -> None:
+    client.commit(Transaction().create_pool("t/a", {"cpu": 4}).create_counter("t/c"))
+    with client.mirror("t/", keys_only=True) as mirror, client.subscribe("t/", keys_only=True) as records:
+        mirror.wait_for(client.commit(Transaction().allocate("t/b", "web", Demand({"cpu": 1}, ["t/a"]))).order)
+        node, task, counter = mirror.view().scan("t/")
+        assert next(records).changes == {b"t/a": node, b"t/b": task}
+        assert node.pool.used == task.allocations[0].amounts == {"cpu": 1}
+        assert not counter.has_content
+        with pytest.raises(ValueError, match="keys_only"):
+            _ = task.text
+        client.delete("t/b")
+        assert next(records).changes[b"t/b"] is None

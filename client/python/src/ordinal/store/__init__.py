@@ -4,6 +4,7 @@ from ._client import Client, Transacted
 from ._errors import DeniedError, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
 from ._lease import Lease
 from ._mirror import Mirror
+from ._pools import Allocation, Demand, Pool
 from ._security import Tls
 from ._subscription import Subscription
 from ._transaction import Transaction, Writes
@@ -11,15 +12,18 @@ from ._values import Committed, Counter, Data, Range, Record, Refusal, Row
 from ._view import View
 
 __all__ = [
+    "Allocation",
     "Client",
     "Committed",
     "Counter",
     "Data",
+    "Demand",
     "DeniedError",
     "Lease",
     "Mirror",
     "NotRetainedError",
     "OutcomeUnknownError",
+    "Pool",
     "Range",
     "Record",
     "Refusal",

@@ -147,14 +147,19 @@ class Client(AbstractContextManager["Client"]):
                     self._hot.add(contended, time.monotonic() - began)
                 time.sleep(pause)
 
-    def subscribe(self, *prefixes: Data, after: View | int | None = None, through: int | None = None) -> Subscription:
-        """Follows these prefixes, or all keys, after a view or order ID; by default from now. It ends at `through`."""
-        position = Position(after, 0) if isinstance(after, int) else (after or self.snapshot()).position
-        return Subscription(self._replicas, list(map(encode, prefixes)), position, through)
+    def subscribe(
+        self, *prefixes: Data, after: View | int | None = None, through: int | None = None, keys_only: bool = False
+    ) -> Subscription:
+        """Follows these prefixes, or all keys, after a view or order ID; by default from now. It ends at `through`.
 
-    def mirror(self, *prefixes: Data) -> Mirror:
-        """Loads these prefixes, or all keys, into memory, and keeps them current."""
-        return Mirror(self._replicas, list(map(encode, prefixes)))
+        `keys_only` leaves out values and counters. Pools and allocations stay.
+        """
+        position = Position(after, 0) if isinstance(after, int) else (after or self.snapshot()).position
+        return Subscription(self._replicas, list(map(encode, prefixes)), position, through, keys_only)
+
+    def mirror(self, *prefixes: Data, keys_only: bool = False) -> Mirror:
+        """Loads these prefixes, or all keys, into memory, and keeps them current. `keys_only` is as in `subscribe`."""
+        return Mirror(self._replicas, list(map(encode, prefixes)), keys_only)
 
     def lease(self, ttl: float) -> Lease:
         """Grants a lease that ends `ttl` seconds after its last renewal."""

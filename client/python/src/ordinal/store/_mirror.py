@@ -72,11 +72,11 @@ class _MirrorView(View):
 class Mirror(AbstractContextManager["Mirror"]):
     """Follows some prefixes in a thread. It loads them again if it falls behind the store's retention."""
 
-    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes]) -> None:
+    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], keys_only: bool) -> None:
         replicas.begin_use()
         self._replicas = replicas
         self._scope = [Range.of(prefix) for prefix in prefixes or [b""]]
-        self._feed = Feed(replicas, prefixes, None)
+        self._feed = Feed(replicas, prefixes, None, keys_only)
         self._changed = threading.Condition()
         self._table = _Table((), self._changed)
         self._position = Position(-1, 0)

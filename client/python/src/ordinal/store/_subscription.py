@@ -27,12 +27,18 @@ class Feed:
     """A stream that resumes at `position` after each failure. Without a position, it begins with the state."""
 
     def __init__(
-        self, replicas: Replicas, prefixes: Sequence[bytes], position: Position | None, through: int = 0
+        self,
+        replicas: Replicas,
+        prefixes: Sequence[bytes],
+        position: Position | None,
+        keys_only: bool,
+        through: int = 0,
     ) -> None:
         self.position = position
         self.failure: Failure | None = None
         self._replicas = replicas
         self._prefixes = prefixes if all(prefixes) else []
+        self._keys_only = keys_only
         self._through = through
         self._closed = threading.Event()
         self._stream: Any = None
@@ -72,6 +78,7 @@ class Feed:
 
     def _read(self, address: str) -> Iterator[tuple[Position, Event]]:
         request = message("SubscribeRequest", prefixes=self._prefixes, initial_state=self.position is None)
+        request.keys_only = self._keys_only
         if self.position:
             request.after_order, request.history = self.position
             request.through_order = self._through
@@ -102,9 +109,11 @@ class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):
     the store's retention. Any thread may close it.
     """
 
-    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], after: Position, through: int | None) -> None:
+    def __init__(
+        self, replicas: Replicas, prefixes: Sequence[bytes], after: Position, through: int | None, keys_only: bool
+    ) -> None:
         self.order = after.order
-        self._feed = Feed(replicas, prefixes, after, through or 0)
+        self._feed = Feed(replicas, prefixes, after, keys_only, through or 0)
         self._events = self._feed.events()
         self._changed = threading.Condition()
         self._is_reading = False

@@ -1,10 +1,11 @@
 """Builds transactions."""
 
 import inspect
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Self, TypeVar
 
 from ._lease import Lease
+from ._pools import Demand, write_amounts
 from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
 from ._view import Position, View
 from ._wire import Message, message
@@ -18,6 +19,17 @@ def _id_of(lease: Lease | int) -> int:
     return lease if isinstance(lease, int) else lease.id
 
 
+def _put(key: Data, value: Data, lease: Lease | int | None, ttl: float | None) -> Message:
+    if lease is not None and ttl is not None:
+        raise ValueError(f"{key!r} has both a lease and a ttl; leave one out")
+    put = message("Put", value=encode(value))
+    if lease is not None:
+        put.lease = _id_of(lease)
+    if ttl is not None:
+        put.ttl_millis = millis(ttl)
+    return put
+
+
 class Writes:
     """Guards, and the writes that take effect together if they hold. Guards see the state before these writes."""
 
@@ -29,14 +41,34 @@ class Writes:
 
     def put(self, key: Data, value: Data, *, lease: Lease | int | None = None, ttl: float | None = None) -> Self:
         """Sets a value. The key is deleted when `lease` ends, or after `ttl` seconds."""
-        if lease is not None and ttl is not None:
-            raise ValueError(f"{key!r} has both a lease and a ttl; leave one out")
-        put = message("Put", value=encode(value))
-        if lease is not None:
-            put.lease = _id_of(lease)
-        if ttl is not None:
-            put.ttl_millis = millis(ttl)
-        return self._write(key, put=put)
+        return self._write(key, put=_put(key, value, lease, ttl))
+
+    def allocate(
+        self, key: Data, value: Data, *demands: Demand, lease: Lease | int | None = None, ttl: float | None = None
+    ) -> Self:
+        """Puts a value, frees the allocations that its key had, and makes one for each demand.
+
+        A later put keeps the allocations, and whatever deletes the row frees them.
+        """
+        wanted = [{"amounts": write_amounts(each.amounts), "pools": list(map(encode, each.pools))} for each in demands]
+        self._write(key, allocate={"put": _put(key, value, lease, ttl), "demands": wanted})
+        self._written_keys.update(encode(pool) for each in demands for pool in each.pools)
+        return self
+
+    def create_pool(self, key: Data, capacity: Mapping[str, int]) -> Self:
+        """Creates an open resource pool. It is refused if the key exists."""
+        return self._write(key, create_pool={"capacity": write_amounts(capacity)})
+
+    def resize_pool(self, key: Data, capacity: Mapping[str, int]) -> Self:
+        """Replaces the capacity in all dimensions. It is refused below the pool's use."""
+        return self._write(key, change_pool={"capacity": write_amounts(capacity)})
+
+    def close_pool(self, key: Data) -> Self:
+        """Makes a pool refuse new allocations. Those that it has stay."""
+        return self._write(key, change_pool={"closed": True})
+
+    def open_pool(self, key: Data) -> Self:
+        return self._write(key, change_pool={"closed": False})
 
     def delete(self, key: Data) -> Self:
         return self._write(key, delete={})
@@ -207,4 +239,5 @@ def read_committed(committed: Message, choice_count: int) -> Committed:
     groups = committed.groups[len(committed.groups) - choice_count :]
     choices = {at: each.alternative for at, each in enumerate(groups) if each.HasField("alternative")}
     refusals = {at: read_refusal(each.refusal) for at, each in enumerate(groups) if at not in choices}
-    return Committed(committed.order, choices, refusals)
+    placements = {each.key: list(each.pools) for group in committed.groups for each in group.placements}
+    return Committed(committed.order, choices, refusals, placements)

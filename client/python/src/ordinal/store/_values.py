@@ -1,9 +1,10 @@
 """Keys, rows, records and outcomes."""
 
 import math
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
+from ._pools import Allocation, Pool, read_amounts, read_pool
 from ._wire import Message
 
 Data = bytes | str
@@ -55,14 +56,21 @@ class Counter:
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """A key, its content, and the order ID of its last change."""
+    """A key, its content, and the order ID of its last change.
+
+    The content of a pool is its text. With `keys_only`, any other content is empty, and `has_content` is false.
+    """
 
     key: bytes
     content: bytes | Counter
     modified_at: int
+    allocations: tuple[Allocation, ...] = ()
+    is_pool: bool = False
+    has_content: bool = True
 
     @property
     def value(self) -> bytes:
+        self._require_content()
         if isinstance(self.content, Counter):
             raise TypeError(f"{self.key!r} is a counter; use row.counter")
         return self.content
@@ -73,9 +81,20 @@ class Row:
 
     @property
     def counter(self) -> Counter:
+        self._require_content()
         if not isinstance(self.content, Counter):
             raise TypeError(f"{self.key!r} is no counter; use row.value")
         return self.content
+
+    @property
+    def pool(self) -> Pool:
+        if not self.is_pool:
+            raise TypeError(f"{self.key!r} is not a pool; check row.is_pool first")
+        return read_pool(self.text)
+
+    def _require_content(self) -> None:
+        if not self.has_content:
+            raise ValueError(f"keys_only has left out the content of {self.key!r}; read it from a snapshot")
 
 
 @dataclass(frozen=True, slots=True)
@@ -89,11 +108,15 @@ class Record:
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
-    """A check that has failed. `kind` is a name of `Refusal.Kind` in transaction.proto, such as WRITE or BOUND."""
+    """A check that has failed. `kind` is a name of `Refusal.Kind` in transaction.proto, such as WRITE or BOUND.
+
+    For a pool it is a name of `PoolProblem`, such as POOL_EXHAUSTED. `dimension` then says what falls short.
+    """
 
     kind: str
     key: bytes
     shortfall: int
+    dimension: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -101,17 +124,24 @@ class Committed:
     """A transaction's order ID, and the results of its calls of `one_of`, by their number from 0.
 
     `choices` has the index of the alternative that a call has taken. With `at_least`, `refusals` has the other calls.
+    `placements` has the pool of each demand, by the key of its row.
     """
 
     order: int
     choices: Mapping[int, int] = field(default_factory=dict)
     refusals: Mapping[int, Refusal] = field(default_factory=dict)
+    placements: Mapping[bytes, Sequence[bytes]] = field(default_factory=dict)
+
+    def pool_of(self, key: Data) -> bytes | None:
+        """Returns the pool of a row's first demand, or None if this transaction gave it none."""
+        return next(iter(self.placements.get(encode(key), ())), None)
 
 
 def read_row(row: Message, modified_at: int) -> Row:
     if row.HasField("counter"):
         return Row(row.key, Counter(row.counter.value, row.counter.low, row.counter.high), modified_at)
-    return Row(row.key, row.value, modified_at)
+    allocations = tuple(Allocation(each.pool, read_amounts(each.amounts)) for each in row.allocations)
+    return Row(row.key, row.value, modified_at, allocations, row.is_pool, row.HasField("value"))
 
 
 def read_record(record: Message) -> Record:
@@ -120,5 +150,6 @@ def read_record(record: Message) -> Record:
 
 
 def read_refusal(refusal: Message) -> Refusal:
-    kind = refusal.DESCRIPTOR.enum_types_by_name["Kind"].values_by_number.get(refusal.kind)
-    return Refusal(kind.name if kind else "KIND_UNSPECIFIED", refusal.key, refusal.shortfall)
+    name = "pool_problem" if refusal.pool_problem else "kind"
+    kind = refusal.DESCRIPTOR.fields_by_name[name].enum_type.values_by_number.get(getattr(refusal, name))
+    return Refusal(kind.name if kind else "KIND_UNSPECIFIED", refusal.key, refusal.shortfall, refusal.dimension)

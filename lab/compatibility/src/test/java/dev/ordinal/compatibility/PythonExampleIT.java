@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
+import dev.ordinal.client.Row;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.Program;
@@ -96,20 +97,23 @@ class PythonExampleIT {
       }
 
       ReadView end = client.snapshot();
-      assertThat(
-              end.scan(KeyRange.prefix("placer/placed/"))
-                  .map(row ->
-                      row.key().text().replace("placer/placed/", "") + " on " + row.value().text()))
+      assertThat(end.scan(KeyRange.prefix("placer/placed/")).map(PythonExampleIT::line))
           .hasSize(TASKS)
           .containsExactlyInAnyOrderElementsOf(
               said.stream().filter(line -> line.startsWith("task-")).toList());
       assertThat(
-              end.scan(KeyRange.prefix("placer/free/"))
-                  .mapToLong(row -> row.counter().value())
+              end.scan(KeyRange.prefix("placer/node/"))
+                  .mapToLong(row -> row.pool().free().get("cpu"))
                   .sum())
           .as("free CPUs")
           .isEqualTo(NODES * 32 - TASKS / 4 * (1 + 2 + 3 + 4));
     }
+  }
+
+  private static String line(Row placed) {
+    return "%s on %s by %s"
+        .formatted(placed.key(), placed.allocations().getFirst().pool(), placed.value().text())
+        .replaceAll("placer/\\w+/", "");
   }
 
   private Process start(ProcessBuilder placer) throws IOException {

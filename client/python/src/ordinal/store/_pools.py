@@ -1,0 +1,76 @@
+"""Resource pools, and the text form of their amounts."""
+
+import operator
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+
+_NAME = re.compile(r"[A-Za-z0-9._/-]{1,63}")
+_DIMENSION = re.compile(r"(\S+)=(\d+)/(\d+)")
+
+
+@dataclass(frozen=True, slots=True)
+class Demand:
+    """Asks for `amounts` from the first of `pools` that has them."""
+
+    amounts: Mapping[str, int]
+    pools: Sequence[bytes | str]
+
+    def __post_init__(self) -> None:
+        if isinstance(self.pools, bytes | str):
+            raise TypeError(f"the pools are {self.pools!r}; give a list of keys")
+        if not self.pools:
+            raise ValueError(f"the demand for {self.amounts} names no pool; it needs at least one")
+
+
+@dataclass(frozen=True, slots=True)
+class Allocation:
+    """What a row holds of a pool, until the row is deleted or allocates again."""
+
+    pool: bytes
+    amounts: Mapping[str, int] = field(hash=False)
+
+
+@dataclass(frozen=True, slots=True)
+class Pool:
+    """A resource pool. `used` is the sum of its allocations. Dimensions without capacity are left out."""
+
+    capacity: Mapping[str, int]
+    used: Mapping[str, int]
+    allocations: int
+    is_closed: bool
+
+    @property
+    def free(self) -> dict[str, int]:
+        return {name: amount - self.used[name] for name, amount in self.capacity.items()}
+
+    def fits(self, amounts: Mapping[str, int]) -> bool:
+        """Whether it is open, and has these amounts free."""
+        free = self.free
+        return not self.is_closed and all(amount <= free.get(name, 0) for name, amount in amounts.items())
+
+
+def write_amounts(amounts: Mapping[str, int]) -> str:
+    return " ".join(_term(name, amount) for name, amount in sorted(amounts.items()))
+
+
+def _term(name: str, amount: int) -> str:
+    if not _NAME.fullmatch(name):
+        raise ValueError(f"a dimension is named {name!r}; use 1 to 63 ASCII letters, digits or ._/-")
+    if not hasattr(amount, "__index__") or not 0 <= amount < 2**63:
+        raise ValueError(f"the amount of {name} is {amount!r}; give a whole number from 0 to 2**63 - 1")
+    return f"{name}={operator.index(amount):d}"
+
+
+def read_amounts(text: str) -> dict[str, int]:
+    return {name: int(amount) for name, amount in (term.split("=") for term in text.split())}
+
+
+def read_pool(text: str) -> Pool:
+    dimensions = _DIMENSION.findall(text)
+    return Pool(
+        capacity={name: int(capacity) for name, _, capacity in dimensions},
+        used={name: int(used) for name, used, _ in dimensions},
+        allocations=int(text.rpartition("=")[2].split()[0]),
+        is_closed=text.endswith(" closed"),
+    )
