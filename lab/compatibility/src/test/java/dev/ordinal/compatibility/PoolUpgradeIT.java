@@ -16,6 +16,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.testbed.Ordinal;
 import dev.ordinal.testbed.PlainJvm;
@@ -46,6 +47,8 @@ class PoolUpgradeIT {
           .createPool(POOL, Amounts.of("cpu", 4))
           .allocate(Key.of("task"), Value.of("web"), Demand.of(Amounts.of("cpu", 3), POOL))
           .build();
+
+  private final Launcher current = Ordinal.launcher();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path folder;
@@ -79,8 +82,7 @@ class PoolUpgradeIT {
     }
   }
 
-  private static void upgradeUnderLoad(LocalCluster cluster, OrdinalClient client)
-      throws Exception {
+  private void upgradeUnderLoad(LocalCluster cluster, OrdinalClient client) throws Exception {
     client
         .commit(Transaction.blind().createCounter(COUNT, new Counter(0, 0, Long.MAX_VALUE)).build())
         .orThrow();
@@ -89,13 +91,13 @@ class PoolUpgradeIT {
     Thread.ofPlatform().daemon().start(load);
     try {
       for (int node = 1; node <= 2; node++) {
-        cluster.restart(node, Ordinal.launcher());
+        cluster.restart(node, current);
         MixedVersionsIT.assertThatAllAgreeUnder(node, cluster, client);
         assertThat(client.commit(PLACEMENT)).asString().contains("needs version 0.7", "3]");
       }
       MixedVersionsIT.assertThatAllAgreeUnder(3, cluster, client);
       assertThat(client.commit(PLACEMENT)).isInstanceOf(Outcome.Invalid.class);
-      cluster.restart(3, Ordinal.launcher());
+      cluster.restart(3, current);
       MixedVersionsIT.awaitLevel(FeatureLevel.NEWEST.version(), cluster.addresses(), client);
       MixedVersionsIT.assertThatAllAgreeUnder(1, cluster, client);
     } finally {

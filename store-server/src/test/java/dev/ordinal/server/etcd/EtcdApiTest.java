@@ -304,9 +304,9 @@ class EtcdApiTest {
             .commit(
                 Requests.commit(
                     Requests.transaction(
-                        Requests.createPool("pool/a", "cpu=4"),
-                        Requests.allocate("deleted/1", "cpu=1", "pool/a"),
-                        Requests.allocate("revoked/1", "cpu=2", "pool/a"))));
+                        Requests.createPool("etcd/pool/a", "cpu=4"),
+                        Requests.allocate("etcd/deleted/1", "cpu=1", "etcd/pool/a"),
+                        Requests.allocate("etcd/revoked/1", "cpu=2", "etcd/pool/a"))));
     long lease = Etcd.grant(etcd, 3_600);
 
     assertThatThrownBy(() -> Etcd.put(etcd, "pool/a", "x"))

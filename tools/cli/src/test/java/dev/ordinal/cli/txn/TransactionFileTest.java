@@ -83,7 +83,7 @@ class TransactionFileTest {
   @Test
   void aFieldThatIsWrongIsNamedByItsPathWithWhatMayStandThere() {
     refusesOperation(
-        "\"ad\": 1", "there is no field groups[0].operations[0].ad", "add, blind, createCounter");
+        "\"ad\": 1", "there is no field groups[0].operations[0].ad", "add, allocate, blind");
     refusesOperation("\"add\": \"much\"", "groups[0].operations[0].add must be a whole number");
     refusesOperation("\"add\": -0.5", "groups[0].operations[0].add must be a whole number");
     refusesOperation("\"put\": {}", "groups[0].operations[0].put must be a text");
