@@ -85,7 +85,7 @@ class RetentionTest {
     apply(journal, floor(7));
     assertThat(journal.reader().get(KEY, 7))
         .hasToString(
-            "Version[order=7, state=Stored[value=value-7],"
+            "Version[order=7, state=Stored[value=value-7, allocations=[]],"
                 + " age=KeyAge[createdAt=0, writes=0], lease=0]");
     assertThat(journal.feed().resume(7, Selection.EVERYTHING, () -> {}).next()).isNotNull();
     assertThat(journal.digestAt(8)).isNotNull();

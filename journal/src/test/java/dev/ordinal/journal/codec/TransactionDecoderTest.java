@@ -10,6 +10,9 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.UnknownFieldSet;
 import dev.ordinal.journal.model.RandomCommands;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.proto.store.v1.Alternative;
+import dev.ordinal.proto.store.v1.Group;
+import dev.ordinal.proto.store.v1.Operation;
 import dev.ordinal.proto.store.v1.Step;
 import dev.ordinal.proto.store.v1.Transaction;
 import java.io.IOException;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
 class TransactionDecoderTest {
   private static final long SEED = Long.getLong("ordinal.seed", 1);
   private static final long[] NUMBERS = {0, 1, 1, 2, 2, 3, 1000, -1, 1L << 32};
+  private static final String[] AMOUNTS = {"", "cpu=1", "cpu=1 gpu=2", "gpu=02 cpu=0", "cpu=ä"};
 
   @Test
   @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
@@ -45,14 +49,31 @@ class TransactionDecoderTest {
     assertThat(countValid(15_000, TransactionDecoderTest::conditional)).isGreaterThan(3_000);
   }
 
+  @Test
+  @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
+  void operationsOnPoolsMeanWhatTheyMeanToProtobuf() {
+    assertThat(countValid(4_000, TransactionDecoderTest::onAPool)).isGreaterThan(1_500);
+  }
+
   private static ByteString conditional(Random random, boolean tidy) {
-    var step =
-        UnknownFieldSet.Field.newBuilder()
-            .addLengthDelimited(message(Step.getDescriptor(), random, tidy));
-    return UnknownFieldSet.newBuilder()
-        .addField(Transaction.STEPS_FIELD_NUMBER, step.build())
-        .build()
-        .toByteString();
+    return field(Transaction.STEPS_FIELD_NUMBER, message(Step.getDescriptor(), random, tidy));
+  }
+
+  private static ByteString onAPool(Random random, boolean tidy) {
+    int kind =
+        random.nextInt(Operation.ALLOCATE_FIELD_NUMBER, Operation.CHANGE_POOL_FIELD_NUMBER + 1);
+    Descriptor type = Operation.getDescriptor().findFieldByNumber(kind).getMessageType();
+    ByteString operation =
+        field(Operation.KEY_FIELD_NUMBER, ByteString.copyFromUtf8("k"))
+            .concat(field(kind, message(type, random, tidy)));
+    ByteString alternative = field(Alternative.OPERATIONS_FIELD_NUMBER, operation);
+    return field(
+        Transaction.GROUPS_FIELD_NUMBER, field(Group.ALTERNATIVES_FIELD_NUMBER, alternative));
+  }
+
+  private static ByteString field(int number, ByteString content) {
+    var value = UnknownFieldSet.Field.newBuilder().addLengthDelimited(content).build();
+    return UnknownFieldSet.newBuilder().addField(number, value).build().toByteString();
   }
 
   /** Compares the decoders on random transactions, and on damaged copies. */
@@ -74,7 +95,7 @@ class TransactionDecoderTest {
 
   @Test
   void whatProtobufWritesIsReadInOnePass() throws IOException {
-    RandomCommands commands = new RandomCommands(new Random(SEED), 7);
+    RandomCommands commands = new RandomCommands(new Random(SEED), 7, true);
     for (int order = 0; order < 1_000; order++) {
       for (Command command : commands.next(order)) {
         if (command instanceof Command.Submit) {
@@ -108,7 +129,9 @@ class TransactionDecoderTest {
       }
       times += (field.isRepeated() || !tidy) && random.nextInt(5) == 0 ? 1 : 0;
       // Steps beside groups are invalid, and a tree of steps has to end.
-      if (field.isRepeated() && field.getMessageType().equals(Step.getDescriptor())) {
+      if (field.isRepeated()
+          && field.getType() == FieldDescriptor.Type.MESSAGE
+          && field.getMessageType().equals(Step.getDescriptor())) {
         times = random.nextInt(type.equals(Transaction.getDescriptor()) ? 20 : 2) == 0 ? times : 0;
       }
       for (int i = 0; i < times; i++) {
@@ -127,6 +150,10 @@ class TransactionDecoderTest {
       FieldDescriptor field, Random random, boolean tidy) {
     UnknownFieldSet.Field.Builder value = UnknownFieldSet.Field.newBuilder();
     long number = NUMBERS[random.nextInt(NUMBERS.length)];
+    if (List.of("amounts", "capacity").contains(field.getName())) {
+      return value.addLengthDelimited(
+          ByteString.copyFromUtf8(AMOUNTS[random.nextInt(AMOUNTS.length)]));
+    }
     return switch (field.getType()) {
       case MESSAGE -> value.addLengthDelimited(message(field.getMessageType(), random, tidy));
       case BYTES, STRING -> value.addLengthDelimited(ByteString.copyFromUtf8("ä" + number));

@@ -2,10 +2,20 @@ package dev.ordinal.journal.model;
 
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.record.Allocation;
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Label;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Which kinds of outcomes occurred: a test that cannot reach them proves nothing about them. */
 public final class JournalCoverage {
@@ -27,7 +37,7 @@ public final class JournalCoverage {
       case Outcome.OutOfRange none -> {}
       case Outcome.SessionUnknown none -> {}
       case Outcome.SequenceForgotten none -> {}
-      case Outcome.Malformed none -> {}
+      case Outcome.Malformed(String reason) -> seen.add(reason);
       case Outcome.SessionOpened none -> {}
       case Outcome.SessionClosed none -> {}
       case Outcome.LeaseGranted none -> {}
@@ -55,7 +65,10 @@ public final class JournalCoverage {
         }
         case GroupOutcome.Rejected(Refusal refusal) -> {
           rejected = true;
-          seen.add(refusal.getClass().getSimpleName());
+          seen.add(
+              refusal instanceof Refusal.OnPool onPool
+                  ? onPool.problem().name()
+                  : refusal.getClass().getSimpleName());
         }
         case GroupOutcome.NotJudged() -> seen.add("not judged");
       }
@@ -63,6 +76,61 @@ public final class JournalCoverage {
     if (accepted && rejected) {
       seen.add(mixed);
     }
+  }
+
+  /** Notes what {@code record} has done to allocations. */
+  public void saw(JournalRecord record, ModelJournal model) {
+    Map<Key, KeyState> before = model.state(record.order() - 1);
+    boolean isExpiry = record.labels().contains(new Label("cause", "lease-ended"));
+    for (Effect effect : record.effects()) {
+      for (Allocation had : before.getOrDefault(effect.key(), KeyState.DELETED).allocations()) {
+        if (isExpiry) {
+          seen.add(
+              model.lease(effect.key(), effect.priorOrder()) < 0
+                  ? "freed by a time to live"
+                  : "freed by a lease");
+        } else {
+          seen.add(fateOf(had, effect.state(), model.effects(record.order()).get(had.pool())));
+        }
+      }
+    }
+  }
+
+  /** {@code written} is the new state of the pool's key, or null if that was not written. */
+  private static String fateOf(Allocation had, KeyState row, @Nullable KeyState written) {
+    ModelPool pool = ModelPool.of(written);
+    if (pool == null) {
+      return written == null ? "kept by a put" : "deleted with its pool";
+    }
+    if (row.allocations().stream().anyMatch(each -> each.pool().equals(had.pool()))) {
+      return pool.closed() ? "renewed in a closed pool" : "renewed";
+    }
+    if (row.allocations().isEmpty()) {
+      return row.exists() ? "freed by its row" : "freed by a deletion";
+    }
+    return "moved";
+  }
+
+  /** What runs with pools must reach. {@code PoolLimitsTest} has the two problems of size. */
+  public Set<String> missingOfPools() {
+    Set<String> missing =
+        new TreeSet<>(
+            List.of(
+                "a resource pool needs feature level 0.7",
+                "freed by a time to live",
+                "freed by a lease",
+                "freed by a deletion",
+                "freed by its row",
+                "kept by a put",
+                "deleted with its pool",
+                "renewed",
+                "renewed in a closed pool",
+                "moved"));
+    Stream.of(PoolProblem.values())
+        .filter(each -> each != PoolProblem.LEASE_FULL && each != PoolProblem.TOO_MANY_CHANGES)
+        .forEach(each -> missing.add(each.name()));
+    missing.removeAll(seen);
+    return missing;
   }
 
   /** Notes something else that has to occur. */
@@ -80,7 +148,7 @@ public final class JournalCoverage {
         for (Class<?> conflict : kind.getPermittedSubclasses()) {
           missing.add(conflict.getSimpleName());
         }
-      } else {
+      } else if (kind != Refusal.OnPool.class) {
         missing.add(kind.getSimpleName());
       }
     }

@@ -1,8 +1,13 @@
 package dev.ordinal.journal.model;
 
+import dev.ordinal.journal.outcome.Placement;
+import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.transaction.Bounds;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -16,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,6 +38,9 @@ final class ModelDraft {
 
   /** The keys that got a new value, and kept their lease. */
   private final Set<Key> rewritten = new TreeSet<>();
+
+  /** Those of its own operations: a copy begins without any. */
+  private final List<Placement> placements = new ArrayList<>();
 
   private long keptBytes;
 
@@ -93,7 +102,9 @@ final class ModelDraft {
       case Guard.Exists(Key key) -> state != null ? null : new Refusal.GuardFailed(key);
       case Guard.Absent(Key key) -> state == null ? null : new Refusal.GuardFailed(key);
       case Guard.ValueEquals(Key key, Value value) ->
-          new KeyState.Stored(value).equals(state) ? null : new Refusal.GuardFailed(key);
+          state != null && Objects.equals(state.asValue(), value)
+              ? null
+              : new Refusal.GuardFailed(key);
       case Guard.CounterAtLeast(Key key, long bound) ->
           counterGuard(key, state, bound, bound, Long.MAX_VALUE);
       case Guard.CounterAtMost(Key key, long bound) ->
@@ -117,18 +128,8 @@ final class ModelDraft {
 
   @Nullable Refusal perform(Operation operation) {
     switch (operation) {
-      case Operation.Put(Key key, Value value, var blind, Tenure tenure, _) -> {
-        if (now.get(key) instanceof KeyState.Counter) {
-          return new Refusal.IsACounter(key);
-        }
-        List<ModelLeases.Attachment> others = attachments();
-        others.removeIf(other -> other.key().equals(key));
-        Refusal refusal = leases.check(key, tenure, others);
-        if (refusal != null) {
-          return refusal;
-        }
-        put(key, new KeyState.Stored(value));
-        written.put(key, tenure);
+      case Operation.Put put -> {
+        return putValue(put);
       }
       case Operation.Delete(Key key, var blind) -> delete(key);
       case Operation.DeleteRange(KeyRange range, var blind) -> {
@@ -140,8 +141,12 @@ final class ModelDraft {
         }
         doomed.forEach(this::delete);
       }
-      case Operation.CreatePool _, Operation.ChangePool _ ->
-          throw new IllegalArgumentException("the model has no pools");
+      case Operation.CreatePool(Key key, Amounts capacity, _) -> {
+        return pools().create(key, capacity);
+      }
+      case Operation.ChangePool(Key key, var capacity, var closed, _) -> {
+        return pools().change(key, capacity, closed);
+      }
       case Operation.Add(Key key, long delta) -> {
         return move(key, delta, claims);
       }
@@ -171,17 +176,58 @@ final class ModelDraft {
     if (!now.containsKey(key)) {
       return new Refusal.GuardFailed(key);
     }
-    if (!(now.get(key) instanceof KeyState.Stored(Value old, _))) {
-      return new Refusal.IsACounter(key);
+    if (!(now.get(key) instanceof KeyState.Stored(Value old, var allocations))) {
+      return checkOverwrite(key);
     }
     keptBytes += value == null ? old.length() : 0;
     Value next = value == null ? old : value;
     if (tenure != null) {
       return perform(new Operation.Put(key, next, true, tenure));
     }
-    now.put(key, new KeyState.Stored(next));
+    now.put(key, new KeyState.Stored(next, allocations));
     rewritten.add(key);
     return null;
+  }
+
+  private @Nullable Refusal putValue(Operation.Put put) {
+    Key key = put.key();
+    List<ModelLeases.Attachment> others = attachments();
+    others.removeIf(other -> other.key().equals(key));
+    Refusal refusal = checkOverwrite(key);
+    refusal = refusal != null ? refusal : leases.check(key, put.tenure(), others);
+    if (refusal != null) {
+      return refusal;
+    }
+    KeyState.Stored row = new KeyState.Stored(put.value(), allocationsOf(key));
+    now.put(key, row);
+    written.put(key, put.tenure());
+    List<Demand> demands = put.demands();
+    if (demands != null) {
+      refusal = pools().allocate(key, row, demands);
+      placements.add(
+          new Placement(key, allocationsOf(key).stream().map(Allocation::pool).toList()));
+    }
+    return refusal;
+  }
+
+  private @Nullable Refusal checkOverwrite(Key key) {
+    return switch (now.getOrDefault(key, KeyState.DELETED)) {
+      case KeyState.Counter _ -> new Refusal.IsACounter(key);
+      case KeyState.Pool _ -> new Refusal.OnPool(key, PoolProblem.OVERWRITTEN);
+      case KeyState.Stored _, KeyState.Deleted _ -> null;
+    };
+  }
+
+  private List<Allocation> allocationsOf(Key key) {
+    return now.getOrDefault(key, KeyState.DELETED).allocations();
+  }
+
+  ModelPools pools() {
+    return new ModelPools(now, this::put);
+  }
+
+  List<Placement> placements() {
+    return placements;
   }
 
   long keptBytes() {
@@ -263,7 +309,9 @@ final class ModelDraft {
   }
 
   private void delete(Key key) {
+    List<Allocation> freed = allocationsOf(key);
     now.remove(key);
+    pools().recount(freed);
     written.put(key, Tenure.FOREVER);
     claims = new HashMap<>(claims);
     claims.keySet().removeIf(claim -> claim.counter().equals(key));

@@ -17,6 +17,7 @@ import dev.ordinal.journal.transaction.Condition;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Mode;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.ReadKey;
@@ -52,7 +53,7 @@ public final class ModelJournal {
 
   private final long history;
   private final Horizon.Limits limits;
-  private final int deletedKeysMax;
+  private int deletedKeysMax;
   private final ModelSessions sessions;
   private final ModelLeases leases;
   private final ModelClock clock = new ModelClock();
@@ -171,7 +172,7 @@ public final class ModelJournal {
       case Command.OpenSession opening -> sessions.open(slot, opening);
       case Command.CloseSession closing -> sessions.close(closing);
       case Command.GrantLease(long lease, _, boolean onlyIfNew)
-          when onlyIfNew && level == FeatureLevel.V0_3 && leases.isAlive(lease) ->
+          when onlyIfNew && level.isAtLeast(FeatureLevel.V0_3) && leases.isAlive(lease) ->
           new Outcome.LeaseExists(lease);
       case Command.GrantLease granting -> leases.grant(granting);
       case Command.RevokeLease(long lease) ->
@@ -197,13 +198,13 @@ public final class ModelJournal {
             yield FeatureLevel.V0_3;
           }
           case SettingsChange.MarkCompacted(long order) -> {
-            if (level == FeatureLevel.V0_3 && order > compactionMark) {
+            if (level.isAtLeast(FeatureLevel.V0_3) && order > compactionMark) {
               compactionMark = Math.min(order, lastOrder());
             }
             yield level;
           }
           case SettingsChange.NoteBackup(LastBackup backup) -> {
-            if (level == FeatureLevel.V0_3 && backup.order() >= lastBackup.order()) {
+            if (level.isAtLeast(FeatureLevel.V0_3) && backup.order() >= lastBackup.order()) {
               lastBackup = backup;
             }
             yield level;
@@ -213,6 +214,10 @@ public final class ModelJournal {
     if (level.isAtLeast(FeatureLevel.V0_3)) {
       leases.boundBytes();
       sessions.boundBytes(SESSION_BYTES_MAX);
+    }
+    if (level.isAtLeast(FeatureLevel.V0_4)) {
+      deletedKeysMax = Limits.BULK_KEYS_MAX;
+      leases.allowBulk();
     }
     if (level.isAtLeast(FeatureLevel.V0_2)) {
       countsAfter = Math.min(countsAfter, lastOrder());
@@ -254,22 +259,26 @@ public final class ModelJournal {
     NavigableMap<Key, KeyState> next = new TreeMap<>(states.getLast());
     NavigableMap<Key, KeyState> effects = new TreeMap<>();
     for (Key key : gone.keys()) {
-      next.remove(key);
+      KeyState row = Objects.requireNonNull(next.remove(key));
       effects.put(key, KeyState.DELETED);
+      new ModelPools(next, effects::put).recount(row.allocations());
     }
     gone.claimed()
         .forEach((key, claimed) -> {
           KeyState.Counter counter = (KeyState.Counter) Objects.requireNonNull(next.get(key));
           long left = BigInteger.valueOf(counter.value()).subtract(claimed).longValueExact();
-          next.put(key, new KeyState.Counter(left, counter.bounds()));
           effects.put(key, new KeyState.Counter(left, counter.bounds()));
         });
+    next.replaceAll(effects::getOrDefault);
     changes.add(new Change(0, effects));
     states.add(next);
     return lastOrder();
   }
 
   private Outcome submit(long slot, Transaction transaction) {
+    if (!level.isAtLeast(FeatureLevel.V0_7) && transaction.hasOperation(ModelPools::isNamedBy)) {
+      return new Outcome.Malformed("a resource pool needs feature level 0.7");
+    }
     long slotBytes =
         LongStream.rangeClosed(orderBeforeSlot + 1, lastOrder()).map(this::bytesOf).sum();
     if (level.isAtLeast(FeatureLevel.V0_3)
@@ -278,7 +287,7 @@ public final class ModelJournal {
             || transaction.steps().stream().anyMatch(ModelJournal::readsMuch))) {
       return new Outcome.SlotFull();
     }
-    if (level != FeatureLevel.V0_3 && !transaction.steps().isEmpty()) {
+    if (!level.isAtLeast(FeatureLevel.V0_3) && !transaction.steps().isEmpty()) {
       return new Outcome.Malformed("a conditional transaction needs feature level 0.3");
     }
     Outcome previous = sessions.previous(transaction.origin());
@@ -319,6 +328,7 @@ public final class ModelJournal {
     ModelDraft draft = new ModelDraft(states.getLast(), deletedKeysMax, leases);
     Refusal refusal =
         path.refusal() != null ? path.refusal() : first(writes, step -> perform(step, draft));
+    refusal = first(refusal, draft.pools().checkOrphans());
     readInSlot += path.visitedBytes() + draft.keptBytes();
     if (refusal != null) {
       return new Outcome.Refused(List.of(new GroupOutcome.Rejected(refusal)), lastOrder());
@@ -344,11 +354,7 @@ public final class ModelJournal {
     long order = modifiedAt(key, lastOrder());
     KeyAge age = age(key, order).equals(KeyAge.UNKNOWN) ? new KeyAge(order, 1) : age(key, order);
     return new ModelPath.Facts(
-        order,
-        age.createdAt(),
-        age.writes(),
-        leases.byKey().getOrDefault(key, 0L),
-        state instanceof KeyState.Stored stored ? stored.value() : null);
+        order, age.createdAt(), age.writes(), leases.byKey().getOrDefault(key, 0L), state);
   }
 
   private Outcome judge(Transaction transaction) {
@@ -427,9 +433,10 @@ public final class ModelJournal {
       if (refusal == null) {
         refusal = first(alternative.operations(), write -> perform(write, attempt));
       }
+      refusal = first(refusal, attempt.pools().checkOrphans());
       if (refusal == null) {
         draft.become(attempt);
-        return new GroupOutcome.Accepted(i);
+        return new GroupOutcome.Accepted(i, attempt.placements());
       }
     }
     return new GroupOutcome.Rejected(Objects.requireNonNull(refusal));

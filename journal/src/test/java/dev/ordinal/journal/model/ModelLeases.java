@@ -32,6 +32,7 @@ public final class ModelLeases {
   private final Map<Long, ModelLease> alive = new TreeMap<>();
   private Map<Claim, Long> claims = Map.of();
   private long made;
+  private boolean allowsBulk;
 
   /** A lease that was renewed since the last tick has no deadline. */
   private static final class ModelLease {
@@ -196,7 +197,7 @@ public final class ModelLeases {
         }
         toSame.addAll(attachedTo(id));
         toSame.add(key);
-        if (toSame.size() > leaseKeysMax || bytes(toSame) > leaseKeyBytesMax) {
+        if (!allowsBulk && (toSame.size() > leaseKeysMax || bytes(toSame) > leaseKeyBytesMax)) {
           yield new Refusal.LeaseFull(id);
         }
         yield roomForKeys ? null : new Refusal.LeaseFull(0);
@@ -210,6 +211,11 @@ public final class ModelLeases {
       case Tenure.Limited limited -> true;
       case Tenure.Leased(long id) -> !attachedTo(id).contains(attachment.key());
     };
+  }
+
+  /** From feature level 0.4 on, one lease may have more keys than the model ever has. */
+  void allowBulk() {
+    allowsBulk = true;
   }
 
   void boundBytes() {

@@ -1,6 +1,7 @@
 package dev.ordinal.journal.model;
 
 import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.transaction.Condition;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -22,9 +23,9 @@ final class ModelPath {
   private long comparedBytes;
   private int ranges;
 
-  /** What conditions can ask about a key. {@code value} is null for a counter. */
-  record Facts(long modifiedAt, long createdAt, long writes, long lease, @Nullable Value value) {
-    static final Facts MISSING = new Facts(0, 0, 0, 0, null);
+  /** What conditions can ask about a key. */
+  record Facts(long modifiedAt, long createdAt, long writes, long lease, KeyState state) {
+    static final Facts MISSING = new Facts(0, 0, 0, 0, KeyState.DELETED);
   }
 
   ModelPath(NavigableMap<Key, Facts> before, int visitsMax) {
@@ -88,17 +89,19 @@ final class ModelPath {
   }
 
   private boolean holds(Condition condition, Facts key) {
-    if (condition.operand() instanceof Condition.Content && key.value() != null) {
-      comparedBytes += key.value().length();
+    // The text of a pool comes with its key, and costs nothing more.
+    if (condition.operand() instanceof Condition.Content
+        && key.state() instanceof KeyState.Stored(Value read, _)) {
+      comparedBytes += read.length();
     }
     Condition.Comparison how = condition.comparison();
+    Value own = key.state().asValue();
     return switch (condition.operand()) {
       case Condition.ModifiedAt(long order) -> compare(key.modifiedAt(), how, order);
       case Condition.CreatedAt(long order) -> compare(key.createdAt(), how, order);
       case Condition.Writes(long count) -> compare(key.writes(), how, count);
       case Condition.LeaseId(long lease) -> compare(key.lease(), how, lease);
-      case Condition.Content(Value value) ->
-          key.value() != null && compare(hex(key.value()), how, hex(value));
+      case Condition.Content(Value value) -> own != null && compare(hex(own), how, hex(value));
     };
   }
 

@@ -35,8 +35,10 @@ public final class RandomCommands {
   private final RandomSteps steps;
   private final long history;
 
-  /** The command that raises the feature level to 0.3, unless chance is faster. */
+  /** The command that raises the feature level, unless chance is faster. */
   private final int upgradeAt;
+
+  private final FeatureLevel upgradeTo;
 
   private int made;
 
@@ -59,12 +61,14 @@ public final class RandomCommands {
     }
   }
 
-  public RandomCommands(RandomGenerator random, long history) {
+  /** With {@code usesPools} the feature level soon rises to 0.7, and otherwise at most to 0.3. */
+  public RandomCommands(RandomGenerator random, long history, boolean usesPools) {
     this.random = random;
     this.history = history;
-    this.groups = new RandomGroups(random);
+    this.groups = new RandomGroups(random, usesPools);
     this.steps = new RandomSteps(random, groups);
-    this.upgradeAt = random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
+    this.upgradeTo = usesPools ? FeatureLevel.V0_7 : FeatureLevel.V0_3;
+    this.upgradeAt = usesPools || random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
     this.stalenessMax = 1 + random.nextInt(12);
     this.sessionRate = random.nextDouble();
     this.repeatRate = random.nextDouble() * 0.3;
@@ -95,7 +99,7 @@ public final class RandomCommands {
 
   private Command command(long lastOrder) {
     if (made++ == upgradeAt) {
-      return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_3));
+      return new Command.Configure(new SettingsChange.RaiseLevel(upgradeTo));
     }
     if (!repeatable.isEmpty() && random.nextDouble() < repeatRate) {
       return repeatable.get(random.nextInt(repeatable.size()));
@@ -197,6 +201,10 @@ public final class RandomCommands {
   private Transaction transaction(long lastOrder) {
     Snapshot snapshot = snapshot(lastOrder);
     Origin origin = random.nextDouble() < sessionRate ? origin() : Origin.NONE;
+    RandomPools pools = groups.pools();
+    if (pools != null && made > upgradeAt && random.nextBoolean()) {
+      return pools.transaction();
+    }
     if (random.nextInt(100) < (made > upgradeAt ? 50 : 1)) {
       return Transaction.conditional(steps.next(lastOrder)).from(origin);
     }

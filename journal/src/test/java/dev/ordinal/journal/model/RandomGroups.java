@@ -42,13 +42,21 @@ final class RandomGroups {
   private final double alternativeRate;
   private final double tenureRate;
 
-  RandomGroups(RandomGenerator random) {
+  /** Null in a run without pools. */
+  private final @Nullable RandomPools pools;
+
+  RandomGroups(RandomGenerator random, boolean usesPools) {
     this.random = random;
+    this.pools = usesPools ? new RandomPools(random, this) : null;
     this.blindRate = random.nextDouble() * 0.6;
     this.readRate = random.nextDouble() * 0.7;
     this.guardRate = random.nextDouble() * 0.4;
     this.alternativeRate = random.nextDouble() * 0.6;
     this.tenureRate = random.nextDouble();
+  }
+
+  @Nullable RandomPools pools() {
+    return pools;
   }
 
   List<Group> next(int count, @Nullable Snapshot snapshot) {
@@ -98,12 +106,21 @@ final class RandomGroups {
 
   private Alternative alternative() {
     List<Operation> operations =
-        IntStream.range(0, random.nextInt(4)).mapToObj(i -> operation()).toList();
+        IntStream.range(0, random.nextInt(4)).mapToObj(i -> operationOfGroup()).toList();
     return new Alternative(guards(), operations);
+  }
+
+  private Operation operationOfGroup() {
+    return pools != null && random.nextBoolean()
+        ? pools.allocation(random.nextDouble() < blindRate)
+        : operation();
   }
 
   Operation operation() {
     boolean blind = random.nextDouble() < blindRate;
+    if (pools != null && random.nextInt(3) == 0) {
+      return pools.step(blind);
+    }
     return switch (random.nextInt(17)) {
       case 0, 1 -> new Operation.Delete(anyKey(), blind);
       case 2 -> new Operation.DeleteRange(range(), blind);
@@ -130,6 +147,9 @@ final class RandomGroups {
   }
 
   Key anyKey() {
+    if (pools != null && random.nextInt(5) == 0) {
+      return pick(RandomPools.KEYS);
+    }
     return random.nextInt(3) == 0 ? pick(COUNTERS) : pick(KEYS);
   }
 
@@ -138,6 +158,9 @@ final class RandomGroups {
   }
 
   Key likelyValue() {
+    if (pools != null && random.nextInt(30) == 0) {
+      return pick(RandomPools.KEYS);
+    }
     return random.nextInt(10) == 0 ? pick(COUNTERS) : pick(KEYS);
   }
 

@@ -19,6 +19,8 @@ enum Check {
   LEASED_KEYS,
   /** Each lease holds the model's claims. */
   CLAIMS,
+  /** The use of each pool is the sum that the model finds in the rows. */
+  POOLS,
   /** The policy, the holds and the floor are the model's. */
   RETENTION,
   /**

@@ -97,6 +97,21 @@ final class JournalChecks {
     return rows;
   }
 
+  /** The use of each pool is the sum of its allocations. */
+  void pools() {
+    long order = model.lastOrder();
+    model
+        .state(order)
+        .forEach((key, state) -> {
+          if (state instanceof KeyState.Pool) {
+            assertThat(store.latest(key))
+                .as("%s: %s at %d", Check.POOLS, key, order)
+                .extracting(Version::state)
+                .isEqualTo(state);
+          }
+        });
+  }
+
   /** The store has every record between its own cursor and its own head. */
   void recordsAfterCursor() {
     long cursor = store.collectedThrough();

@@ -14,6 +14,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.SideEffects;
 import dev.ordinal.journal.retention.RetentionChange;
 import dev.ordinal.journal.retention.RetentionPolicy;
@@ -68,6 +69,10 @@ final class JournalRun {
   /** As in production: verdicts from the index. */
   static final Variant INDEXED = new Variant(6, (stored, index) -> index, UnaryOperator.identity());
 
+  /** The same at feature level 0.7, where most transactions use pools. */
+  static final Variant POOLS =
+      new Variant(6, (stored, index) -> index, UnaryOperator.identity(), true);
+
   /** Verdicts from storage alone. A slot holds one command, so that all is stored when judged. */
   static final Variant STORED =
       new Variant(1, (stored, index) -> new StoredModifications(stored), UnaryOperator.identity());
@@ -79,7 +84,16 @@ final class JournalRun {
   record Variant(
       int commandsMax,
       BiFunction<StateStore, Modifications, Modifications> source,
-      UnaryOperator<Command> heard) {}
+      UnaryOperator<Command> heard,
+      boolean usesPools) {
+    /** Without pools. */
+    Variant(
+        int commandsMax,
+        BiFunction<StateStore, Modifications, Modifications> source,
+        UnaryOperator<Command> heard) {
+      this(commandsMax, source, heard, false);
+    }
+  }
 
   /** Where the stores of a run come from. */
   interface Stores {
@@ -119,7 +133,7 @@ final class JournalRun {
     this.coverage = coverage;
     this.stores = stores;
     this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-    this.commands = new RandomCommands(random, HISTORY);
+    this.commands = new RandomCommands(random, HISTORY, variant.usesPools());
     this.collectRate = random.nextInt(3) == 0 ? 0 : random.nextDouble();
     this.model =
         new ModelJournal(
@@ -208,6 +222,8 @@ final class JournalRun {
     applied.add(result);
     checkOutcomes(slot, batch, result.outcomes());
     checkLeases();
+    checks().pools();
+    result.changes().records().forEach(record -> coverage.saw(record, model));
     backup.follow(store, machine, slot % 3 == 0);
     assertThat(store.head().retention())
         .as("%s: slot %d", Check.RETENTION, log.size())
@@ -274,7 +290,9 @@ final class JournalRun {
         last.effects()
             .forEach(effect ->
                 coverage.saw(
-                    effect.state().exists() ? "a claim taken back" : "keys of a lease deleted"));
+                    effect.state() instanceof KeyState.Counter
+                        ? "a claim taken back"
+                        : "keys of a lease deleted"));
       }
     }
   }

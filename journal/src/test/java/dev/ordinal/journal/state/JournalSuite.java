@@ -36,21 +36,35 @@ public abstract class JournalSuite {
     return coverage.missing();
   }
 
+  /** The same of the runs with pools. */
+  protected Set<String> missingOfPools(JournalCoverage coverage) {
+    return coverage.missingOfPools();
+  }
+
   @Test
   public void theJournalDoesWhatTheModelSays() {
     JournalCoverage coverage = new JournalCoverage();
     for (long seed = SEED_FROM; seed < SEED_FROM + seeds(); seed++) {
-      run(seed, coverage);
+      run(seed, JournalRun.INDEXED, coverage);
     }
     assertThat(missing(coverage)).as("kinds of outcomes that never occurred").isEmpty();
   }
 
-  private void run(long seed, JournalCoverage coverage) {
+  @Test
+  public void poolsDoWhatTheModelSays() {
+    JournalCoverage coverage = new JournalCoverage();
+    for (long seed = SEED_FROM; seed < SEED_FROM + seeds() / 3; seed++) {
+      run(seed, JournalRun.POOLS, coverage);
+    }
+    assertThat(missingOfPools(coverage)).as("kinds of outcomes that never occurred").isEmpty();
+  }
+
+  private void run(long seed, JournalRun.Variant variant, JournalCoverage coverage) {
     Path home = directory.resolve("seed-" + seed);
     JournalRun run =
         new JournalRun(
             seed,
-            JournalRun.INDEXED,
+            variant,
             coverage,
             new JournalRun.Stores() {
               @Override

@@ -9,11 +9,11 @@ import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A store changes to format 8, collects garbage and moves values. A crash after any of its writes
- * loses no version that can still be read, and the store can go on from there.
+ * A store changes to format 8 or 10, collects garbage and moves values. A crash after any of its
+ * writes loses no version that can still be read, and the store can go on from there.
  */
 class CrashAtEveryWriteTest {
   private static final int SLOTS = 90;
@@ -29,9 +29,10 @@ class CrashAtEveryWriteTest {
   private final List<Changes> slots = new ArrayList<>();
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
-  void noVersionIsLost(long seed) {
-    run(new RandomSlots(seed));
+  @CsvSource({"1, false", "2, false", "3, true", "4, true"})
+  void noVersionIsLost(long seed, boolean hasPools) {
+    RandomSlots random = new RandomSlots(seed);
+    run(random, hasPools ? random::allowPools : random::raiseLevel);
     assertThat(database.writes().stream().map(rows -> rows.edits().getFirst().family()))
         .contains(StateFamily.VALUES);
 
@@ -50,13 +51,13 @@ class CrashAtEveryWriteTest {
     }
   }
 
-  private void run(RandomSlots random) {
+  private void run(RandomSlots random, Runnable upgrade) {
     RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
     RowStateStore store = new RowStateStore(database, MEMORY);
     random.countWrites();
     for (int slot = 0; slot < SLOTS; slot++) {
       if (slot == SLOTS_BEFORE_UPGRADE) {
-        random.raiseLevel();
+        upgrade.run();
       }
       if (slot % 15 == 14) {
         random.dropThePast();

@@ -2,6 +2,10 @@ package dev.ordinal.journal.store;
 
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.Placement;
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
@@ -26,6 +30,7 @@ import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Label;
+import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.journal.validation.Horizon;
 import java.util.ArrayList;
@@ -37,6 +42,8 @@ import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Slots such as a state machine could make, over keys that are hard on encodings. */
 final class RandomSlots {
@@ -68,6 +75,11 @@ final class RandomSlots {
   /** From now on the store is at feature level 0.3, and some versions have a lease. */
   void raiseLevel() {
     settings = new StoreSettings(FeatureLevel.V0_3, 0, LastBackup.NONE, random.nextInt(99));
+  }
+
+  /** From now on the store is at feature level 0.7, and has pools and allocations. */
+  void allowPools() {
+    settings = new StoreSettings(FeatureLevel.V0_7, 0, LastBackup.NONE, random.nextInt(99));
   }
 
   /** The next slot releases all holds, and raises the floor to the horizon. */
@@ -183,26 +195,57 @@ final class RandomSlots {
   }
 
   private Outcome outcome() {
+    List<Placement> placements =
+        hasPools() ? List.of(new Placement(key(), List.of(key(), key()))) : List.of();
     return random.nextBoolean()
         ? new Outcome.Committed(
-            1L + random.nextInt(9), List.of(new GroupOutcome.Accepted(random.nextInt(3))))
+            1L + random.nextInt(9),
+            List.of(new GroupOutcome.Accepted(random.nextInt(3), placements)))
         : new Outcome.TooOld(3, 9);
   }
 
   private KeyState state() {
-    return switch (random.nextInt(4)) {
+    return switch (random.nextInt(hasPools() ? 6 : 4)) {
       case 0 -> KeyState.DELETED;
       case 1 -> new KeyState.Counter(random.nextInt(10), new Bounds(-5, Long.MAX_VALUE));
+      case 4 -> pool();
       default -> {
         byte[] bytes = new byte[random.nextInt(20) == 0 ? 20_000 : random.nextInt(130)];
         random.nextBytes(bytes);
-        yield new KeyState.Stored(Value.wrap(bytes));
+        yield new KeyState.Stored(Value.wrap(bytes), allocations());
       }
     };
   }
 
+  private boolean hasPools() {
+    return settings.level().isAtLeast(FeatureLevel.V0_7);
+  }
+
+  private KeyState pool() {
+    Amounts all = amounts();
+    return new KeyState.Pool(ResourcePool.of(all, all, random.nextInt(999), random.nextBoolean()));
+  }
+
+  /** Some make their row too long for the {@link VersionIndex}. */
+  private List<Allocation> allocations() {
+    List<Allocation> allocations = new ArrayList<>();
+    for (int i = hasPools() ? random.nextInt(Limits.DEMANDS_MAX + 1) : 0; i > 0; i--) {
+      Key pool = random.nextBoolean() ? key() : Key.of("p".repeat(Limits.POOL_BYTES_MAX));
+      allocations.add(new Allocation(pool, amounts()));
+    }
+    return allocations;
+  }
+
+  private Amounts amounts() {
+    return Amounts.of(
+        IntStream.range(0, random.nextInt(Amounts.DIMENSIONS_MAX + 1))
+            .mapToObj(name -> name + "=" + random.nextLong(Long.MAX_VALUE))
+            .collect(Collectors.joining(" ")));
+  }
+
   private long lease(KeyState state) {
-    boolean mayHave = settings.level() == FeatureLevel.V0_3 && state instanceof KeyState.Stored;
+    boolean mayHave =
+        settings.level().isAtLeast(FeatureLevel.V0_3) && state instanceof KeyState.Stored;
     return mayHave && random.nextBoolean() ? random.nextLong() : Version.NO_LEASE;
   }
 

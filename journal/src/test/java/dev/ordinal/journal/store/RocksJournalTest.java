@@ -25,6 +25,13 @@ final class RocksJournalTest extends JournalSuite {
   }
 
   @Override
+  protected Set<String> missingOfPools(JournalCoverage coverage) {
+    Set<String> missing = coverage.missingOfPools();
+    missing.retainAll(Set.of("moved", "kept by a put", "freed by a deletion"));
+    return missing;
+  }
+
+  @Override
   protected StateStore create(Path directory, Head initial) {
     RocksStateStore.format(directory, RandomSlots.CLUSTER, initial);
     return open(directory, initial.history());

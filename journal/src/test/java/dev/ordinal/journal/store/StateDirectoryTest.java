@@ -107,8 +107,9 @@ class StateDirectoryTest {
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_2)).isEqualTo(6);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_3)).isEqualTo(8);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_4)).isEqualTo(9);
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_7)).isEqualTo(10);
     try (RocksStateStore store = open(dir, RandomSlots.OWNER)) {
-      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_4);
+      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_7);
     }
   }
 

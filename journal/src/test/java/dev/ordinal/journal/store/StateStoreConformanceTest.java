@@ -92,11 +92,17 @@ class StateStoreConformanceTest {
       slots.countWrites();
     }
 
-    /** The format rises to 8 at once, at some time, or with the last seed never. */
+    /**
+     * The format rises to 8 at once, at some time, or with the last seed never. Format 10 follows
+     * it.
+     */
     void run(long seed) {
+      long raisedAt = (seed - 1) * STEPS / (SEEDS - 1);
       for (int step = 0; step < STEPS; step++) {
-        if (step == (seed - 1) * STEPS / (SEEDS - 1)) {
+        if (step == raisedAt) {
           slots.raiseLevel();
+        } else if (step == raisedAt + STEPS / 5) {
+          slots.allowPools();
         }
         step();
       }

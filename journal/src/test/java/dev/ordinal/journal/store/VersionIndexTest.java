@@ -2,11 +2,15 @@ package dev.ordinal.journal.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Limits;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +86,32 @@ class VersionIndexTest {
     index.put(longest.successor(), row);
     assertThat(index.find(longest)).isEqualTo(row);
     assertThat(index.find(longest.successor())).isNull();
+  }
+
+  @Test
+  void aRowThatIsTooLongIsNeitherAbsentNorItsEarlierVersion() {
+    VersionIndex index = new VersionIndex(ENOUGH_BYTES, ByteBuffer::allocate);
+    byte[] fitting = allocated(2);
+    index.put(key(1), fitting);
+    assertThat(index.find(key(1))).isEqualTo(fitting);
+
+    index.put(key(1), allocated(3));
+    assertThat(index.offer(key(1).bytes(), fitting)).isTrue();
+    assertThat(index.offer(key(2).bytes(), allocated(4))).isTrue();
+    index.markLoaded();
+    assertThat(index.find(key(1))).isNull();
+    assertThat(index.find(key(2))).isNull();
+
+    index.put(key(1), fitting);
+    index.put(key(2), StateBytes.NONE);
+    assertThat(index.find(key(1))).isEqualTo(fitting);
+    assertThat(index.find(key(2))).isEqualTo(StateBytes.NONE);
+  }
+
+  private byte[] allocated(int count) {
+    Allocation longest = new Allocation(Key.of("p".repeat(Limits.POOL_BYTES_MAX)), Amounts.of(""));
+    return ReferenceBytes.encode(
+        new VersionHeader(++order, KeyAge.first(1), 0, 0, Collections.nCopies(count, longest)), 0);
   }
 
   private static Key key(int number) {

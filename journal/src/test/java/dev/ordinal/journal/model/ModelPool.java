@@ -1,0 +1,71 @@
+package dev.ordinal.journal.model;
+
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.pool.Shortage;
+import dev.ordinal.journal.record.KeyState;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A pool as the contract tells it. It keeps no use: that is summed from all rows whenever it is
+ * needed. It reads and writes the texts itself, and shares no arithmetic with the journal.
+ */
+public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
+  private static final Pattern DIMENSION = Pattern.compile("(\\S+)=\\d+/(\\d+)");
+  private static final Pattern AMOUNT = Pattern.compile("(\\S+)=(\\d+)");
+
+  /** Null if {@code state} is not a pool. */
+  static @Nullable ModelPool of(@Nullable KeyState state) {
+    return state instanceof KeyState.Pool(ResourcePool pool)
+        ? new ModelPool(read(DIMENSION, pool.toString()), pool.toString().endsWith(" closed"))
+        : null;
+  }
+
+  public static SortedMap<String, Long> numbers(Amounts amounts) {
+    return read(AMOUNT, amounts.toString());
+  }
+
+  private static SortedMap<String, Long> read(Pattern term, String text) {
+    SortedMap<String, Long> numbers = new TreeMap<>();
+    term.matcher(text)
+        .results()
+        .forEach(each -> numbers.put(each.group(1), Long.valueOf(each.group(2))));
+    return numbers;
+  }
+
+  /** The first dimension in which {@code wanted} does not fit beside {@code held}, or null. */
+  public @Nullable Shortage shortage(SortedMap<String, Long> wanted, List<Amounts> held) {
+    Map<String, Long> used = sum(held);
+    for (Map.Entry<String, Long> each : wanted.entrySet()) {
+      long free = capacity.getOrDefault(each.getKey(), 0L) - used.getOrDefault(each.getKey(), 0L);
+      if (each.getValue() > free) {
+        return new Shortage(each.getKey(), each.getValue(), free);
+      }
+    }
+    return null;
+  }
+
+  public static SortedMap<String, Long> sum(List<Amounts> held) {
+    SortedMap<String, Long> sum = new TreeMap<>();
+    for (Amounts each : held) {
+      numbers(each).forEach((name, amount) -> sum.merge(name, amount, Math::addExact));
+    }
+    return sum;
+  }
+
+  /** What clients see of it while rows hold {@code held}. */
+  public ResourcePool holding(List<Amounts> held) {
+    Map<String, Long> used = sum(held);
+    StringBuilder text = new StringBuilder();
+    capacity.forEach(
+        (name, all) -> text.append(name + "=" + used.getOrDefault(name, 0L) + "/" + all + " "));
+    text.append("allocations=").append(held.size()).append(closed ? " closed" : "");
+    return ResourcePool.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
+  }
+}

@@ -1,0 +1,152 @@
+package dev.ordinal.journal.model;
+
+import dev.ordinal.journal.outcome.PoolProblem;
+import dev.ordinal.journal.outcome.Refusal;
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.Shortage;
+import dev.ordinal.journal.record.Allocation;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.transaction.Demand;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operations on pools, on a whole state. A method returns null unless it refuses. The model's
+ * few keys reach none of the size limits, so {@code PoolLimitsTest} tests those.
+ */
+final class ModelPools {
+  private final Map<Key, KeyState> rows;
+  private final BiConsumer<Key, KeyState> writer;
+
+  /** {@code writer} puts a pool into {@code rows}. */
+  ModelPools(Map<Key, KeyState> rows, BiConsumer<Key, KeyState> writer) {
+    this.rows = rows;
+    this.writer = writer;
+  }
+
+  static boolean isNamedBy(Operation operation) {
+    return operation instanceof Operation.CreatePool
+        || operation instanceof Operation.ChangePool
+        || (operation instanceof Operation.Put put && put.demands() != null);
+  }
+
+  @Nullable Refusal create(Key key, Amounts capacity) {
+    if (rows.containsKey(key)) {
+      return new Refusal.OnPool(key, PoolProblem.KEY_EXISTS);
+    }
+    if (!heldOf(key).isEmpty()) {
+      return inUse(key);
+    }
+    write(key, new ModelPool(ModelPool.numbers(capacity), false));
+    return null;
+  }
+
+  @Nullable Refusal change(Key key, @Nullable Amounts capacity, @Nullable Boolean closed) {
+    ModelPool pool = ModelPool.of(rows.get(key));
+    if (pool == null) {
+      return new Refusal.OnPool(key, PoolProblem.MISSING);
+    }
+    ModelPool next =
+        new ModelPool(
+            capacity == null ? pool.capacity() : ModelPool.numbers(capacity),
+            closed == null ? pool.closed() : closed);
+    if (next.shortage(ModelPool.sum(heldOf(key)), List.of())
+        instanceof Shortage(String name, long used, long all)) {
+      return new Refusal.OnPool(key, PoolProblem.BELOW_USE, name, used - all, used);
+    }
+    write(key, next);
+    return null;
+  }
+
+  /** Replaces the allocations of the row {@code key}. */
+  @Nullable Refusal allocate(Key key, KeyState.Stored row, List<Demand> demands) {
+    List<Allocation> had = new ArrayList<>(row.allocations());
+    List<Allocation> made = new ArrayList<>();
+    rows.put(key, new KeyState.Stored(row.value()));
+    for (Demand demand : demands) {
+      Amounts wanted = demand.amounts();
+      Optional<Key> chosen =
+          demand.pools().stream().filter(pool -> obstacle(pool, wanted, had) == null).findFirst();
+      if (chosen.isEmpty()) {
+        return obstacle(demand.pools().getFirst(), wanted, had);
+      }
+      covering(chosen.get(), wanted, had).ifPresent(had::remove);
+      made.add(new Allocation(chosen.get(), wanted));
+      rows.put(key, new KeyState.Stored(row.value(), made));
+    }
+    recount(row.allocations());
+    recount(made);
+    return null;
+  }
+
+  private @Nullable Refusal obstacle(Key key, Amounts wanted, List<Allocation> had) {
+    ModelPool pool = ModelPool.of(rows.get(key));
+    if (pool == null) {
+      return new Refusal.OnPool(key, PoolProblem.MISSING);
+    }
+    if (pool.closed() && covering(key, wanted, had).isEmpty()) {
+      return new Refusal.OnPool(key, PoolProblem.CLOSED);
+    }
+    return pool.shortage(ModelPool.numbers(wanted), heldOf(key))
+            instanceof Shortage(String name, long amount, long free)
+        ? new Refusal.OnPool(key, PoolProblem.EXHAUSTED, name, amount - free, free)
+        : null;
+  }
+
+  /** The first of {@code had} with at least {@code wanted} of {@code pool}. */
+  private static Optional<Allocation> covering(Key pool, Amounts wanted, List<Allocation> had) {
+    return had.stream()
+        .filter(each -> each.pool().equals(pool) && covers(each.amounts(), wanted))
+        .findFirst();
+  }
+
+  private static boolean covers(Amounts amounts, Amounts wanted) {
+    Map<String, Long> own = ModelPool.numbers(amounts);
+    return ModelPool.numbers(wanted).entrySet().stream()
+        .allMatch(each -> each.getValue() <= own.getOrDefault(each.getKey(), 0L));
+  }
+
+  /** Writes the pools of allocations that have come or gone, as far as they still exist. */
+  void recount(List<Allocation> changed) {
+    for (Allocation allocation : changed) {
+      ModelPool pool = ModelPool.of(rows.get(allocation.pool()));
+      if (pool != null) {
+        write(allocation.pool(), pool);
+      }
+    }
+  }
+
+  /** Refuses a state in which an allocation has no pool. */
+  @Nullable Refusal checkOrphans() {
+    return allocations()
+        .map(Allocation::pool)
+        .filter(key -> !(rows.get(key) instanceof KeyState.Pool))
+        .min(Comparator.naturalOrder())
+        .map(this::inUse)
+        .orElse(null);
+  }
+
+  private Refusal inUse(Key key) {
+    return new Refusal.OnPool(key, PoolProblem.IN_USE, "", 0, heldOf(key).size());
+  }
+
+  private void write(Key key, ModelPool pool) {
+    writer.accept(key, new KeyState.Pool(pool.holding(heldOf(key))));
+  }
+
+  private List<Amounts> heldOf(Key pool) {
+    return allocations().filter(each -> each.pool().equals(pool)).map(Allocation::amounts).toList();
+  }
+
+  private Stream<Allocation> allocations() {
+    return rows.values().stream().flatMap(row -> row.allocations().stream());
+  }
+}

@@ -1,0 +1,110 @@
+package dev.ordinal.journal.model;
+
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.transaction.Demand;
+import dev.ordinal.journal.transaction.Group;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Limits;
+import dev.ordinal.journal.transaction.Mode;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Origin;
+import dev.ordinal.journal.transaction.Policy;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Operations on a few small pools, by the rows of {@link RandomGroups}. */
+final class RandomPools {
+  /** One sorts among the rows, so a range deletes it before some of them and after others. */
+  static final List<Key> KEYS = List.of(Key.of("aa"), Key.of("p1"), Key.of("p2"));
+
+  /** One name begins another, and one is also a word in the text of a pool. */
+  private static final List<String> DIMENSIONS = List.of("cpu2", "allocations", "cpu");
+
+  private final RandomGenerator random;
+  private final RandomGroups parts;
+
+  RandomPools(RandomGenerator random, RandomGroups parts) {
+    this.random = random;
+    this.parts = parts;
+  }
+
+  /** A transaction without reads and guards, so that only pools and leases can refuse it. */
+  Transaction transaction() {
+    if (random.nextInt(8) == 0) {
+      List<Group> groups = KEYS.stream().map(key -> Group.of(create(key, true))).toList();
+      return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of());
+    }
+    return Transaction.blind(
+        random.nextInt(12) == 0
+            ? replacement()
+            : Stream.generate(() -> random.nextInt(3) == 0 ? step(true) : allocation(true))
+                .limit(1 + random.nextInt(2))
+                .toList());
+  }
+
+  /** Deletes a pool, frees some rows, and uses the pool's key again, in any order. */
+  private List<Operation> replacement() {
+    Key pool = pool();
+    List<Operation> operations = new ArrayList<>();
+    operations.add(new Operation.Delete(pool, true));
+    operations.add(new Operation.DeleteRange(parts.range(), true));
+    operations.add(allocation(true));
+    operations.add(
+        random.nextInt(4) == 0 ? new Operation.Put(pool, parts.value(), true) : create(pool, true));
+    Collections.shuffle(operations, random);
+    return operations;
+  }
+
+  Operation allocation(boolean blind) {
+    int count = random.nextBoolean() ? 1 : random.nextInt(Limits.DEMANDS_MAX + 1);
+    List<Demand> demands = Stream.generate(this::demand).limit(count).toList();
+    Tenure tenure = random.nextBoolean() ? Tenure.FOREVER : parts.tenure();
+    return new Operation.Put(parts.likelyValue(), parts.value(), blind, tenure, demands);
+  }
+
+  /** An operation that a conditional transaction may have too. */
+  Operation step(boolean blind) {
+    return switch (random.nextInt(8)) {
+      case 0 -> create(pool(), blind);
+      case 1 -> new Operation.ChangePool(pool(), capacity(), null, blind);
+      case 2 -> new Operation.ChangePool(pool(), capacity(), random.nextBoolean(), blind);
+      case 3 -> new Operation.ChangePool(pool(), null, random.nextBoolean(), blind);
+      case 4, 5 -> new Operation.Delete(parts.anyKey(), blind);
+      default -> new Operation.Put(parts.anyKey(), parts.value(), blind, parts.tenure());
+    };
+  }
+
+  private Operation create(Key key, boolean blind) {
+    return new Operation.CreatePool(key, capacity(), blind);
+  }
+
+  private Demand demand() {
+    return new Demand(
+        amounts(0.5, 7), Stream.generate(this::pool).limit(1 + random.nextInt(3)).toList());
+  }
+
+  private Amounts capacity() {
+    return amounts(0.9, 25);
+  }
+
+  private Amounts amounts(double namedRate, int usualUntil) {
+    StringJoiner text = new StringJoiner(" ");
+    for (String name : DIMENSIONS) {
+      long amount = random.nextInt(usualUntil);
+      if (random.nextDouble() < namedRate) {
+        text.add(name + "=" + (random.nextInt(12) == 0 ? Long.MAX_VALUE - amount : amount));
+      }
+    }
+    return Amounts.of(text.toString());
+  }
+
+  private Key pool() {
+    return random.nextInt(15) == 0 ? parts.anyKey() : KEYS.get(random.nextInt(KEYS.size()));
+  }
+}

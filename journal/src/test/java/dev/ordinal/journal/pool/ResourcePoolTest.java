@@ -1,0 +1,109 @@
+package dev.ordinal.journal.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordinal.journal.model.ModelPool;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.StringJoiner;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A pool edits the numbers in its text. The result is the text that the sums would give. */
+final class ResourcePoolTest {
+  private static final long SEED = Long.getLong("ordinal.seed", 1);
+  private static final Amounts NOTHING = Amounts.of("");
+  private static final List<String> NAMES =
+      List.of("1/2", "a", "a-", "a0", "allocations", "closed");
+
+  private final Random random = new Random(SEED);
+
+  @Test
+  void theUseIsTheSumOfTheAllocations() {
+    int granted = 0;
+    for (int round = 0; round < 60; round++) {
+      granted += allocateAndFree(amounts(0.9), random.nextBoolean());
+    }
+    assertThat(granted).isBetween(400, 2_000);
+  }
+
+  /** Returns how many allocations were made. */
+  private int allocateAndFree(Amounts capacity, boolean closed) {
+    ModelPool model = new ModelPool(ModelPool.numbers(capacity), closed);
+    ResourcePool pool = ResourcePool.of(capacity, NOTHING, 0, closed);
+    List<Amounts> held = new ArrayList<>();
+    int granted = 0;
+    for (int step = 0; step < 40; step++) {
+      Amounts wanted = amounts(0.25);
+      Shortage shortage = model.shortage(ModelPool.numbers(wanted), held);
+      ResourcePool next = pool.allocate(wanted);
+      String what = "'" + wanted + "' of '" + pool + "', with -Dordinal.seed=" + SEED;
+      assertThat(pool.shortageOf(wanted)).as(what).isEqualTo(shortage);
+      assertThat(next == null).as(what).isEqualTo(shortage != null);
+      if (next != null) {
+        pool = next;
+        held.add(wanted);
+        granted++;
+      } else if (!held.isEmpty() && random.nextBoolean()) {
+        pool = pool.free(held.remove(random.nextInt(held.size())));
+      }
+      assertThat(pool)
+          .as(what)
+          .isEqualTo(model.holding(held))
+          .isEqualTo(
+              ResourcePool.of(pool.capacity(), pool.used(), pool.allocations(), pool.isClosed()));
+    }
+    return granted;
+  }
+
+  @Test
+  void numbersGainAndLoseADigitAtEveryPowerOfTen() {
+    Amounts one = both(1);
+    for (int digits = 1; digits <= 18; digits++) {
+      long power = Math.powExact(10L, digits);
+      ResourcePool below = ResourcePool.of(both(power), both(power - 1), power - 1, true);
+      ResourcePool full = ResourcePool.of(both(power), both(power), power, true);
+
+      assertThat(below.allocate(one)).isEqualTo(full);
+      assertThat(full.free(one)).isEqualTo(below);
+      assertThat(full.allocate(one)).isNull();
+    }
+  }
+
+  @Test
+  void aSumThatOverflowsIsRefused() {
+    Amounts most = both(Long.MAX_VALUE);
+    ResourcePool full = ResourcePool.of(most, most, 1, false);
+
+    assertThat(ResourcePool.of(most, NOTHING, 0, false).allocate(most)).isEqualTo(full);
+    assertThat(full.allocate(both(1))).isNull();
+    assertThat(full.allocate(most)).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, a=2", "1, aa=1", "1, c=1", "0, ''"})
+  void freeingWhatWasNotAllocatedFails(long allocations, String freed) {
+    ResourcePool pool = ResourcePool.of(both(5), both(allocations), allocations, false);
+
+    assertThatThrownBy(() -> pool.free(Amounts.of(freed)))
+        .isInstanceOf(IllegalStateException.class);
+  }
+
+  private static Amounts both(long amount) {
+    return Amounts.of("a=" + amount + " b=" + amount);
+  }
+
+  private Amounts amounts(double namedRate) {
+    StringJoiner text = new StringJoiner(" ");
+    for (String name : NAMES) {
+      long near = random.nextInt(4) == 0 ? Long.MAX_VALUE : Math.powExact(10L, random.nextInt(19));
+      if (random.nextDouble() < namedRate) {
+        text.add(name + "=" + (near - random.nextInt(2)));
+      }
+    }
+    return Amounts.of(text.toString());
+  }
+}

@@ -1,0 +1,77 @@
+package dev.ordinal.journal.state;
+
+import dev.ordinal.journal.record.Allocation;
+import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.store.StateStore;
+import dev.ordinal.journal.transaction.Key;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Ways to get a pool's use wrong, planted as the allocations that the machine finds in a row. */
+final class PoolMutantsTest {
+  private static final UnaryOperator<List<Allocation>> RIGHT = UnaryOperator.identity();
+  private static final MutantSearch SEARCH = new MutantSearch(runs(RIGHT, RIGHT));
+
+  @Test
+  void anAllocationThatIsFreedTwiceIsCaught() {
+    UnaryOperator<List<Allocation>> twice =
+        held -> Stream.concat(held.stream(), held.stream()).toList();
+
+    SEARCH.assertBreaks(Check.POOLS, 34, runs(twice, twice));
+  }
+
+  @Test
+  void anAllocationThatIsNeverFreedIsCaught() {
+    SEARCH.assertBreaks(Check.POOLS, 2, runs(_ -> List.of(), _ -> List.of()));
+  }
+
+  @Test
+  void anAllocationThatIsLostInASnapshotIsCaught() {
+    SEARCH.assertBreaks(Check.POOLS, 8, runs(_ -> List.of(), RIGHT));
+  }
+
+  /**
+   * {@code restored} changes the rows that a start has found, and {@code written} the later ones.
+   */
+  private static LongConsumer runs(
+      UnaryOperator<List<Allocation>> restored, UnaryOperator<List<Allocation>> written) {
+    MemoryStores memory = new MemoryStores();
+    return MutantSearch.runs(
+        JournalRun.POOLS,
+        new JournalRun.Stores() {
+          @Override
+          public StateStore create(Head initial) {
+            return misreading(memory.create(initial), restored, written);
+          }
+
+          @Override
+          public StateStore crash(StateStore store, RandomGenerator random) {
+            return misreading(memory.crash(((OverStore) store).inner, random), restored, written);
+          }
+        });
+  }
+
+  private static StateStore misreading(
+      StateStore store,
+      UnaryOperator<List<Allocation>> restored,
+      UnaryOperator<List<Allocation>> written) {
+    long startedAt = store.head().order().order();
+    return new OverStore(store) {
+      @Override
+      public @Nullable VersionHeader header(Key key) {
+        VersionHeader it = inner.header(key);
+        if (it == null || !it.omitsValue()) {
+          return it;
+        }
+        List<Allocation> found =
+            (it.order() <= startedAt ? restored : written).apply(it.state().allocations());
+        return new VersionHeader(it.order(), it.age(), it.lease(), it.valueBytes(), found);
+      }
+    };
+  }
+}
