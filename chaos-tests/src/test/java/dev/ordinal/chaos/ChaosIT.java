@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Real replicas keep every promise while they are hurt: a short campaign of {@code ./ordinal
- * chaos}, judged in three ways. Half of the seeds are even, so their replicas see four processors.
+ * chaos}, checked by all judges. Half of the seeds are even, so their replicas see four processors.
  */
 @Tag("chaos")
 class ChaosIT {

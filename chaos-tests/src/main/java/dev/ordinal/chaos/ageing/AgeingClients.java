@@ -1,7 +1,11 @@
 package dev.ordinal.chaos.ageing;
 
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.settings.SettingsChange;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Mode;
@@ -27,6 +31,13 @@ final class AgeingClients {
   /** One client in so many ends without closing its session and its lease. */
   private static final int CRASHES = 20;
 
+  private static final Amounts ONE_ROW = Amounts.of("rows=1");
+
+  /** Locks and tokens allocate of it. Only those of the last few visits are alive. */
+  private static final Key VISITORS = Key.of("pool/visitors");
+
+  private static final int VISITOR_ROWS_MAX = 64;
+
   private final Life.Traffic traffic;
   private final SplittableRandom random;
   private long smallWrites;
@@ -35,6 +46,28 @@ final class AgeingClients {
   AgeingClients(Life.Traffic traffic, long seed) {
     this.traffic = traffic;
     this.random = new SplittableRandom(seed);
+  }
+
+  /** The pools have room only for the live rows, so a leak soon makes the store refuse a write. */
+  void createPools(AgedReplica replica) {
+    var _ =
+        replica.decide(new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.NEWEST)));
+    List<Operation> pools =
+        List.of(
+            pool(VISITORS, VISITOR_ROWS_MAX),
+            pool(poolOfQueue("small"), traffic.keys() / 2),
+            pool(poolOfQueue("large"), traffic.keys() / 20));
+    var _ =
+        require(
+            Outcome.Committed.class, replica.decide(new Command.Submit(Transaction.blind(pools))));
+  }
+
+  private static Operation pool(Key key, int rows) {
+    return new Operation.CreatePool(key, Amounts.of("rows=" + rows), true);
+  }
+
+  private static Key poolOfQueue(String kind) {
+    return Key.of("pool/" + kind);
   }
 
   /** One client opens a session, takes a lease, writes, and leaves. */
@@ -64,8 +97,11 @@ final class AgeingClients {
 
   private List<Group> writes(long lease) {
     List<Group> writes = new ArrayList<>();
-    writes.add(Group.of(put(key("lock", lease), SMALL_BYTES, new Tenure.Leased(lease))));
-    writes.add(Group.of(put(key("token", lease), SMALL_BYTES, new Tenure.Limited(TTL_MILLIS))));
+    writes.add(
+        Group.of(allocate(key("lock", lease), SMALL_BYTES, new Tenure.Leased(lease), VISITORS)));
+    writes.add(
+        Group.of(
+            allocate(key("token", lease), SMALL_BYTES, new Tenure.Limited(TTL_MILLIS), VISITORS)));
     for (int i = 0; i < traffic.smallWrites(); i++) {
       writes.add(write("small", smallWrites++, traffic.keys() / 2, SMALL_BYTES));
     }
@@ -78,19 +114,25 @@ final class AgeingClients {
   /** In turn overwrites one of {@code keys} keys, and moves a queue of as many keys on. */
   private Group write(String kind, long count, int keys, int bytes) {
     if (count % 2 == 0) {
-      return Group.of(put(key(kind + "/setting", random.nextInt(keys)), bytes, Tenure.FOREVER));
+      return Group.of(
+          new Operation.Put(key(kind + "/setting", random.nextInt(keys)), value(bytes), true));
     }
     long oldest = count / 2;
     return Group.of(
         new Operation.Delete(key(kind + "/queue", oldest), true),
-        put(key(kind + "/queue", oldest + keys), bytes, Tenure.FOREVER));
+        allocate(key(kind + "/queue", oldest + keys), bytes, Tenure.FOREVER, poolOfQueue(kind)));
+  }
+
+  private Operation allocate(Key key, int bytes, Tenure tenure, Key pool) {
+    return new Operation.Put(
+        key, value(bytes), true, tenure, List.of(new Demand(ONE_ROW, List.of(pool))));
   }
 
   /** The value is random, so that compression hides nothing. */
-  private Operation put(Key key, int bytes, Tenure tenure) {
+  private Value value(int bytes) {
     byte[] value = new byte[bytes];
     random.nextBytes(value);
-    return new Operation.Put(key, Value.wrap(value), true, tenure);
+    return Value.wrap(value);
   }
 
   private static Key key(String folder, long number) {

@@ -67,6 +67,7 @@ final class AgeingStore {
         if (period == 0) {
           var _ =
               replica.decide(new Command.Retain(new RetentionChange.SetPolicy(life.retention())));
+          clients.createPools(replica);
         } else {
           note(Gauge.START, period + 1, (double) replica.startTime().toMillis());
         }

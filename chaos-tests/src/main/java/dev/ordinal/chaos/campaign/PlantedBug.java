@@ -74,7 +74,16 @@ record PlantedBug(
             "M32 a key outside a mirror reads as absent",
             List.of(Kind.WRONG_MIRROR_READ),
             List.of(),
-            "kill-follower"));
+            "kill-follower"),
+        ofPools("M33 an allocation is freed twice", Kind.ALLOCATED_TWICE),
+        ofPools("M34 the allocations of an expired row are never freed", Kind.LEAKED),
+        ofPools(
+            "M35 allocations are lost in the snapshots of readers, mirrors and backups",
+            Kind.LEAKED));
+  }
+
+  private static PlantedBug ofPools(String name, Kind anomaly) {
+    return bug(name, List.of(anomaly), List.of(), "kill-follower");
   }
 
   private static PlantedBug bug(
@@ -83,6 +92,7 @@ record PlantedBug(
         Stream.of(
                 Mutants.ofConsensus(),
                 Mutants.read(SystemRun.class, "journal.diff"),
+                Mutants.read(SystemRun.class, "pools.diff"),
                 Mutants.read(PlantedBug.class, "replicas.diff"))
             .flatMap(List::stream)
             .toList();

@@ -29,6 +29,11 @@ public record Anomaly(Kind kind, String detail) {
     /** A subscriber was not told what the journal says, each thing once. */
     WRONG_SUBSCRIPTION,
 
+    /** Rows hold more of a pool than it has, or a part that it offers as free. */
+    ALLOCATED_TWICE,
+    /** A pool counts something as used that no row holds. */
+    LEAKED,
+
     /** Two reads of one list contradict each other in its order. */
     INCOMPATIBLE_ORDER,
     /** An element stands in a list twice. */
@@ -72,6 +77,7 @@ public record Anomaly(Kind kind, String detail) {
         case OUTDATED -> Guarantee.REAL_TIME;
         case WRONG_END -> Guarantee.EXPIRY;
         case WRONG_SUBSCRIPTION -> Guarantee.SUBSCRIPTIONS;
+        case ALLOCATED_TWICE, LEAKED -> Guarantee.POOLS;
         case INCOMPATIBLE_ORDER,
             DUPLICATE_ELEMENT,
             GARBAGE_READ,

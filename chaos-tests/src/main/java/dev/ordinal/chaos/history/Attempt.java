@@ -1,14 +1,17 @@
 package dev.ordinal.chaos.history;
 
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** One way to do something, tried on a state and what a transaction has done to it before. */
 final class Attempt {
-  private final HistoryReplay state;
+  private final DraftRows rows;
   private final NavigableMap<String, @Nullable SeenContent> draft;
   private final Claims claims;
+  private final Map<String, List<String>> placements = new TreeMap<>();
   private @Nullable String misfit;
 
   /**
@@ -21,11 +24,12 @@ final class Attempt {
       NavigableMap<String, @Nullable SeenContent> before,
       Claims claimed,
       Option option) {
-    this.state = state;
     this.draft = new TreeMap<>(before);
+    this.rows = new DraftRows(state, draft);
     this.claims = claimed.copy();
     option.conditions().forEach(this::require);
     option.changes().forEach(this::perform);
+    check(!rows.hasOrphans(), "the allocations of a deleted pool");
   }
 
   /** Why it does not fit; null: it does. */
@@ -38,13 +42,18 @@ final class Attempt {
     return draft;
   }
 
+  /** As in {@link Told.Committed}. */
+  Map<String, List<String>> placements() {
+    return placements;
+  }
+
   /** What is claimed then. */
   Claims claims() {
     return claims;
   }
 
   private void require(SeenGuard condition) {
-    boolean exists = content(condition.key()) != null;
+    boolean exists = rows.content(condition.key()) != null;
     boolean holds =
         switch (condition) {
           case SeenGuard.Exists _ -> exists;
@@ -58,12 +67,11 @@ final class Attempt {
       case SeenChange.Put(String key, String text) -> put(key, text, change);
       case SeenChange.Attach(String key, String text, _) -> put(key, text, change);
       case SeenChange.Delete(Range range) -> {
-        state.keysIn(range).forEach(key -> draft.put(key, null));
-        draft.subMap(range.from(), range.until()).replaceAll((key, content) -> null);
+        rows.keysIn(range).forEach(key -> rows.replace(key, null));
         claims.drop(range);
       }
       case SeenChange.Create(String key, SeenContent.Counter counter) -> {
-        check(content(key) == null && counter.isWithinBounds(), change);
+        check(rows.content(key) == null && counter.isWithinBounds(), change);
         draft.put(key, counter);
       }
       case SeenChange.Add(String key, long delta) -> move(key, delta, change);
@@ -71,12 +79,19 @@ final class Attempt {
         claims.claim(key, lease, delta);
         move(key, delta, change);
       }
+      case SeenChange.Allocate row -> {
+        put(row.key(), row.text(), change);
+        check(rows.perform(row), change);
+        placements.put(
+            row.key(), rows.heldBy(row.key()).stream().map(SeenAllocation::pool).toList());
+      }
+      case SeenChange.OnPools onPool -> check(rows.perform(onPool), change);
       case SeenChange.Gang _ -> throw new IllegalArgumentException("a gang in a gang: " + change);
     }
   }
 
   private void move(String key, long delta, SeenChange change) {
-    if (content(key) instanceof SeenContent.Counter(long value, long low, long high)) {
+    if (rows.content(key) instanceof SeenContent.Counter(long value, long low, long high)) {
       SeenContent.Counter moved = new SeenContent.Counter(value + delta, low, high);
       check(claims.fit(key, moved), change);
       draft.put(key, moved);
@@ -86,12 +101,9 @@ final class Attempt {
   }
 
   private void put(String key, String text, SeenChange change) {
-    check(!(content(key) instanceof SeenContent.Counter), change);
-    draft.put(key, new SeenContent.Text(text));
-  }
-
-  private @Nullable SeenContent content(String key) {
-    return draft.containsKey(key) ? draft.get(key) : state.content(key);
+    SeenContent before = rows.content(key);
+    check(!(before instanceof SeenContent.Counter || before instanceof SeenContent.Pool), change);
+    draft.put(key, SeenContent.of(text, rows.heldBy(key)));
   }
 
   /** What stands in the way first is what is told. */

@@ -14,6 +14,7 @@ public enum Guarantee {
   REAL_TIME("order IDs agree with real time", JournalJudge.class, "operations"),
   EXPIRY("expiry is atomic, and never early", JournalJudge.class, "expirations"),
   SUBSCRIPTIONS("subscriptions are ordered and gap-free", JournalJudge.class, "records"),
+  POOLS("nothing is allocated twice, and nothing leaks", PoolJudge.class, "states"),
   LISTS("lists are strictly serializable", AppendJudge.class, "operations"),
   REGISTERS("registers are linearizable", RegisterJudge.class, "operations");
 
@@ -47,6 +48,7 @@ public enum Guarantee {
           history.journaledCommits() + count(history.reads(), SeenOperation.Read::current);
       case EXPIRY -> count(history.journal(), entry -> entry.id().equals(JournalEntry.ENDED));
       case SUBSCRIPTIONS -> history.recordsHeard();
+      case POOLS -> PoolJudge.states(history);
       case LISTS -> ListTransaction.all(history).size();
       case REGISTERS ->
           RegisterJudge.calls(history).values().stream()

@@ -3,9 +3,12 @@ package dev.ordinal.chaos.history;
 import dev.ordinal.chaos.history.Anomaly.Kind;
 import dev.ordinal.chaos.history.JournalEntry.Effect;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,15 +105,28 @@ public final class JournalJudge {
     if (objection != null) {
       add(Kind.WRONG_END, "%s: %s".formatted(entry, objection));
     }
-    List<Effect> expected = new ArrayList<>();
+    List<Effect> expected = poolsFreedBy(entry);
     claims
         .end(tenures.leasesEndedBy(entry))
         .forEach((key, claim) -> expected.add(takenBack(key, claim)));
-    List<Effect> counters =
+    expected.sort(Comparator.comparing(Effect::key));
+    List<Effect> written =
         entry.effects().stream().filter(effect -> effect.content() != null).toList();
-    if (!counters.equals(expected)) {
+    if (!written.equals(expected)) {
       add(Kind.WRONG_END, "%s should have taken back %s".formatted(entry, expected));
     }
+  }
+
+  private List<Effect> poolsFreedBy(JournalEntry entry) {
+    NavigableMap<String, @Nullable SeenContent> draft = new TreeMap<>();
+    DraftRows rows = new DraftRows(replay, draft);
+    entry.effects().stream()
+        .filter(effect -> effect.content() == null)
+        .forEach(effect -> rows.replace(effect.key(), null));
+    List<Effect> pools = new ArrayList<>();
+    draft.forEach((key, content) -> pools.add(new Effect(key, content)));
+    pools.removeIf(effect -> effect.content() == null);
+    return pools;
   }
 
   private Effect takenBack(String key, long claim) {
@@ -124,11 +140,12 @@ public final class JournalJudge {
       add(Kind.MISFIT, "%s at %d: %s".formatted(entry.id(), last, trial.misfit()));
     } else if (!trial.effects().equals(entry.effects())) {
       add(Kind.WRONG_EFFECT, "%s should have done %s".formatted(entry, trial.effects()));
-    } else if (outcome instanceof Told.Committed(_, var ways) && !ways.equals(trial.ways())) {
+    } else if (outcome instanceof Told.Committed told
+        && !told.equals(trial.outcome(told.order()))) {
       add(
           Kind.WRONG_OUTCOME,
-          "%s was done in the ways %s, its client was told %s"
-              .formatted(entry, trial.ways(), ways));
+          "%s had the outcome %s, its client was told %s"
+              .formatted(entry, trial.outcome(last), told));
     }
   }
 
@@ -160,7 +177,7 @@ public final class JournalJudge {
     @Nullable Long place = places.get(commit.transaction().id());
     boolean told =
         switch (commit.outcome()) {
-          case Told.Committed(long order, _) -> place != null && place == order;
+          case Told.Committed(long order, _, _) -> place != null && place == order;
           case Told.Refused _, Told.Dropped _ -> place == null;
           case Told.Unknown _ -> true;
         };

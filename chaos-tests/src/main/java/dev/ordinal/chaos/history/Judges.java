@@ -3,15 +3,13 @@ package dev.ordinal.chaos.history;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All three judgments. */
+/** All judgments. */
 public final class Judges {
   private Judges() {}
 
   /** Everything that any judge finds wrong with {@code history}. */
   public static List<Anomaly> judge(History history) {
-    return Stream.concat(
-            JournalJudge.judge(history).stream(), judgeWithoutJournal(history).stream())
-        .toList();
+    return judge(history, JournalJudge.judge(history));
   }
 
   /**
@@ -19,7 +17,16 @@ public final class Judges {
    * be read completely.
    */
   public static List<Anomaly> judgeWithoutJournal(History history) {
-    return Stream.of(AppendJudge.judge(history), RegisterJudge.judge(history))
+    return judge(history, List.of());
+  }
+
+  /** A wrong sum comes first, because it explains the wrong effects and reads that it causes. */
+  private static List<Anomaly> judge(History history, List<Anomaly> ofJournal) {
+    return Stream.of(
+            PoolJudge.judge(history),
+            ofJournal,
+            AppendJudge.judge(history),
+            RegisterJudge.judge(history))
         .flatMap(List::stream)
         .toList();
   }

@@ -42,7 +42,7 @@ final class Knowledge {
       case SeenOperation.Read read -> read.reading().order();
       case SeenOperation.Commit commit ->
           switch (commit.outcome()) {
-            case Told.Committed(long order, _) -> order;
+            case Told.Committed(long order, _, _) -> order;
             case Told.Refused(long order) -> order;
             case Told.Dropped(), Told.Unknown() -> 0;
           };

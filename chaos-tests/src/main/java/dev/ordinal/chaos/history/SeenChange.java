@@ -1,10 +1,11 @@
 package dev.ordinal.chaos.history;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One thing that a transaction does; what comes first is seen by what comes after it. */
 public sealed interface SeenChange {
-  /** Not on a counter. */
+  /** Not on a counter or a pool. The key keeps its allocations. */
   record Put(String key, String text) implements SeenChange {}
 
   /** As {@link Put}, until {@code tenure} ends. */
@@ -25,6 +26,28 @@ public sealed interface SeenChange {
    */
   record Claim(String key, long delta, long lease) implements SeenChange {}
 
+  /** A change that names pools. All its keys are in {@link PoolJudge#KEYS}. */
+  sealed interface OnPools extends SeenChange {
+    String key();
+  }
+
+  /** A put that replaces the allocations of its key. Without a {@code tenure}, the row stays. */
+  record Allocate(String key, String text, @Nullable SeenTenure tenure, List<SeenDemand> demands)
+      implements OnPools {
+    public Allocate {
+      demands = List.copyOf(demands);
+    }
+  }
+
+  /** Where nothing exists. */
+  record CreatePool(String key, SeenAmounts capacity) implements OnPools {}
+
+  /** Not below the pool's use. */
+  record ResizePool(String key, SeenAmounts capacity) implements OnPools {}
+
+  /** Closes a pool to new allocations, or opens it. */
+  record ClosePool(String key, boolean closed) implements OnPools {}
+
   /**
    * Several things, each in the first of its ways that fits. A transaction of a gang has nothing
    * else, and no part in lists and registers: their judges look at what is sure to happen.
@@ -44,7 +67,10 @@ public sealed interface SeenChange {
 
     private static void check(Option option) {
       for (SeenChange change : option.changes()) {
-        if (change instanceof Attach || change instanceof Claim || change instanceof Gang) {
+        if (change instanceof Attach
+            || change instanceof Claim
+            || change instanceof Gang
+            || (change instanceof Allocate row && row.tenure() != null)) {
           throw new IllegalArgumentException("not in a gang: " + change);
         }
       }

@@ -52,12 +52,20 @@ final class Tenures {
       }
     }
     if (commit != null) {
-      for (SeenChange change : commit.transaction().changes()) {
-        if (change instanceof SeenChange.Attach(String key, _, SeenTenure tenure)) {
-          byKey.put(key, term(tenure, commit));
-        }
+      tenuresOf(commit).forEach((key, tenure) -> byKey.put(key, term(tenure, commit)));
+    }
+  }
+
+  private static Map<String, SeenTenure> tenuresOf(SeenOperation.Commit commit) {
+    Map<String, SeenTenure> tenures = new TreeMap<>();
+    for (SeenChange change : commit.transaction().changes()) {
+      if (change instanceof SeenChange.Attach(String key, _, SeenTenure tenure)) {
+        tenures.put(key, tenure);
+      } else if (change instanceof SeenChange.Allocate row && row.tenure() != null) {
+        tenures.put(row.key(), row.tenure());
       }
     }
+    return tenures;
   }
 
   private Term term(SeenTenure tenure, SeenOperation.Commit commit) {
@@ -119,9 +127,9 @@ final class Tenures {
 
   /** Whether {@code refused} may have come too late for a lease that it needs. */
   boolean mayBeOverFor(SeenOperation.Commit refused) {
-    return refused.transaction().changes().stream()
-        .anyMatch(change ->
-            change instanceof SeenChange.Attach(_, _, SeenTenure.Leased(long lease))
+    return tenuresOf(refused).values().stream()
+        .anyMatch(tenure ->
+            tenure instanceof SeenTenure.Leased(long lease)
                 && notBefore(lease) <= refused.span().ended());
   }
 }

@@ -1,6 +1,9 @@
 package dev.ordinal.chaos.history;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What a client was told about a transaction. */
 public sealed interface Told {
@@ -9,12 +12,20 @@ public sealed interface Told {
    *
    * @param ways in which each member of its gang was done, from 0, or {@link #NOT_DONE}; without a
    *     gang there is one, done in the only way
+   * @param placements for each row that it has allocated for, the pool of each demand
    */
-  record Committed(long order, List<Integer> ways) implements Told {
+  record Committed(long order, List<Integer> ways, Map<String, List<String>> placements)
+      implements Told {
     public static final int NOT_DONE = -1;
 
     public Committed {
       ways = List.copyOf(ways);
+      placements = Collections.unmodifiableMap(new TreeMap<>(placements));
+    }
+
+    /** Without allocations. */
+    public Committed(long order, List<Integer> ways) {
+      this(order, ways, Collections.emptyMap());
     }
 
     /** Without a gang. */

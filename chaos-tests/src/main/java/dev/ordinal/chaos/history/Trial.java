@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class Trial {
   private final HistoryReplay state;
   private final List<Integer> ways = new ArrayList<>();
+  private final Map<String, List<String>> placements = new TreeMap<>();
   private NavigableMap<String, @Nullable SeenContent> draft = new TreeMap<>();
   private Claims claims;
   private final @Nullable String misfit;
@@ -43,6 +44,7 @@ final class Trial {
         draft = attempt.draft();
         claims = attempt.claims();
         ways.add(way);
+        placements.putAll(attempt.placements());
         return;
       }
       obstacle = attempt.misfit();
@@ -55,9 +57,9 @@ final class Trial {
     return misfit;
   }
 
-  /** If it fits: as in {@link Told.Committed}. */
-  List<Integer> ways() {
-    return ways;
+  /** What its client must be told, if it fits and gets {@code order}. */
+  Told.Committed outcome(long order) {
+    return new Told.Committed(order, ways, placements);
   }
 
   /** What is claimed after it, if it fits. */

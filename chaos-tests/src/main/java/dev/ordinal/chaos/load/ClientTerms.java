@@ -116,6 +116,7 @@ public final class ClientTerms {
       case SeenChange.Create(String key, _) -> Range.of(key);
       case SeenChange.Add(String key, _) -> Range.of(key);
       case SeenChange.Claim(String key, _, _) -> Range.of(key);
+      case SeenChange.OnPools onPools -> Range.of(onPools.key());
       case SeenChange.Gang _ -> throw new IllegalArgumentException("beside something: " + change);
     };
   }
@@ -141,11 +142,12 @@ public final class ClientTerms {
       case SeenChange.Add(String key, long delta) -> Operation.add(key(key), delta);
       case SeenChange.Claim(String key, long delta, long lease) ->
           new Operation.Claim(key(key), delta, lease);
+      case SeenChange.OnPools onPools -> PoolTerms.operation(onPools);
       case SeenChange.Gang _ -> throw new IllegalArgumentException("beside something: " + change);
     };
   }
 
-  private static Tenure tenure(SeenTenure tenure) {
+  static Tenure tenure(SeenTenure tenure) {
     return switch (tenure) {
       case SeenTenure.Leased(long lease) -> new Tenure.Leased(lease);
       case SeenTenure.Limited(long time) -> Tenure.limited(Duration.ofNanos(time));
@@ -155,8 +157,11 @@ public final class ClientTerms {
   /** An outcome that only a wrong load can have is thrown. */
   static Told told(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed(OrderId order, var groups) ->
-          new Told.Committed(order.value(), groups.stream().map(ClientTerms::way).toList());
+      case Outcome.Committed committed ->
+          new Told.Committed(
+              committed.order().value(),
+              committed.groups().stream().map(ClientTerms::way).toList(),
+              PoolTerms.placements(committed));
       case Outcome.Refused(_, OrderId currentOrder) -> new Told.Refused(currentOrder.value());
       case Outcome.TooOld _, Outcome.OutOfRange _, Outcome.NotAccepted _ -> new Told.Dropped();
       case Outcome.Unknown _ -> new Told.Unknown();
@@ -206,7 +211,11 @@ public final class ClientTerms {
 
   private static SeenContent content(Content content) {
     return switch (content) {
-      case Value value -> new SeenContent.Text(text(value.toBytes()));
+      case Value value ->
+          value
+              .pool()
+              .map(PoolTerms::content)
+              .orElseGet(() -> SeenContent.of(text(value.toBytes()), PoolTerms.held(value)));
       case Counter counter ->
           new SeenContent.Counter(counter.value(), counter.low(), counter.high());
     };
@@ -225,7 +234,7 @@ public final class ClientTerms {
     return Value.of(text.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  private static String text(Key key) {
+  static String text(Key key) {
     return text(key.toBytes());
   }
 

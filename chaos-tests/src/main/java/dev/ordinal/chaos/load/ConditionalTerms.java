@@ -29,6 +29,7 @@ public final class ConditionalTerms {
     List<Range> found = seen.stream().map(row -> Range.of(row.key())).toList();
     Reading reading = transaction.reading();
     return transaction.gang() == null
+        && transaction.changes().stream().noneMatch(SeenChange.Allocate.class::isInstance)
         && !transaction.changes().stream().allMatch(SeenChange.Delete.class::isInstance)
         && (reading == null || found.containsAll(reading.ranges()));
   }

@@ -52,7 +52,10 @@ public final class EtcdLoad implements RecordedLoad {
     Chance chance = Chance.of(seed);
     context =
         new LoadContext(
-            addresses, new Workload(chance.split()), new Recorder(), new CountDownLatch(1));
+            addresses,
+            new Workload(chance.split(), () -> false),
+            new Recorder(),
+            new CountDownLatch(1));
     members = new EtcdMembers(endpoints);
     lastReader = new EtcdLoadClient(LAST_READER, context, members, chance.split());
     int number = LAST_READER;

@@ -36,7 +36,7 @@ final class EtcdTerms {
 
   private EtcdTerms() {}
 
-  /** Null for what etcd cannot do: counters, gangs, and a time to live without a lease. */
+  /** Null for what etcd cannot do: counters, pools, gangs, and a time to live without a lease. */
   static @Nullable TxnRequest txn(SeenTransaction transaction) {
     Reading reading = transaction.reading();
     List<Range> read = reading == null ? List.of() : reading.ranges();
@@ -52,6 +52,7 @@ final class EtcdTerms {
             SeenChange.Create _,
             SeenChange.Add _,
             SeenChange.Claim _,
+            SeenChange.OnPools _,
             SeenChange.Gang _ -> {
           return null;
         }

@@ -4,12 +4,15 @@ import dev.ordinal.chaos.history.AppendJudge;
 import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
+import dev.ordinal.chaos.history.PoolJudge;
 import dev.ordinal.chaos.history.RegisterJudge;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.chaos.workload.ClientPlan;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.simulation.conditions.Chance;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +40,12 @@ public final class Load implements RecordedLoad {
    */
   private static final List<List<String>> MIRRORED =
       List.of(
-          List.of(RegisterJudge.REGISTERS, AppendJudge.LISTS + "00000", "room/1/"),
-          List.of(AppendJudge.LISTS, "room/2/1", "task/"));
+          List.of(RegisterJudge.REGISTERS, AppendJudge.LISTS + "00000", "room/1/", PoolJudge.POOLS),
+          List.of(AppendJudge.LISTS, "room/2/1", "task/", PoolJudge.POOLS + "node/"));
 
   private static final int LEASE_HOLDERS = 2;
   private static final int LOCKS = 40;
+  private static final long LEVEL_POLL_MILLIS_MAX = 200;
 
   /** Reads what there is in the end. */
   private static final int LAST_READER = 0;
@@ -67,11 +72,16 @@ public final class Load implements RecordedLoad {
    */
   public static Load start(List<String> addresses, int clients, long seed) {
     Chance chance = Chance.of(seed);
-    Workload workload = new Workload(chance.split());
+    AtomicBoolean hasPools = new AtomicBoolean();
+    Workload workload = new Workload(chance.split(), hasPools::get);
     Load load =
         new Load(
             new LoadContext(addresses, workload, new Recorder(), new CountDownLatch(1)), chance);
     load.begin(clients, chance);
+    load.run(() -> {
+      hasPools.set(load.awaitPools(chance));
+      return null;
+    });
     return load;
   }
 
@@ -133,6 +143,28 @@ public final class Load implements RecordedLoad {
       run(
           new MirrorClient(
               nextNumber(ClientRole.PARTIAL_MIRROR), prefixes, context, chance.split()));
+    }
+  }
+
+  /** A run may begin with replicas of an earlier release. Returns false if it ends with them. */
+  private boolean awaitPools(Chance chance) throws InterruptedException {
+    while (context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
+      if (hasNewestLevel(chance.pick(context.addresses()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean hasNewestLevel(String address) {
+    try {
+      return lastReader
+          .client()
+          .health(address)
+          .filter(health -> health.featureLevel().equals(FeatureLevel.NEWEST.version()))
+          .isPresent();
+    } catch (OrdinalException unanswered) {
+      return false;
     }
   }
 

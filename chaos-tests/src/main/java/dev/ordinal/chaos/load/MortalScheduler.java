@@ -51,7 +51,7 @@ public final class MortalScheduler {
   private static void say(String id, Outcome outcome) {
     String told =
         switch (ClientTerms.told(outcome)) {
-          case Told.Committed(long order, List<Integer> ways) ->
+          case Told.Committed(long order, List<Integer> ways, _) ->
               COMMITTED + order + ways.stream().map(way -> " " + way).collect(joining());
           case Told.Refused(long order) -> REFUSED + order;
           case Told.Dropped() -> DROPPED;

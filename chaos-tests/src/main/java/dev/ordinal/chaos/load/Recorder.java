@@ -29,7 +29,7 @@ final class Recorder {
 
   void did(SeenOperation operation) {
     operations.add(operation);
-    if (operation instanceof SeenOperation.Commit(_, _, _, Told.Committed(long order, _))) {
+    if (operation instanceof SeenOperation.Commit(_, _, _, Told.Committed(long order, _, _))) {
       lastAcknowledged.accumulateAndGet(order, Math::max);
       acknowledged.increment();
     }

@@ -40,6 +40,18 @@ public enum RareEvent {
   ENDED,
   /** A lease ended, and what it had claimed of a counter was taken back. */
   TAKEN_BACK,
+  /** A row moved to another pool. */
+  MOVED,
+  /** A put kept the allocations of its row. */
+  ALLOCATION_KEPT,
+  /** A transaction deleted a row, and so freed its allocations. */
+  FREED_BY_A_DELETION,
+  /** The end of a lease freed allocations. */
+  FREED_BY_A_LEASE,
+  /** The end of a time to live freed allocations. */
+  FREED_BY_A_TIME_TO_LIVE,
+  /** A pool was deleted together with its allocations. */
+  POOL_DRAINED,
   /** A replica took over the state of another one. */
   INSTALLED
 }

@@ -4,6 +4,7 @@ import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.LeaseCall;
+import dev.ordinal.chaos.history.SeenContent;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.simulation.invariant.Violation;
@@ -23,6 +24,7 @@ final class Recorder {
   private final List<Heard> subscriptions = new ArrayList<>();
   private final List<LeaseCall> leases = new ArrayList<>();
   private final Set<RareEvent> sights = EnumSet.noneOf(RareEvent.class);
+  private final PoolSights pools = new PoolSights();
 
   Recorder(Trace trace, long begin) {
     this.begin = begin;
@@ -58,9 +60,11 @@ final class Recorder {
       JournalEntry entry = Terms.entry(record);
       if (entry.order() == lastOrder() + 1) {
         journal.add(entry);
+        sights.addAll(pools.in(record, entry.id().equals(JournalEntry.ENDED)));
         if (entry.id().equals(JournalEntry.ENDED)) {
           saw(RareEvent.ENDED);
-          if (entry.effects().stream().anyMatch(effect -> effect.content() != null)) {
+          if (entry.effects().stream()
+              .anyMatch(effect -> effect.content() instanceof SeenContent.Counter)) {
             saw(RareEvent.TAKEN_BACK);
           }
         }

@@ -34,7 +34,7 @@ final class StoreApplication implements Application {
   private final Chance chance;
   private final Recorder recorder;
   private final Head initial;
-  private final boolean upgrades;
+  private final Features features;
   private final Map<Integer, StoreTwin> twins = new HashMap<>();
   private final Map<Long, Outcome> outcomes = new HashMap<>();
   private final List<StoreClient> clients = new ArrayList<>();
@@ -42,8 +42,8 @@ final class StoreApplication implements Application {
   private @Nullable RunContext context;
 
   StoreApplication(
-      Conditions conditions, Chance chance, Trace trace, long begin, boolean upgrades) {
-    this.upgrades = upgrades;
+      Conditions conditions, Chance chance, Trace trace, long begin, Features features) {
+    this.features = features;
     this.conditions = conditions;
     this.chance = chance;
     this.recorder = new Recorder(trace, begin);
@@ -63,7 +63,8 @@ final class StoreApplication implements Application {
   public void start(Gateway gateway) {
     RunContext opened = new RunContext(conditions, gateway, twins, outcomes, recorder);
     context = opened;
-    Workload workload = new Workload(chance.split());
+    Workload workload =
+        new Workload(chance.split(), () -> features == Features.POOLS && opened.hasNewestLevel());
     SharedSession sessions = new SharedSession(opened, chance.split());
     for (int number = 1; number <= conditions.load().clients(); number++) {
       if (chance.oneIn(2)) {
@@ -79,7 +80,7 @@ final class StoreApplication implements Application {
     for (int holder = chance.between(0, LEASE_HOLDERS_MAX); holder > 0; holder--) {
       LeaseHolder.start(last + holder, opened, chance.split(), workload);
     }
-    LeaderUpkeep.start(opened, chance.split(), upgrades);
+    LeaderUpkeep.start(opened, chance.split(), features != Features.FIRST_LEVEL);
   }
 
   @Override

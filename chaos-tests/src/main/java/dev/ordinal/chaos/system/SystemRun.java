@@ -44,10 +44,8 @@ public record SystemRun(
     Trace trace = new Trace(lines);
     // Some histories begin where a restore would put them (I12).
     long begin = Math.floorMod(seed, 4) == 3 ? Restore.ORDER_MARGIN : 0;
-    // Some reach the newest feature level, and then send conditional transactions too.
-    boolean upgrades = Math.floorMod(seed, 4) == 0;
     StoreApplication application =
-        new StoreApplication(conditions, chance.split(), trace, begin, upgrades);
+        new StoreApplication(conditions, chance.split(), trace, begin, Features.of(seed));
     String wrong;
     try {
       // The world needs no clients of its own: those of the application are enough.

@@ -3,6 +3,8 @@ package dev.ordinal.chaos.system;
 import com.google.protobuf.ByteString;
 import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.Range;
+import dev.ordinal.chaos.history.SeenAllocation;
+import dev.ordinal.chaos.history.SeenAmounts;
 import dev.ordinal.chaos.history.SeenContent;
 import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.chaos.history.SeenTransaction;
@@ -12,6 +14,8 @@ import dev.ordinal.chaos.load.ConditionalTerms;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.GroupOutcome;
+import dev.ordinal.journal.outcome.Placement;
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.KeyState;
@@ -26,6 +30,8 @@ import dev.ordinal.journal.transaction.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The words of histories in those of the journal, and back. */
@@ -63,7 +69,14 @@ final class Terms {
 
   /** What became of each group of a transaction that took effect, as histories say it. */
   static Told.Committed committed(long order, List<GroupOutcome> groups) {
-    return new Told.Committed(order, groups.stream().map(Terms::way).toList());
+    Map<String, List<String>> placements = new TreeMap<>();
+    for (GroupOutcome group : groups) {
+      if (group instanceof GroupOutcome.Accepted(_, List<Placement> made)) {
+        made.forEach(
+            row -> placements.put(text(row.key()), row.pools().stream().map(Terms::text).toList()));
+      }
+    }
+    return new Told.Committed(order, groups.stream().map(Terms::way).toList(), placements);
   }
 
   private static int way(GroupOutcome outcome) {
@@ -102,12 +115,22 @@ final class Terms {
 
   private static @Nullable SeenContent content(KeyState state) {
     return switch (state) {
-      case KeyState.Stored(Value value, _) -> new SeenContent.Text(text(value.bytes()));
+      case KeyState.Stored(Value value, List<Allocation> held) ->
+          SeenContent.of(text(value.bytes()), held.stream().map(Terms::allocation).toList());
       case KeyState.Counter(long value, Bounds bounds) ->
           new SeenContent.Counter(value, bounds.low(), bounds.high());
-      case KeyState.Pool(var pool) -> new SeenContent.Text(pool.toString());
+      case KeyState.Pool(var pool) ->
+          new SeenContent.Pool(
+              SeenAmounts.of(pool.capacity().byName()),
+              SeenAmounts.of(pool.used().byName()),
+              pool.allocations(),
+              pool.isClosed());
       case KeyState.Deleted() -> null;
     };
+  }
+
+  private static SeenAllocation allocation(Allocation held) {
+    return new SeenAllocation(text(held.pool()), SeenAmounts.of(held.amounts().byName()));
   }
 
   private static Key key(String key) {

@@ -18,14 +18,15 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Draws what clients do: writes, swaps and deletes of registers; appends to lists after a look at
  * some; rooms that one may enter only if nobody is there; counters near their bounds; transfers
  * between accounts; notes that end by themselves; room that is claimed for a while; tasks that
- * schedulers place; reads of all that, now and at order IDs of the past. Safe for use by several
- * threads.
+ * schedulers place, by counters and in resource pools; reads of all that, now and at order IDs of
+ * the past. Safe for use by several threads.
  */
 public final class Workload {
   /** All that clients ever use. */
@@ -56,16 +57,22 @@ public final class Workload {
 
   private final KeyPool registers;
   private final KeyPool lists;
+  private final BooleanSupplier hasPools;
 
   /** Some that were granted; they may have ended. */
   private final Deque<Long> leases = new ArrayDeque<>();
 
-  public Workload(Chance chance) {
+  /** It uses resource pools while {@code hasPools} says that the store has them. */
+  public Workload(Chance chance, BooleanSupplier hasPools) {
+    this.hasPools = hasPools;
     this.registers = new KeyPool(RegisterJudge.REGISTERS, chance.between(1, 6), REGISTER_USES_MAX);
     this.lists = new KeyPool(AppendJudge.LISTS, chance.between(1, 4), APPENDS_MAX);
   }
 
   public synchronized ClientPlan draw(Chance chance) {
+    if (hasPools.getAsBoolean() && chance.oneIn(3)) {
+      return Allocations.draw(chance, tenure(chance));
+    }
     return switch (chance.between(1, 19)) {
       case 1, 2 -> write(chance);
       case 3 -> swap(chance);
@@ -138,6 +145,7 @@ public final class Workload {
             SeenChange.Create _,
             SeenChange.Add _,
             SeenChange.Claim _,
+            SeenChange.OnPools _,
             SeenChange.Gang _ -> {}
       }
     }

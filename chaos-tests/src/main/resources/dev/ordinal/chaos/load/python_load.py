@@ -3,7 +3,7 @@
 import json
 import sys
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import suppress
 from queue import SimpleQueue
 from typing import Any
@@ -22,10 +22,25 @@ def range_of(keys: Json) -> store.Range:
     return store.Range(raw(keys["from"] or "\0"), raw(keys["until"]))
 
 
+def amounts_of(amounts: Mapping[str, int]) -> Json:
+    return {"cpu": 0, "memory": 0, **amounts}
+
+
 def seen(key: bytes, row: store.Row | None) -> Json:
     content: Json | None = None
     if row and isinstance(row.content, store.Counter):
         content = {"type": "Counter", "value": row.counter.value, "low": row.counter.low, "high": row.counter.high}
+    elif row and row.is_pool:
+        content = {
+            "type": "Pool",
+            "capacity": amounts_of(row.pool.capacity),
+            "used": amounts_of(row.pool.used),
+            "allocations": row.pool.allocations,
+            "closed": row.pool.is_closed,
+        }
+    elif row and row.allocations:
+        held = [{"pool": each.pool.decode(), "amounts": amounts_of(each.amounts)} for each in row.allocations]
+        content = {"type": "Allocated", "text": row.text, "held": held}
     elif row:
         content = {"type": "Text", "text": row.value.decode("latin-1")}
     return {"key": key.decode("latin-1"), "content": content}
@@ -54,8 +69,25 @@ def write(writes: store.Writes, option: Json) -> store.Writes:
             case {"type": "Claim", "delta": delta, "lease": lease}:
                 writes.claim(key, delta, lease)
             case _:
-                sys.exit(f"unknown change: {change}")
+                write_on_pools(writes, key, change)
     return writes
+
+
+def write_on_pools(writes: store.Writes, key: bytes, change: Json) -> None:
+    match change:
+        case {"type": "Allocate", "text": text, "demands": demands}:
+            tenure = change["tenure"] or {}
+            ttl = tenure["time"] / 1e9 if "time" in tenure else None
+            wanted = [store.Demand(**each) for each in demands]
+            writes.allocate(key, raw(text), *wanted, lease=tenure.get("lease"), ttl=ttl)
+        case {"type": "CreatePool", "capacity": capacity}:
+            writes.create_pool(key, capacity)
+        case {"type": "ResizePool", "capacity": capacity}:
+            writes.resize_pool(key, capacity)
+        case {"type": "ClosePool", "closed": closed}:
+            (writes.close_pool if closed else writes.open_pool)(key)
+        case _:
+            sys.exit(f"unknown change: {change}")
 
 
 def told(commit: Callable[[], store.Committed]) -> Json:
@@ -71,7 +103,8 @@ def told(commit: Callable[[], store.Committed]) -> Json:
             return {"type": "Dropped"}
         raise
     ways = [done.choices.get(at, NOT_DONE) for at in range(len(done.choices) + len(done.refusals))]
-    return {"type": "Committed", "order": done.order, "ways": ways or [0]}
+    placements = {row.decode(): [pool.decode() for pool in pools] for row, pools in done.placements.items()}
+    return {"type": "Committed", "order": done.order, "ways": ways or [0], "placements": placements}
 
 
 class Verbs:

@@ -221,15 +221,19 @@ final class Spoiler {
             transaction.id(),
             transaction.reading(),
             transaction.conditions(),
-            transaction.changes().stream()
-                .map(change ->
-                    change instanceof SeenChange.Attach(String key, String text, _)
-                        ? new SeenChange.Attach(
-                            key, text, new SeenTenure.Limited(Long.MAX_VALUE / 2))
-                        : change)
-                .toList()),
+            transaction.changes().stream().map(Spoiler::prolonged).toList()),
         commit.seen(),
         commit.outcome());
+  }
+
+  private static SeenChange prolonged(SeenChange change) {
+    SeenTenure ages = new SeenTenure.Limited(Long.MAX_VALUE / 2);
+    return switch (change) {
+      case SeenChange.Attach(String key, String text, _) -> new SeenChange.Attach(key, text, ages);
+      case SeenChange.Allocate(String key, String text, _, var demands) ->
+          new SeenChange.Allocate(key, text, ages, demands);
+      default -> change;
+    };
   }
 
   /** A transaction is refused where nothing of what it read has changed. */
@@ -250,10 +254,11 @@ final class Spoiler {
     return sound.commits().stream()
         .filter(commit -> commit.transaction().gang() != null)
         .flatMap(commit -> {
-          if (commit.outcome() instanceof Told.Committed(long order, var ways)) {
+          if (commit.outcome() instanceof Told.Committed(long order, var ways, var placements)) {
             List<Integer> wrong = new ArrayList<>(ways);
             wrong.set(0, ways.getFirst() + 1);
-            return Stream.of(with(commit, told(commit, new Told.Committed(order, wrong))));
+            return Stream.of(
+                with(commit, told(commit, new Told.Committed(order, wrong, placements))));
           }
           return Stream.empty();
         });

@@ -2,12 +2,14 @@ package dev.ordinal.chaos.limits;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.ordinal.proto.store.v1.Allocate;
 import dev.ordinal.proto.store.v1.Alternative;
 import dev.ordinal.proto.store.v1.Branch;
 import dev.ordinal.proto.store.v1.ChangeRetentionRequest;
 import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.CommitFrame;
 import dev.ordinal.proto.store.v1.CommitRequest;
+import dev.ordinal.proto.store.v1.Demand;
 import dev.ordinal.proto.store.v1.Group;
 import dev.ordinal.proto.store.v1.KeepAliveRequest;
 import dev.ordinal.proto.store.v1.Label;
@@ -67,6 +69,11 @@ record Limit(
             n -> alternative(empty(Alternative.OPERATIONS_FIELD_NUMBER, n)),
             MILLIONS),
         ofCommit("leases that claim", 64, Limit::claims, 4_096),
+        ofCommit(
+            "demands", 16_384, n -> allocate(empty(Allocate.DEMANDS_FIELD_NUMBER, n)), MILLIONS),
+        ofCommit("demands of one row", 4, n -> demands(n, 1), 16_384),
+        ofCommit("candidates", 16_384, n -> demands(1, n), MILLIONS),
+        ofCommit("bytes of the key and the capacity of a pool", 480, Limit::pool, 3 * MIB),
         ofCommit("labels", 16, Limit::labels, MILLIONS),
         ofCommit("label bytes", 1_024, Limit::label, 3 * MIB),
         new Limit("session name bytes", 128, StoreGrpc.getOpenSessionMethod(), Limit::session, MIB),
@@ -193,6 +200,26 @@ record Limit(
           .setClaim(Claim.newBuilder().setDelta(1).setLease(lease));
     }
     return alternative(claims.build().toByteArray());
+  }
+
+  private static byte[] allocate(byte[] demands) {
+    byte[] fields = Wire.together(Wire.field(Allocate.PUT_FIELD_NUMBER, Wire.EMPTY), demands);
+    return operation(
+        Wire.together(
+            Wire.field(Operation.KEY_FIELD_NUMBER, text(1)),
+            Wire.field(Operation.ALLOCATE_FIELD_NUMBER, fields)));
+  }
+
+  private static byte[] demands(int count, int candidates) {
+    byte[] demand = Wire.repeated(Demand.POOLS_FIELD_NUMBER, text(1), candidates);
+    return allocate(Wire.repeated(Allocate.DEMANDS_FIELD_NUMBER, demand, count));
+  }
+
+  private static byte[] pool(int keyBytes) {
+    return operation(
+        Wire.together(
+            Wire.field(Operation.KEY_FIELD_NUMBER, text(keyBytes)),
+            Wire.field(Operation.CREATE_POOL_FIELD_NUMBER, Wire.EMPTY)));
   }
 
   private static byte[] labels(int n) {

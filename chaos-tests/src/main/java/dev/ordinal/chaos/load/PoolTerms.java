@@ -1,0 +1,76 @@
+package dev.ordinal.chaos.load;
+
+import dev.ordinal.chaos.history.SeenAllocation;
+import dev.ordinal.chaos.history.SeenAmounts;
+import dev.ordinal.chaos.history.SeenChange;
+import dev.ordinal.chaos.history.SeenContent;
+import dev.ordinal.chaos.history.SeenDemand;
+import dev.ordinal.chaos.history.SeenTenure;
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Demand;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Operation;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Pool;
+import dev.ordinal.client.Tenure;
+import dev.ordinal.client.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The words of histories about pools in those of the Java client, and back. */
+final class PoolTerms {
+  private PoolTerms() {}
+
+  static Operation operation(SeenChange.OnPools change) {
+    Key key = ClientTerms.key(change.key());
+    return switch (change) {
+      case SeenChange.Allocate(_, String text, SeenTenure tenure, List<SeenDemand> demands) ->
+          Operation.allocate(
+              key,
+              ClientTerms.value(text),
+              tenure == null ? Tenure.forever() : ClientTerms.tenure(tenure),
+              demands.stream().map(PoolTerms::demand).toArray(Demand[]::new));
+      case SeenChange.CreatePool(_, SeenAmounts capacity) ->
+          Operation.createPool(key, amounts(capacity));
+      case SeenChange.ResizePool(_, SeenAmounts capacity) ->
+          Operation.resizePool(key, amounts(capacity));
+      case SeenChange.ClosePool(_, boolean closed) ->
+          closed ? Operation.closePool(key) : Operation.openPool(key);
+    };
+  }
+
+  private static Demand demand(SeenDemand demand) {
+    return Demand.of(
+        amounts(demand.amounts()), demand.pools().stream().map(ClientTerms::key).toList());
+  }
+
+  private static Amounts amounts(SeenAmounts amounts) {
+    return Amounts.of(SeenAmounts.CPU, amounts.cpu()).and(SeenAmounts.MEMORY, amounts.memory());
+  }
+
+  static SeenContent content(Pool pool) {
+    return new SeenContent.Pool(
+        SeenAmounts.of(pool.capacity().toMap()),
+        SeenAmounts.of(pool.used().toMap()),
+        pool.allocations(),
+        pool.isClosed());
+  }
+
+  static List<SeenAllocation> held(Value value) {
+    return value.allocations().stream()
+        .map(each ->
+            new SeenAllocation(
+                ClientTerms.text(each.pool()), SeenAmounts.of(each.amounts().toMap())))
+        .toList();
+  }
+
+  static Map<String, List<String>> placements(Outcome.Committed outcome) {
+    Map<String, List<String>> placements = new TreeMap<>();
+    outcome
+        .placements()
+        .forEach((row, pools) ->
+            placements.put(ClientTerms.text(row), pools.stream().map(ClientTerms::text).toList()));
+    return placements;
+  }
+}
