@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the use of each pool is the sum of its allocations, and within its capacity. It looks
- * at every state of the journal, and at every read that has all pools and their rows. It does not
- * ask how a state came about: {@link JournalJudge} does that.
+ * Checks that the use of each pool is the sum of its allocations, and within its capacity (I30). It
+ * looks at every state of the journal, and at every read that has all pools and their rows. It does
+ * not ask how a state came about: {@link JournalJudge} does that.
  */
 public final class PoolJudge {
   /** Of all pools, and of all rows that allocate. */

@@ -97,7 +97,7 @@ final class JournalChecks {
     return rows;
   }
 
-  /** The use of each pool is the sum of its allocations. */
+  /** The use of each pool is the sum of its allocations (I30). */
   void pools() {
     long order = model.lastOrder();
     model
