@@ -62,7 +62,6 @@ class PoolUpgradeIT {
       Path said = folder.resolve("follower.log");
       Process follower =
           old(BackupMain.class, "save", backup(), "--follow", store)
-              .redirectErrorStream(true)
               .redirectOutput(said.toFile())
               .start();
       try {
@@ -178,6 +177,7 @@ class PoolUpgradeIT {
   }
 
   private static ProcessBuilder old(Class<?> main, String... words) throws IOException {
-    return new ProcessBuilder(PlainJvm.launcher(OLD.classPath(), main).command(List.of(words)));
+    return new ProcessBuilder(PlainJvm.launcher(OLD.classPath(), main).command(List.of(words)))
+        .redirectErrorStream(true);
   }
 }
