@@ -60,7 +60,9 @@ public record KeyContent(Content content, long lease) {
 
   /** As {@link #isSameAs}, but without the use of a pool, which only follows from other rows. */
   boolean isWrittenAs(@Nullable KeyContent other) {
-    return pool(this) instanceof Pool own && pool(other) instanceof Pool theirs
+    Pool own = pool(this);
+    Pool theirs = pool(other);
+    return (own != null && theirs != null)
         ? own.capacity().equals(theirs.capacity()) && own.isClosed() == theirs.isClosed()
         : isSameAs(other);
   }
