@@ -89,6 +89,18 @@ public final class Amounts {
     return of(all);
   }
 
+  /** Reads the canonical text of a reply, which needs no check. */
+  static Amounts ofStore(String text) {
+    String[] names = text.isEmpty() ? NONE.names : text.split(" ", -1);
+    long[] amounts = new long[names.length];
+    for (int i = 0; i < names.length; i++) {
+      int equals = names[i].indexOf('=');
+      amounts[i] = Long.parseLong(names[i], equals + 1, names[i].length(), 10);
+      names[i] = names[i].substring(0, equals);
+    }
+    return new Amounts(names, amounts);
+  }
+
   private static long number(String digits) {
     try {
       return Long.parseLong(digits);

@@ -92,7 +92,7 @@ public final class Value implements Content {
   public List<Allocation> allocations() {
     return detail instanceof Allocated held
         ? held.messages.stream()
-            .map(each -> new Allocation(Key.of(each.getPool()), Amounts.parse(each.getAmounts())))
+            .map(each -> new Allocation(Key.of(each.getPool()), Amounts.ofStore(each.getAmounts())))
             .toList()
         : List.of();
   }

@@ -89,6 +89,15 @@ class CoalescerTest {
   }
 
   @Test
+  void theCommitOfALargeEntryDoesNotWait() {
+    Message large = accept(2, Coalescer.SMALL_BYTES_MAX + 1, 0);
+    Message commit = new Message.Commit(Ballot.NONE, 2);
+    peer.send(commit, 1);
+
+    assertThat(sent).containsExactly(large, commit);
+  }
+
+  @Test
   void noOtherMessageWaitsOrOvertakes() {
     Message first = accept(2, 1, 0);
     Message transfer = new Message.Transfer(Ballot.NONE, 2);

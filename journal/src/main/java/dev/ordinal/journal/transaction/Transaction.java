@@ -144,6 +144,16 @@ public record Transaction(
     return keys;
   }
 
+  /** The number of its groups, alternatives, reads and named keys. Each is a few objects. */
+  public int parts() {
+    int parts = namedKeys();
+    for (Group group : groups) {
+      parts +=
+          1 + group.alternatives().size() + group.readKeys().size() + group.readRanges().size();
+    }
+    return parts;
+  }
+
   /** The conditions of all its branches. */
   public Stream<Condition> conditions() {
     return Step.all(steps).stream()

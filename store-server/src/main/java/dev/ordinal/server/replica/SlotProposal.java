@@ -14,9 +14,16 @@ public final class SlotProposal {
   /** The limit for several commands. A larger command gets a proposal of its own. */
   private static final Quota ROOM = Settings.DEFAULT.batch();
 
+  /** The heap of one part of a decoded transaction, beside its keys and values. */
+  private static final long PART_BYTES = 96;
+
+  /** Another command can grow by so many times its size. */
+  private static final long GROWTH = 9;
+
   private final List<Payload> encoded = new ArrayList<>();
   private final List<Command> commands = new ArrayList<>();
   private long bytes;
+  private long decodedBytes;
 
   /** A proposal of one command. */
   public static SlotProposal of(Payload command, Command decoded) {
@@ -35,6 +42,11 @@ public final class SlotProposal {
     encoded.add(command);
     commands.add(decoded);
     bytes += command.length();
+    decodedBytes += command.length();
+    decodedBytes +=
+        decoded instanceof Command.Submit submit && !submit.transaction().isConditional()
+            ? PART_BYTES * (2 + submit.transaction().parts())
+            : GROWTH * command.length();
   }
 
   /** Gives all commands the time and the caller of their records. Call it last, and once. */
@@ -53,6 +65,11 @@ public final class SlotProposal {
 
   List<Command> commands() {
     return commands;
+  }
+
+  /** The estimated heap of the decoded commands. */
+  long decodedBytes() {
+    return decodedBytes;
   }
 
   /** The encoded size of the commands. */

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Tickets {
   /**
-   * Up to this many bytes of pending commands are also kept decoded, so that apply need not decode
-   * them again. Decoded commands can be ten times as large.
+   * Pending commands are also kept decoded, so that apply need not decode them again, up to this
+   * much heap.
    */
-  static final long DECODED_BYTES_MAX = 1 << 20;
+  static final long DECODED_BYTES_MAX = 10 << 20;
 
   private final AtomicLong waitingBytes = new AtomicLong();
   private final ConcurrentMap<Long, Pending> pending = new ConcurrentHashMap<>();
@@ -28,7 +28,7 @@ final class Tickets {
   /** A pending request. */
   sealed interface Pending {
     /**
-     * A proposal of {@code count} commands and {@code bytes} bytes, made at {@code nanos}.
+     * A proposal of {@code count} commands and {@code bytes} of heap, made at {@code nanos}.
      *
      * @param commands null if they have to be decoded again
      */
@@ -49,10 +49,14 @@ final class Tickets {
 
   long issue(SlotProposal proposal, ProposalCallback caller) {
     List<Command> commands = proposal.commands();
-    boolean fits = waitingBytes.addAndGet(proposal.bytes()) <= DECODED_BYTES_MAX;
+    boolean fits = waitingBytes.addAndGet(proposal.decodedBytes()) <= DECODED_BYTES_MAX;
     return issue(
         new Pending.Submitted(
-            commands.size(), proposal.bytes(), fits ? commands : null, caller, System.nanoTime()));
+            commands.size(),
+            proposal.decodedBytes(),
+            fits ? commands : null,
+            caller,
+            System.nanoTime()));
   }
 
   long issue(Pending waiting) {

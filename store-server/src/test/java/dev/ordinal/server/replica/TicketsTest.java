@@ -6,6 +6,10 @@ import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Value;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +18,9 @@ import org.junit.jupiter.api.Test;
 /** Commands wait decoded as long as that takes little memory. */
 class TicketsTest {
   private static final Command COMMAND = new Command.Barrier();
-  private static final long HALF = Tickets.DECODED_BYTES_MAX / 2;
+
+  /** That command counts ten times its size. */
+  private static final long HALF = Tickets.DECODED_BYTES_MAX / 20;
 
   private final Tickets tickets = new Tickets();
 
@@ -37,6 +43,19 @@ class TicketsTest {
     long whole = issue(2 * HALF);
     assertThat(redeem(issue(1))).isNull();
     assertThat(redeem(whole)).containsExactly(COMMAND);
+  }
+
+  @Test
+  void largeValuesCountOnlyOnce() {
+    byte[] value = new byte[1 << 20];
+    Command put =
+        new Command.Submit(
+            Transaction.blind(List.of(new Operation.Put(Key.of("k"), Value.wrap(value), true))));
+    long last = 0;
+    for (int i = 0; i < 8; i++) {
+      last = tickets.issue(SlotProposal.of(Payload.wrap(value), put), new Ignoring());
+    }
+    assertThat(redeem(last)).containsExactly(put);
   }
 
   private static final class Ignoring implements ProposalCallback {
