@@ -1,71 +1,109 @@
 package dev.ordinal.client;
 
+import com.google.protobuf.ByteString;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A resource pool at one order ID. Its use is the sum of its allocations, and never exceeds its
  * capacity. {@link Row#pool} returns it.
  */
 public final class Pool {
-  private final String text;
+  /** The names of the pool that was parsed last. Most pools of a program have the same ones. */
+  private static volatile String[] lastNames = {};
+
+  private final ByteString text;
   private final String[] names;
-  private final long[] capacity;
-  private final long[] used;
-  private final long allocations;
-  private final Amounts free;
+
+  /** The use and the capacity of each dimension, and then the number of allocations. */
+  private final long[] numbers;
 
   /** {@code text} is as in {@code Effect.is_pool} of record.proto. */
-  Pool(String text) {
+  Pool(ByteString text) {
     this.text = text;
-    int dimensions = -1;
-    for (int at = text.indexOf('='); at >= 0; at = text.indexOf('=', at + 1)) {
-      dimensions++;
+    byte[] bytes = text.toByteArray();
+    String[] found = lastNames;
+    long[] parsed = numbers(bytes, found);
+    if (parsed == null) {
+      found =
+          Stream.of(text.toStringUtf8().split(" ", -1))
+              .filter(term -> term.contains("/"))
+              .map(term -> term.substring(0, term.indexOf('=')))
+              .toArray(String[]::new);
+      lastNames = found;
+      parsed = Objects.requireNonNull(numbers(bytes, found), "the text of a pool");
     }
-    names = new String[dimensions];
-    capacity = new long[dimensions];
-    used = new long[dimensions];
-    long[] rest = new long[dimensions];
-    int from = 0;
-    for (int i = 0; i < dimensions; i++) {
-      int equals = text.indexOf('=', from);
-      int slash = text.indexOf('/', equals);
-      int space = text.indexOf(' ', slash);
-      names[i] = text.substring(from, equals);
-      used[i] = Long.parseLong(text, equals + 1, slash, 10);
-      capacity[i] = Long.parseLong(text, slash + 1, space, 10);
-      rest[i] = capacity[i] - used[i];
-      from = space + 1;
+    this.names = found;
+    this.numbers = parsed;
+  }
+
+  /** Returns null if the pool has other dimensions than {@code names}. */
+  private static long @Nullable [] numbers(byte[] text, String[] names) {
+    long[] numbers = new long[2 * names.length + 1];
+    int at = 0;
+    for (int i = 0; i < numbers.length; i++) {
+      boolean isCount = i == numbers.length - 1;
+      if (i % 2 == 0) {
+        String name = isCount ? "allocations" : names[i / 2];
+        if (!hasName(text, at, name)) {
+          return null;
+        }
+        at += name.length() + 1;
+      }
+      for (; at < text.length && text[at] >= '0'; at++) {
+        numbers[i] = 10 * numbers[i] + text[at] - '0';
+      }
+      boolean isUse = at < text.length && text[at++] == '/';
+      if (isUse != (i % 2 == 0 && !isCount)) {
+        return null;
+      }
     }
-    int space = text.indexOf(' ', from);
-    allocations =
-        Long.parseLong(text, text.indexOf('=', from) + 1, space < 0 ? text.length() : space, 10);
-    free = new Amounts(names, rest);
+    return numbers;
+  }
+
+  private static boolean hasName(byte[] text, int at, String name) {
+    boolean matches = at + name.length() < text.length && text[at + name.length()] == '=';
+    for (int i = 0; matches && i < name.length(); i++) {
+      matches = text[at + i] == name.charAt(i);
+    }
+    return matches;
   }
 
   public Amounts capacity() {
-    return new Amounts(names, capacity);
+    return sum(0, 1);
   }
 
   public Amounts used() {
-    return new Amounts(names, used);
+    return sum(1, 0);
   }
 
   /** The capacity less the use. */
   public Amounts free() {
-    return free;
+    return sum(-1, 1);
+  }
+
+  private Amounts sum(int timesUse, int timesCapacity) {
+    long[] amounts = new long[names.length];
+    for (int i = 0; i < amounts.length; i++) {
+      amounts[i] = timesUse * numbers[2 * i] + timesCapacity * numbers[2 * i + 1];
+    }
+    return new Amounts(names, amounts);
   }
 
   /** The number of its allocations. */
   public long allocations() {
-    return allocations;
+    return numbers[numbers.length - 1];
   }
 
   /** Whether it refuses new allocations. */
   public boolean isClosed() {
-    return text.endsWith(" closed");
+    return text.byteAt(text.size() - 1) > '9'; // An open pool ends with a digit.
   }
 
   /** Whether it is open, and has {@code amounts} free. */
   public boolean fits(Amounts amounts) {
-    return free.covers(amounts) && !isClosed();
+    return free().covers(amounts) && !isClosed();
   }
 
   @Override
@@ -81,6 +119,6 @@ public final class Pool {
   /** The value of its row, such as {@code cpu=500/4000 memory=0/8192 allocations=1}. */
   @Override
   public String toString() {
-    return text;
+    return text.toStringUtf8();
   }
 }

@@ -250,6 +250,15 @@ final class RowTree {
       return true;
     }
 
+    @Override
+    public void forEachRemaining(Consumer<? super Row> action) {
+      while (tryAdvance(action)) {
+        while (at < until) {
+          action.accept((Row) leaf.entries[at++]);
+        }
+      }
+    }
+
     private void descend(Key key) {
       Key following = null;
       for (leaf = root; leaf.height > 0; leaf = leaf.child(at)) {

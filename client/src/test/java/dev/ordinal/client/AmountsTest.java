@@ -34,11 +34,11 @@ class AmountsTest {
 
   @Test
   void aDimensionMayBeNamedLikeTheRestOfAPool() {
-    Pool pool = new Pool("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed");
+    Pool pool = new Pool(Utf8.of("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed"));
 
     assertThat(pool.free()).hasToString("a.com/gpu=7 allocations=1 closed=1");
     assertThat(pool.allocations()).isEqualTo(7);
     assertThat(pool.fits(Amounts.NONE)).isFalse();
-    assertThat(new Pool("allocations=0").fits(Amounts.NONE)).isTrue();
+    assertThat(new Pool(Utf8.of("allocations=0")).fits(Amounts.NONE)).isTrue();
   }
 }

@@ -167,8 +167,8 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   }
 
   @Override
-  public synchronized void measured(Map<Integer, Resources> free) {
-    free.forEach(cache::set);
+  public synchronized void measured(int node, Resources free) {
+    cache.set(node, free);
   }
 
   @Override

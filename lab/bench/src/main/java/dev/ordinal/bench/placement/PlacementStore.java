@@ -1,7 +1,6 @@
 package dev.ordinal.bench.placement;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** One scheduler's connection to a store of bindings. The store must never overbook a node. */
@@ -19,8 +18,8 @@ public interface PlacementStore extends AutoCloseable {
     /** One commit. {@code position} is the store's own number for it, or 0 if it needs none. */
     void committed(long position, List<Binding> ended, List<Binding> placed);
 
-    /** In place of the commits: the free resources of changed nodes, if the store counts them. */
-    void measured(Map<Integer, Resources> free);
+    /** In place of the commits: the free resources of a node, if the store counts them. */
+    void measured(int node, Resources free);
 
     /** The commits at hand are delivered, so the scheduler may decide again. */
     void delivered();

@@ -11,7 +11,6 @@ import dev.ordinal.client.Group;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
-import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
@@ -19,7 +18,6 @@ import dev.ordinal.client.Policy;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
-import dev.ordinal.client.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,9 +46,12 @@ final class PoolPlacements implements PlacementStore {
   private final Map<Resources, Amounts> needs = new HashMap<>();
   private final Mirror mirror;
 
-  /** The pools that have changed since the scheduler last looked. */
-  private final Map<Key, Value> changed = new HashMap<>();
+  /**
+   * In the order of their keys, the node of each pool, and its row when the scheduler last looked.
+   */
+  private final int[] nodesByKey;
 
+  private final @Nullable Row[] seen;
   private @Nullable Listener listener;
 
   /** This closes {@code client}. */
@@ -60,6 +61,8 @@ final class PoolPlacements implements PlacementStore {
     this.pools =
         IntStream.range(0, trace.nodes().size()).mapToObj(node -> Key.of(POOLS + node)).toList();
     pools.forEach(pool -> nodes.put(pool, nodes.size()));
+    this.nodesByKey = pools.stream().sorted().mapToInt(nodes::get).toArray();
+    this.seen = new Row[pools.size()];
     this.mirror = client.mirror(List.of(Key.of(POOLS)));
     mirror.preferLeader();
   }
@@ -122,27 +125,20 @@ final class PoolPlacements implements PlacementStore {
   @Override
   public void follow(Listener scheduler) {
     listener = scheduler;
-    mirror.listen(this::note);
+
     mirror.awaitCurrent().orTimeout(2, TimeUnit.MINUTES).join();
   }
 
-  private synchronized void note(MirrorEvent event) {
-    if (event instanceof MirrorEvent.Changed record) {
-      record
-          .changes()
-          .forEach(change ->
-              changed.put(change.key(), (Value) Objects.requireNonNull(change.content())));
-    } else {
-      event.view().scan(KeyRange.all()).forEach(row -> changed.put(row.key(), row.value()));
+  @SuppressWarnings("ReferenceEquality") // Views share the rows that have not changed.
+  private void refresh(Mirror.View view) {
+    Object[] rows = view.scan(KeyRange.all()).toArray();
+    Listener scheduler = Objects.requireNonNull(listener);
+    for (int i = 0; i < rows.length; i++) {
+      if (rows[i] != seen[i] && rows[i] instanceof Row row) {
+        seen[i] = row;
+        scheduler.measured(nodesByKey[i], resources(row.pool().free()));
+      }
     }
-  }
-
-  private synchronized void refresh() {
-    Map<Integer, Resources> free = HashMap.newHashMap(changed.size());
-    changed.forEach(
-        (pool, value) -> free.put(node(pool), resources(value.pool().orElseThrow().free())));
-    changed.clear();
-    Objects.requireNonNull(listener).measured(free);
   }
 
   @Override
@@ -176,8 +172,8 @@ final class PoolPlacements implements PlacementStore {
     }
     return mirror
         .awaitOrder(order)
-        .thenApply(_ -> {
-          refresh();
+        .thenApply(view -> {
+          refresh(view);
           return new Answer(placed, 0);
         });
   }
