@@ -1,17 +1,30 @@
 package dev.ordinal.journal.state;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.ordinal.journal.record.Digest;
 import dev.ordinal.journal.transaction.Key;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 
 /**
- * The canonical encoding that digests are computed over: big-endian numbers and length-prefixed
- * bytes. It is independent of protobuf, so that a change of the wire format cannot change a digest.
+ * SHA-256 over the canonical encoding: big-endian numbers and length-prefixed bytes. It is
+ * independent of protobuf, so that a change of the wire format cannot change a digest.
  */
 final class Canonical {
-  private static final int KEPT_BYTES_MAX = 64 << 10;
+  private final MessageDigest sha256;
 
-  private ByteBuffer buffer = ByteBuffer.allocate(4 << 10);
+  /** Gathers small pieces, which would be slow to hash one by one. */
+  private final ByteBuffer buffer = ByteBuffer.allocate(4 << 10);
+
+  Canonical() {
+    try {
+      sha256 = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
 
   Canonical add(byte number) {
     room(Byte.BYTES).put(number);
@@ -33,34 +46,35 @@ final class Canonical {
   }
 
   Canonical add(byte[] bytes) {
-    room(Integer.BYTES + bytes.length).putInt(bytes.length).put(bytes);
+    add(bytes.length);
+    if (bytes.length <= buffer.remaining()) {
+      buffer.put(bytes);
+    } else {
+      drain();
+      sha256.update(bytes);
+    }
     return this;
   }
 
   Canonical add(String text) {
-    return add(text.getBytes(StandardCharsets.UTF_8));
+    return add(text.getBytes(UTF_8));
   }
 
-  /** What was added since the last {@link #clear}, ready to be read. */
-  ByteBuffer content() {
-    return buffer.duplicate().flip();
-  }
-
-  Canonical clear() {
-    if (buffer.capacity() > KEPT_BYTES_MAX) {
-      buffer = ByteBuffer.allocate(KEPT_BYTES_MAX);
-    }
-    buffer.clear();
-    return this;
+  /** The digest of what was added since the last call. */
+  Digest finish() {
+    drain();
+    return Digest.wrap(sha256.digest());
   }
 
   private ByteBuffer room(int bytes) {
     if (buffer.remaining() < bytes) {
-      int needed = Math.addExact(buffer.position(), bytes);
-      long doubled = Math.min(2L * buffer.capacity(), Integer.MAX_VALUE - 8);
-      ByteBuffer larger = ByteBuffer.allocate((int) Math.max(needed, doubled));
-      buffer = larger.put(buffer.flip());
+      drain();
     }
     return buffer;
+  }
+
+  private void drain() {
+    sha256.update(buffer.flip());
+    buffer.clear();
   }
 }

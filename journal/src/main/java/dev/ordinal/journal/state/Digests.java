@@ -13,8 +13,6 @@ import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Value;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,20 +22,12 @@ import org.jspecify.annotations.Nullable;
  * refusals, and shows that two replicas decided alike.
  */
 final class Digests {
-  private final MessageDigest sha256;
-  private final Canonical bytes = new Canonical();
 
-  Digests() {
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
-  }
+  private final Canonical bytes = new Canonical();
 
   /** {@code J(o) = SHA-256(J(o-1), o, effects)}. */
   Digest ofRecord(Digest before, long order, List<Effect> effects) {
-    bytes.clear().add(before.bytes()).add(order).add(effects.size());
+    bytes.add(before.bytes()).add(order).add(effects.size());
     for (Effect effect : effects) {
       bytes.add(effect.key());
       // Only a leased value adds bytes, so the digests of earlier feature levels stay the same.
@@ -49,7 +39,7 @@ final class Digests {
       }
       add(effect.state());
     }
-    return finish();
+    return bytes.finish();
   }
 
   /**
@@ -58,18 +48,13 @@ final class Digests {
    * @param head the head after the slot's commands, but still with the previous slot's tip
    */
   Digest ofSlot(Head head, long slot, Digest entryHash, List<Outcome> outcomes) {
-    bytes.clear().add(head.slot().digest().bytes()).add(slot).add(entryHash.bytes());
+    bytes.add(head.slot().digest().bytes()).add(slot).add(entryHash.bytes());
     Clock clock = head.clock();
     bytes.add(head.order().digest().bytes());
     bytes.add(clock.millis()).add(clock.mark()).add(clock.graceUntil());
     bytes.add(outcomes.size());
     outcomes.forEach(this::add);
-    return finish();
-  }
-
-  private Digest finish() {
-    sha256.update(bytes.content());
-    return Digest.wrap(sha256.digest());
+    return bytes.finish();
   }
 
   private void add(KeyState state) {

@@ -44,6 +44,15 @@ final class AllocationBytes {
     }
   }
 
+  /** Where those that begin at {@code from} end; beyond the row if it is cut off. */
+  static int end(byte[] row, int from) {
+    int at = from + 1;
+    for (int field = 0; at + 1 < row.length && field < 2 * row[from]; field++) {
+      at += Short.BYTES + ((row[at] & 0xFF) << Byte.SIZE | (row[at + 1] & 0xFF));
+    }
+    return at;
+  }
+
   private static byte[] field(ByteBuffer rest) {
     byte[] bytes = new byte[Short.toUnsignedInt(rest.getShort())];
     rest.get(bytes);

@@ -1,6 +1,5 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +107,6 @@ final class Checkpoint {
   }
 
   private long referencedBytes(byte[] row) {
-    VersionHeader header =
-        layout.isReferable(StateBytes.order(row)) ? StateBytes.header(row) : null;
-    return header == null ? 0 : header.valueBytes();
+    return layout.isReferable(StateBytes.order(row)) ? StateBytes.valueBytes(row) : 0;
   }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Delta {
   private static final long CHANGE_BYTES = 256;
 
-  private final List<JournalRecord> records = new ArrayList<>();
+  private final List<BufferedRecord> records = new ArrayList<>();
 
   /** By record, the first order ID of its row in the journal. References need it before a save. */
   private final LongArrayList rowFirsts = new LongArrayList();
@@ -54,8 +54,15 @@ final class Delta {
 
   private record OutcomeId(long session, long sequence) {}
 
-  synchronized void add(Changes slot) {
-    for (JournalRecord record : slot.records()) {
+  void add(Changes slot) {
+    List<BufferedRecord> encoded = new ArrayList<>(slot.records().size());
+    slot.records().forEach(record -> encoded.add(new BufferedRecord(record)));
+    add(slot, encoded);
+  }
+
+  private synchronized void add(Changes slot, List<BufferedRecord> encoded) {
+    for (int i = 0; i < encoded.size(); i++) {
+      JournalRecord record = slot.records().get(i);
       long size = RecordSize.of(record.labels(), record.effects());
       if (records.isEmpty() || lastRowBytes + size > JournalRows.ROW_BYTES) {
         rowFirsts.add(record.order());
@@ -63,9 +70,9 @@ final class Delta {
       } else {
         rowFirsts.add(rowFirsts.get(rowFirsts.size() - 1));
       }
-      records.add(record);
+      records.add(encoded.get(i));
       lastRowBytes += size;
-      bytes += size + CHANGE_BYTES * (1L + record.effects().size());
+      bytes += CHANGE_BYTES + encoded.get(i).bytes();
     }
     slot.sessions().forEach(this::add);
     for (LeaseChange change : slot.leases()) {
@@ -106,7 +113,7 @@ final class Delta {
   }
 
   /** Returns null if the record is not in this delta. */
-  synchronized @Nullable JournalRecord record(long order) {
+  synchronized @Nullable BufferedRecord record(long order) {
     long index = records.isEmpty() ? -1 : order - records.getFirst().order();
     return index >= 0 && index < records.size() ? records.get((int) index) : null;
   }
@@ -141,7 +148,7 @@ final class Delta {
     int from = 0;
     for (int until = 1; until <= records.size(); until++) {
       if (until == records.size() || rowFirsts.get(until) != rowFirsts.get(from)) {
-        JournalRows.put(records.subList(from, until), layout.hasReferences(), rows);
+        BufferedRecord.put(records.subList(from, until), layout.hasReferences(), rows);
         from = until;
       }
     }

@@ -3,7 +3,6 @@ package dev.ordinal.journal.store;
 import com.carrotsearch.hppc.IntArrayList;
 import dev.ordinal.journal.keys.KeyIndex;
 import dev.ordinal.journal.record.Effect;
-import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.concurrent.atomic.LongAdder;
@@ -86,8 +85,7 @@ final class DirtyKeys {
     int deleted = effect.state().exists() ? 0 : 1;
     tombstones += deleted;
     if (deleted > 0 && !StateBytes.isUnread(before)) {
-      VersionHeader header = StateBytes.header(before);
-      deletedBytes += header == null ? 0 : key.length() + header.valueBytes();
+      deletedBytes += priorOrder == 0 ? 0 : key.length() + StateBytes.valueBytes(before);
     }
     removable += (priorOrder == 0 ? 0 : 1) + deleted;
   }

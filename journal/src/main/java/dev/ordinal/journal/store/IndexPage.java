@@ -1,6 +1,9 @@
 package dev.ordinal.journal.store;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -17,6 +20,9 @@ import java.util.List;
  */
 final class IndexPage {
   static final int BYTES = 4 << 10;
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   private static final int SLOTS = 112;
   private static final int SLOT_BYTES = Integer.BYTES;
@@ -69,11 +75,22 @@ final class IndexPage {
       if (((word ^ hash) & ~OFFSET_MASK) == 0
           && word != REMOVED
           && keyLength(entry(slot)) == key.length
-          && Arrays.equals(copy(entry(slot) + KEY_AT, key.length), key)) {
+          && hasAt(entry(slot) + KEY_AT, key)) {
         return slot;
       }
     }
     return -1;
+  }
+
+  private boolean hasAt(int from, byte[] key) {
+    int at = 0;
+    while (at + Long.BYTES <= key.length && slab.getLong(from + at) == (long) LONGS.get(key, at)) {
+      at += Long.BYTES;
+    }
+    while (at < key.length && slab.get(from + at) == key[at]) {
+      at++;
+    }
+    return at == key.length;
   }
 
   private static int home(int hash) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JournalReader {
   /** A read returns fewer records than requested once it has reached this size. */
-  private static final long BYTES_MAX = 4L << 20;
+  static final long BYTES_MAX = 4L << 20;
 
   private final StateDatabase database;
   private @Nullable JournalRecord last;
@@ -139,7 +139,7 @@ final class JournalReader {
   }
 
   /** The version of {@code key} that the record {@code by} wrote. */
-  static Version written(Key key, JournalRecord by) {
+  private static Version written(Key key, JournalRecord by) {
     long order = by.order();
     List<Effect> effects = by.effects();
     int low = 0;

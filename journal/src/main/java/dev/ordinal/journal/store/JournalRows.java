@@ -109,39 +109,48 @@ final class JournalRows {
     return isFirstPart ? ByteBuffer.wrap(value).getInt(1) : 0;
   }
 
-  /** Puts consecutive records into one row. With {@code splits}, a long one may take several. */
-  static void put(List<JournalRecord> records, boolean splits, RowBatch rows) {
-    if (splits && records.size() == 1 && isLong(records.getFirst())) {
-      putParts(records.getFirst(), rows);
-      return;
+  /** The plain encoding of a short record, or the row of each part of a long one. */
+  static List<byte[]> encode(JournalRecord whole) {
+    List<List<Effect>> parts = isLong(whole) ? parts(whole.effects()) : List.of();
+    if (parts.size() < 2) {
+      return List.of(RecordEncoder.stored(whole).toByteArray());
     }
-    List<ByteString> encoded = new ArrayList<>(records.size());
-    int bytes = 1;
-    for (JournalRecord each : records) {
-      encoded.add(RecordEncoder.stored(each));
-      bytes += Integer.BYTES + encoded.getLast().size();
-    }
-    ByteBuffer row = ByteBuffer.allocate(bytes).put(SEVERAL);
-    for (ByteString each : encoded) {
-      each.copyTo(row.putInt(each.size()));
-    }
-    rows.put(StateFamily.JOURNAL, key(records.getFirst().order()), row.array());
-  }
-
-  private static void putParts(JournalRecord whole, RowBatch rows) {
-    List<List<Effect>> parts = parts(whole.effects());
+    List<byte[]> rows = new ArrayList<>(parts.size());
     ByteString first = RecordEncoder.stored(with(whole, parts.getFirst()));
     ByteBuffer row = ByteBuffer.allocate(1 + Integer.BYTES + first.size());
     first.copyTo(row.put(FIRST_PART).putInt(parts.size() - 1));
-    rows.put(StateFamily.JOURNAL, key(whole.order()), row.array());
-    for (int number = 1; number < parts.size(); number++) {
+    rows.add(row.array());
+    for (List<Effect> effects : parts.subList(1, parts.size())) {
       ByteString part =
           RecordEncoder.stored(
               new JournalRecord(
-                  whole.order(), whole.origin(), List.of(), parts.get(number), whole.digest(), 0));
+                  whole.order(), whole.origin(), List.of(), effects, whole.digest(), 0));
       row = ByteBuffer.allocate(1 + part.size());
       part.copyTo(row.put(FURTHER_PART));
-      rows.put(StateFamily.JOURNAL, partKey(whole.order(), number), row.array());
+      rows.add(row.array());
+    }
+    return rows;
+  }
+
+  /** Puts the plain encodings of consecutive records into one row. */
+  static void putTogether(long firstOrder, List<byte[]> records, RowBatch rows) {
+    int bytes = 1;
+    for (byte[] each : records) {
+      bytes += Integer.BYTES + each.length;
+    }
+    ByteBuffer row = ByteBuffer.allocate(bytes).put(SEVERAL);
+    for (byte[] each : records) {
+      row.putInt(each.length).put(each);
+    }
+    rows.put(StateFamily.JOURNAL, key(firstOrder), row.array());
+  }
+
+  static void putParts(long order, List<byte[]> parts, RowBatch rows) {
+    for (int number = 0; number < parts.size(); number++) {
+      rows.put(
+          StateFamily.JOURNAL,
+          number == 0 ? key(order) : partKey(order, number),
+          parts.get(number));
     }
   }
 

@@ -31,6 +31,9 @@ final class ReferenceBytes {
   private static final byte ALLOCATED_TAG = 0x21;
   private static final int FIELDS_AT = Long.BYTES + 1;
 
+  private static final int FIELDS = 5;
+  private static final int VALUE_BYTES_FIELD = 3;
+
   private ReferenceBytes() {}
 
   /** Whether the row of a version is a reference. */
@@ -103,5 +106,31 @@ final class ReferenceBytes {
     } catch (IOException e) {
       throw StorageFailure.unreadable("a version of a key", String.valueOf(e.getMessage()));
     }
+  }
+
+  /** As in {@link #decode}, without making objects. */
+  static int valueBytes(byte[] row) {
+    int from = fieldAt(row, VALUE_BYTES_FIELD);
+    int length = 0;
+    for (int at = fieldAt(row, VALUE_BYTES_FIELD + 1) - 1; at >= from; at--) {
+      length = length << 7 | (row[at] & 0x7F);
+    }
+    return length;
+  }
+
+  /** As in {@link #decode}, without making objects. */
+  static int copyAt(byte[] row) {
+    return fieldAt(row, FIELDS);
+  }
+
+  private static int fieldAt(byte[] row, int field) {
+    int at = row[Long.BYTES] == TAG ? FIELDS_AT : AllocationBytes.end(row, FIELDS_AT);
+    for (int passed = 0; passed < field; at++) {
+      if (at >= row.length) {
+        throw StorageFailure.unreadable("a version of a key", "it is cut off");
+      }
+      passed += row[at] >= 0 ? 1 : 0;
+    }
+    return at;
   }
 }

@@ -8,7 +8,10 @@ import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Value;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class StateBytes {
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
   private static final byte DELETED = 0;
   private static final byte STORED = 1;
   private static final byte COUNTER = 2;
@@ -101,7 +107,7 @@ final class StateBytes {
   /** The same for any row. The place of an inline value is not known, so it is a guess. */
   static byte[] withoutValue(byte[] row) {
     if (ReferenceBytes.isReference(row)) {
-      int length = ReferenceBytes.decode(row).copyAt();
+      int length = ReferenceBytes.copyAt(row);
       return length == row.length ? row : Arrays.copyOf(row, length);
     }
     byte kind = row[stateAt(row)];
@@ -111,7 +117,11 @@ final class StateBytes {
 
   static long order(byte[] row) {
     requireOrder(row);
-    return ByteBuffer.wrap(row).getLong(0);
+    return longAt(row, 0);
+  }
+
+  private static long longAt(byte[] row, int at) {
+    return (long) LONGS.get(row, at);
   }
 
   /** False for a tombstone. */
@@ -125,10 +135,22 @@ final class StateBytes {
       return ReferenceBytes.decode(row).header();
     }
     int at = stateAt(row);
-    if (row[at] == STORED) {
-      return new VersionHeader(order(row), age(row), lease(row), row.length - at - 1, List.of());
+    return switch (row[at]) {
+      case DELETED -> null;
+      case STORED ->
+          new VersionHeader(order(row), age(row), lease(row), row.length - at - 1, List.of());
+      case ALLOCATED -> VersionHeader.of(version(row));
+      default -> new VersionHeader(order(row), age(row), lease(row), 0, state(row, at));
+    };
+  }
+
+  /** The {@link VersionHeader#valueBytes} of any row; 0 for a tombstone. */
+  static int valueBytes(byte[] row) {
+    if (ReferenceBytes.isReference(row)) {
+      return ReferenceBytes.valueBytes(row);
     }
-    return row[at] == DELETED ? null : VersionHeader.of(version(row));
+    VersionHeader header = header(row);
+    return header == null ? 0 : header.valueBytes();
   }
 
   /** The version in an inline row. */
@@ -165,13 +187,12 @@ final class StateBytes {
     if (leaseAt(row) == Long.BYTES) {
       return KeyAge.UNKNOWN;
     }
-    ByteBuffer buffer = ByteBuffer.wrap(row, Long.BYTES + 1, AGE_BYTES - 1);
-    return new KeyAge(buffer.getLong(), buffer.getLong());
+    return new KeyAge(longAt(row, Long.BYTES + 1), longAt(row, 2 * Long.BYTES + 1));
   }
 
   private static long lease(byte[] row) {
     int at = leaseAt(row);
-    return at == stateAt(row) ? Version.NO_LEASE : ByteBuffer.wrap(row).getLong(at + 1);
+    return at == stateAt(row) ? Version.NO_LEASE : longAt(row, at + 1);
   }
 
   private static KeyState state(byte[] row, int from) {

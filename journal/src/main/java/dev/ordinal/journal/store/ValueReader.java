@@ -1,6 +1,5 @@
 package dev.ordinal.journal.store;
 
-import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.transaction.Key;
@@ -52,9 +51,9 @@ final class ValueReader implements AutoCloseable {
   /** The value of {@code key} that {@code reference} names; null if it was garbage collected. */
   @Nullable Value find(Key key, ReferenceBytes.Reference reference) {
     long order = reference.header().order();
-    JournalRecord buffered = unsaved.record(order);
+    BufferedRecord buffered = unsaved.record(order);
     if (buffered != null) {
-      return valueOf(JournalReader.written(key, buffered));
+      return buffered.value(key, reference.place());
     }
     Value found = null;
     if (order > layout.get().movedThrough()) {

@@ -46,19 +46,20 @@ record WriteBuffer(Delta delta, DirtyKeys keys, Delta sealedDelta, DirtyKeys sea
   }
 
   /** Returns null if the record is not buffered. */
-  @Nullable JournalRecord record(long order) {
-    JournalRecord found = delta.record(order);
+  @Nullable BufferedRecord record(long order) {
+    BufferedRecord found = delta.record(order);
     return found != null ? found : sealedDelta.record(order);
   }
 
   /** Continues {@code records}, which follow {@code order}, up to {@code countMax}. */
   void addRecords(long order, int countMax, List<JournalRecord> records) {
-    while (records.size() < countMax) {
-      JournalRecord next = record(order + records.size() + 1);
+    for (long bytes = 0; records.size() < countMax && bytes < JournalReader.BYTES_MAX; ) {
+      BufferedRecord next = record(order + records.size() + 1);
       if (next == null) {
         return;
       }
-      records.add(next);
+      records.add(next.decode());
+      bytes += next.bytes();
     }
   }
 

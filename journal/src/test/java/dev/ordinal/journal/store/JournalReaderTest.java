@@ -31,7 +31,7 @@ class JournalReaderTest {
     Commands.apply(Journal.openWithoutThreads(store), Commands.submit(puts));
     List<JournalRecord> records = store.recordsAfter(0, 1);
     RowBatch rows = new RowBatch();
-    JournalRows.put(records, true, rows);
+    BufferedRecord.put(records.stream().map(BufferedRecord::new).toList(), true, rows);
     database.write(rows);
     effects = records.getFirst().effects();
   }
