@@ -3,13 +3,12 @@ package dev.ordinal.client;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.common.Host;
+import dev.ordinal.common.TimerEventLoop;
 import io.grpc.ClientInterceptor;
 import io.grpc.Deadline;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
@@ -40,7 +39,7 @@ final class NettyTransport implements Transport {
   NettyTransport() {
     GrpcProviders.registerMissing();
     OneThread thread = new OneThread("ordinal-client");
-    this.group = new MultiThreadIoEventLoopGroup(1, thread, NioIoHandler.newFactory());
+    this.group = TimerEventLoop.group(1, thread);
     this.loop = new OnThread(thread, group.next(), this::shutDownLoop);
   }
 

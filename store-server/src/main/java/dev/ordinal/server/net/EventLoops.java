@@ -4,15 +4,12 @@ import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.common.ListenFailure;
+import dev.ordinal.common.TimerEventLoop;
 import io.grpc.Attributes;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoHandlerFactory;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.internal.ThreadExecutorMap;
@@ -23,7 +20,6 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Objects;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -58,15 +54,7 @@ public final class EventLoops implements AutoCloseable {
   public EventLoops(String name, int threads, @Nullable HostPort dialFrom, Encryption encryption) {
     this.encryption = encryption;
     this.dialFrom = dialFrom == null ? null : bindable(dialFrom);
-    this.group =
-        new MultiThreadIoEventLoopGroup(
-            threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory()) {
-          @Override
-          protected IoEventLoop newChild(
-              Executor thread, IoHandlerFactory sockets, Object... more) {
-            return new TimerEventLoop(this, thread, sockets);
-          }
-        };
+    this.group = TimerEventLoop.group(threads, new DefaultThreadFactory(name, true));
   }
 
   private static InetSocketAddress bindable(HostPort local) {

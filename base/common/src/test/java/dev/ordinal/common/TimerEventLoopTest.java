@@ -1,4 +1,4 @@
-package dev.ordinal.server.net;
+package dev.ordinal.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +42,7 @@ class TimerEventLoopTest {
           Proxy.newProxyInstance(
               IoHandler.class.getClassLoader(),
               new Class<?>[] {IoHandler.class},
-              (_, method, arguments) -> {
+              (proxy, method, arguments) -> {
                 selects.addAndGet(method.getName().equals("run") ? 1 : 0);
                 return method.invoke(sockets, arguments);
               });

@@ -1,16 +1,20 @@
-package dev.ordinal.server.net;
+package dev.ordinal.common;
 
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An event loop whose timers neither spin nor fail in silence. */
-final class TimerEventLoop extends SingleThreadIoEventLoop {
+public final class TimerEventLoop extends SingleThreadIoEventLoop {
   private static final Logger LOG = LoggerFactory.getLogger(TimerEventLoop.class);
   private static final long HALF_A_MILLI_NANOS = 500_000;
 
@@ -18,9 +22,19 @@ final class TimerEventLoop extends SingleThreadIoEventLoop {
     super(group, thread, sockets);
   }
 
+  /** A group of such loops, with the JDK's selectors. */
+  public static IoEventLoopGroup group(int loops, ThreadFactory threads) {
+    return new MultiThreadIoEventLoopGroup(loops, threads, NioIoHandler.newFactory()) {
+      @Override
+      protected IoEventLoop newChild(Executor thread, IoHandlerFactory sockets, Object... more) {
+        return new TimerEventLoop(this, thread, sockets);
+      }
+    };
+  }
+
   /**
    * Netty rounds the wait for a timer to milliseconds, and spins if that makes it 0. Rounded up, a
-   * timer is up to a millisecond late, and an idle replica sleeps.
+   * timer is up to a millisecond late, and an idle program sleeps.
    */
   @Override
   protected long delayNanos(long nowNanos) {
