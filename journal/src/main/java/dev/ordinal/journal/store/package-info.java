@@ -8,7 +8,7 @@
  * <pre>
  *   table            holds                    written by      read by  invalidated
  *   ---------------  -----------------------  --------------  -------  --------------------------
- * 1 Draft.writes     uncommitted writes       apply thread    apply    when the transaction ends
+ * 1 WriteSet         uncommitted writes       apply thread    apply    when the transaction ends
  * 2 SlotView         commits of this slot     apply thread    apply    when the slot ends
  * 3 VersionIndex     newest versions,         apply thread,   any      write-through; evicted
  *                    without values           IndexLoader              when it is full

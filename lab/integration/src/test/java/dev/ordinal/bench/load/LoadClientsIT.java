@@ -40,6 +40,7 @@ class LoadClientsIT {
       run(system, BenchRow.CREATE_DELETE, 4_000);
       run(system, BenchRow.PLACEMENTS, 500);
       run(system, BenchRow.READ_SETS, 500);
+      run(system, BenchRow.POOLS, 500);
 
       assertThat(client.snapshot().scan(KeyRange.prefix(RandomRows.PREFIX)).count())
           .as("each lane leaves at most nine of its keys")
