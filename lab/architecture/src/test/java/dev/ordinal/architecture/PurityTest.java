@@ -32,7 +32,7 @@ class PurityTest {
   }
 
   @Test
-  void theConsensusCoreKnowsOnlyTheLanguageAndSha256() {
+  void theConsensusCoreKnowsOnlyTheLanguageSha256AndLz4() {
     ArchRuleDefinition.classes()
         .that()
         .resideInAnyPackage(House.CONSENSUS_CORE)
@@ -42,7 +42,7 @@ class PurityTest {
                 .or(JavaClass.Predicates.resideInAnyPackage("java.lang..", "org.jspecify.."))
                 .or(JavaClass.Predicates.resideInAnyPackage("java.util..", "java.nio"))
                 .or(JavaClass.Predicates.resideInAPackage("java.nio.charset"))
-                .or(JavaClass.Predicates.resideInAPackage("java.security")))
+                .or(JavaClass.Predicates.resideInAnyPackage("java.security", "net.jpountz.lz4")))
         .check(House.production());
   }
 

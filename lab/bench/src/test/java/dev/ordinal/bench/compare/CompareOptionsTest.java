@@ -22,8 +22,8 @@ class CompareOptionsTest {
     "--rows, 'put,get', '--rows must be one of steady, steady-cold,"
         + " put, put-unary, put-one, txn, hot-key,"
         + " hot-key-plain, counter, read, subscribers, deliveries, put-100k, txn-100k, pages,"
-        + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements-1, read-sets-1,"
-        + " placements, read-sets, placements-16, read-sets-16, was ''get'''",
+        + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements-1, pools-1, read-sets-1,"
+        + " placements, pools, read-sets, placements-16, pools-16, read-sets-16, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
     "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
