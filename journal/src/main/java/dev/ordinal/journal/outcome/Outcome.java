@@ -62,8 +62,8 @@ public sealed interface Outcome {
   record RulesChanged(long currentOrder) implements Outcome {}
 
   /**
-   * The transaction can cost much more than its size, and its slot has cost too much already. It
-   * was not validated, no session records it, and it can be sent again.
+   * The command can cost much more than its size, and its slot has cost too much already. It was
+   * not validated, no session records it, and it can be sent again.
    */
   record SlotFull() implements Outcome {}
 

@@ -72,7 +72,9 @@ public final class StateMachine {
   /** What this slot has cost so far, see {@link Capacity.Bytes#slotMax}. */
   private long slotBytes;
 
-  /** The pools and allocations that it has written. Any put or deletion can add to them. */
+  /**
+   * The pools and allocations that it has written. Any put, deletion or revocation can add to them.
+   */
   private long slotPoolBytes;
 
   /** The stamp of the command that is being applied. */
@@ -282,6 +284,9 @@ public final class StateMachine {
   private Outcome revoke(long lease, Work work) {
     if (!leases.isAlive(lease)) {
       return new Outcome.LeaseUnknown(lease);
+    }
+    if (slotPoolBytes > Limits.POOL_WRITE_BYTES_MAX) {
+      return new Outcome.SlotFull();
     }
     return new Outcome.LeaseRevoked(lease, end(leases.end(lease), work));
   }

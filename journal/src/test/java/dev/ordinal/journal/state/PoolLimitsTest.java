@@ -174,6 +174,19 @@ final class PoolLimitsTest {
   }
 
   @Test
+  void aRevocationWaitsForASlotThatMayStillChangePools() {
+    begin();
+    commit(allocate(0, 10, LONG_POOL, Tenure.FOREVER));
+    commit(allocate(10, FULL_ROWS, LONG_POOL, Tenure.FOREVER));
+    commit(allocate(-1, 0, POOL, FIRST));
+    Command revoke = new Command.RevokeLease(1);
+
+    assertThat(apply(rewrite(FULL_ROWS), rewrite(1), revoke)).endsWith(new Outcome.SlotFull());
+    apply(revoke);
+    assertThat(allocationsOf(POOL)).isZero();
+  }
+
+  @Test
   void aRangeCountsThePoolsThatItFrees() {
     IntFunction<Key> pool = i -> Key.of((10_000 + i) + "p".repeat(470));
     int fitting = Limits.POOL_WRITE_BYTES_MAX / (475 + "n=0/1 allocations=0".length());
