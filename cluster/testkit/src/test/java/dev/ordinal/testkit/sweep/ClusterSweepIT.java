@@ -1,7 +1,5 @@
 package dev.ordinal.testkit.sweep;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.ordinal.testsupport.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,13 +27,6 @@ class ClusterSweepIT {
   @ValueSource(longs = 1)
   void aContestBreaksNoRule(long seed) {
     Repeatable.run("ClusterSweepIT#unusedContests", seed, ContestRun::run);
-  }
-
-  /** In these seeds, several owners want the room of one victim that is slow to stop. */
-  @ParameterizedTest
-  @ValueSource(longs = {151, 185, 206})
-  void aReservationDoesNotKeepChangingHands(long seed) {
-    assertThat(ContestRun.run(seed).transactions()).isLessThan(2_000);
   }
 
   @Test

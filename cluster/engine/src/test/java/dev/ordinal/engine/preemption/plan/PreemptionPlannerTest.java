@@ -67,20 +67,8 @@ class PreemptionPlannerTest {
     List<InstanceAllocations> hosts = new ArrayList<>();
     for (int index = 0; index < claim.count(); index++) {
       String id = "i" + index;
-      hosts.add(new InstanceAllocations(filled(id, new Random(0)).empty(), List.of()));
-      due =
-          due.with(
-              new Reservation(
-                  id,
-                  claim.owner(),
-                  claim.entitlement(),
-                  Reservation.Purpose.PREEMPTION,
-                  new Moment(0),
-                  new Moment(1_000),
-                  claim.amount(1),
-                  List.of(Slot.of(id, claim.need(), List.of())),
-                  List.of(),
-                  null));
+      hosts.add(new InstanceAllocations(empty(id), List.of()));
+      due = due.with(reservation(id, claim, id, new Moment(1_000)));
     }
     Facts snapshot = new Facts(hosts, due);
     assertThat(PreemptionPlanner.plan(claim, snapshot, _ -> true, new FailedSearches()).written())
@@ -89,6 +77,68 @@ class PreemptionPlannerTest {
             PreemptionPlanner.plan(smallTasks(1), snapshot, _ -> true, new FailedSearches())
                 .dropped())
         .hasSize(500);
+  }
+
+  /** Owners that drop such a reservation take the same resources from each other in a loop. */
+  @Test
+  void aReservationIsKeptBehindAServiceThatCountsOnItsOwnStoppingTask() {
+    PreemptionPlan plan = planBehindWebService("service:web");
+
+    assertThat(plan.dropped()).isEmpty();
+    assertThat(plan.changesNothing()).isTrue();
+    assertThat(plan.slots()).hasSize(1);
+  }
+
+  @Test
+  void aReservationIsDroppedIfTheServiceAheadOfItNeedsTheSameVictim() {
+    assertThat(planBehindWebService("service:other").dropped())
+        .extracting(Reservation::id)
+        .containsExactly("second");
+  }
+
+  /**
+   * Two stopping tasks fill an instance: a plain one, and one of {@code stoppingService}. The
+   * service "web" has reserved one half. Plans for the job that has reserved the other half.
+   */
+  private static PreemptionPlan planBehindWebService(String stoppingService) {
+    Need half = new Need(SIZE / 2, SIZE / 2, List.of(), List.of());
+    Slot slot = Slot.of("i", half, List.of());
+    InstanceAllocations host =
+        new InstanceAllocations(
+            empty("i").with(half, "job:old").with(half, stoppingService),
+            List.of(
+                stopping(Allocation.Kind.TASK, "job:old", slot),
+                stopping(Allocation.Kind.SERVICE, stoppingService, slot)));
+    PendingTasks service = tasks("service:web", PRECEDENCE + 1, half, 1);
+    PendingTasks job = tasks("job:new", PRECEDENCE, half, 1);
+    Moment expiry = Reservation.expiry(new Moment(0));
+    Reservations both =
+        Reservations.NONE
+            .with(reservation("first", service, "i", expiry))
+            .with(reservation("second", job, "i", expiry));
+    return PreemptionPlanner.plan(
+        job, new Facts(List.of(host), both), _ -> true, new FailedSearches());
+  }
+
+  private static Allocation stopping(Allocation.Kind kind, String group, Slot slot) {
+    Moment start = new Moment(0);
+    return new Allocation(
+        group + "/1", kind, group, rank(0), slot, start, 0, start, Overruns.NEVER);
+  }
+
+  private static Reservation reservation(
+      String id, PendingTasks claim, String instance, Moment expiry) {
+    return new Reservation(
+        id,
+        claim.owner(),
+        claim.entitlement(),
+        Reservation.Purpose.PREEMPTION,
+        new Moment(0),
+        expiry,
+        claim.amount(1),
+        List.of(Slot.of(instance, claim.need(), List.of())),
+        List.of(),
+        null);
   }
 
   @Test
@@ -103,11 +153,15 @@ class PreemptionPlannerTest {
   }
 
   private static PendingTasks smallTasks(int count) {
+    return tasks("new", PRECEDENCE, new Need(1, 1, List.of(), List.of()), count);
+  }
+
+  private static PendingTasks tasks(String owner, int precedence, Need need, int count) {
     return new PendingTasks(
-        "new",
-        rank(PRECEDENCE),
-        new Need(1, 1, List.of(), List.of()),
-        new Rules("new", List.of(), false, List.of()),
+        owner,
+        rank(precedence),
+        need,
+        new Rules(owner, List.of(), false, List.of()),
         count,
         false,
         ImmutableMultiset.of(),
@@ -151,15 +205,18 @@ class PreemptionPlannerTest {
     return places >= claim.count();
   }
 
+  private static Instance empty(String id) {
+    return new Instance(
+        id,
+        true,
+        new Instance.Agent(true, "1", "", 0),
+        new Free(SIZE, SIZE, new TreeSet<>()),
+        new TreeMap<>(),
+        new TreeMap<>());
+  }
+
   private static InstanceAllocations filled(String id, Random random) {
-    Instance instance =
-        new Instance(
-            id,
-            true,
-            new Instance.Agent(true, "1", "", 0),
-            new Free(SIZE, SIZE, new TreeSet<>()),
-            new TreeMap<>(),
-            new TreeMap<>());
+    Instance instance = empty(id);
     List<Allocation> tasks = new ArrayList<>();
     for (int index = 0; index < 10; index++) {
       Need need = need(random, 8);
