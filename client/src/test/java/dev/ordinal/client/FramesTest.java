@@ -17,11 +17,12 @@ import org.junit.jupiter.api.Test;
 class FramesTest {
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
+  private final SkippingTransport time = new SkippingTransport();
   private OrdinalClient client;
 
   @BeforeEach
   void connect() {
-    client = OrdinalClient.connect(List.of(store.address()));
+    client = OrdinalClient.builder(List.of(store.address())).build(time);
   }
 
   @AfterEach
@@ -78,6 +79,7 @@ class FramesTest {
     await().until(() -> store.received().size() >= Session.WINDOW);
     assertThat(store.received().stream().distinct()).hasSize(Session.WINDOW);
     store.follow(Script.answerAll());
+    time.skip(Replicas.ATTEMPT_TIMEOUT_MAX);
     join(outcomes);
     assertThat(journal.puts()).hasSize(1_000).doesNotHaveDuplicates();
   }
@@ -122,14 +124,17 @@ class FramesTest {
   @Test
   void whatHasNoOutcomeIsBounded() {
     store.follow(Script.always(Script.silence()));
+    Duration timeout = Duration.ofMinutes(1);
+    SkippingTransport ownTime = new SkippingTransport();
     try (OrdinalClient small =
         OrdinalClient.builder(List.of(store.address()))
             .outstandingMax(2)
-            .commitTimeout(Duration.ofSeconds(3))
-            .build()) {
+            .commitTimeout(timeout)
+            .build(ownTime)) {
       var a = small.commitAsync(put("a", 1));
       var b = small.commitAsync(put("b", 1));
       assertThat(small.commitAsync(put("c", 1)).join()).isInstanceOf(Outcome.NotAccepted.class);
+      ownTime.skip(timeout);
       CompletableFuture.allOf(a, b).join();
     }
   }

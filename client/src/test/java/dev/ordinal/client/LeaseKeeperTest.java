@@ -18,7 +18,8 @@ class LeaseKeeperTest {
   private static final int KEEP_ALIVES_PER_TTL = 120;
 
   private final ScriptedStore store = new ScriptedStore(new ModelJournal());
-  private final ClientLoop loop = new ClientLoop();
+  private final SkippingTransport time = new SkippingTransport();
+  private final ClientLoop loop = new ClientLoop(time);
   private final ClientSettings hurried =
       OrdinalClient.builder(List.of(store.address()))
           .readTimeout(Duration.ofMillis(300))
@@ -57,15 +58,18 @@ class LeaseKeeperTest {
     assertThat(leases).filteredOn(lease -> !lease.isHeld()).containsExactly(foreign);
   }
 
-  /** The pauses between nine attempts add up to more than a denial may last. */
+  /** Three refusals of a second each take longer than a denial may last. */
   @Test
   void aLeaseOutlastsATokenThatIsRefusedForAWhile() {
     AtomicInteger asked = new AtomicInteger();
     store
         .leases()
-        .judgeBy(request -> asked.incrementAndGet() <= 9 ? Status.UNAUTHENTICATED : Status.OK);
+        .judgeBy(request -> {
+          time.skip(Duration.ofSeconds(1));
+          return asked.incrementAndGet() <= 3 ? Status.UNAUTHENTICATED : Status.OK;
+        });
     Lease lease = keeper.grant(TTL, true);
-    await().until(() -> asked.get() > 9 || !lease.isHeld());
+    await().until(() -> asked.get() > 3 || !lease.isHeld());
     assertThat(lease.isHeld()).isTrue();
   }
 }

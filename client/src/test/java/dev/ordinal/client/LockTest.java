@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A lock speaks for its own acquisition, and for no other of the same key. */
 class LockTest {
   private static final Key KEY = Key.of("printer");
-  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ModelJournal journal = new ModelJournal();
   private final ScriptedStore store = new ScriptedStore(journal);
