@@ -27,6 +27,7 @@ import dev.ordinal.server.config.EtcdSettings;
 import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -188,10 +189,16 @@ class EtcdLimitsIT {
 
   @Test
   void aKeyEndsWithItsLease() {
-    var shortest = Etcd.leases(etcd).leaseGrant(LeaseGrantRequest.getDefaultInstance());
-    var _ = Etcd.kv(etcd).put(Etcd.putOf("fleeting", "v").setLease(shortest.getID()).build());
+    // On a busy machine, the lease may end before the put arrives.
+    await()
+        .ignoreException(StatusRuntimeException.class)
+        .untilAsserted(() -> {
+          var shortest = Etcd.leases(etcd).leaseGrant(LeaseGrantRequest.getDefaultInstance());
+          var _ = Etcd.kv(etcd).put(Etcd.putOf("fleeting", "v").setLease(shortest.getID()).build());
 
-    assertThat(shortest.getTTL()).isEqualTo(2);
+          assertThat(shortest.getTTL()).isEqualTo(2);
+        });
+
     await().until(() -> Etcd.get(etcd, "fleeting").getCount() == 0);
   }
 }

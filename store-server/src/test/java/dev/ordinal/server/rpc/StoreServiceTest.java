@@ -8,6 +8,7 @@ import static dev.ordinal.server.testing.Requests.reason;
 import static dev.ordinal.server.testing.Requests.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.proto.store.v1.Add;
@@ -151,6 +152,12 @@ class StoreServiceTest {
   void whatItReadIsStaleAlreadyTakesNoSlot() {
     long before = committed(put("door", "1"));
     long winner = committed(put("door", "2"));
+
+    // The precheck is skipped while a slot is applied, and the leader's clock may tick at any time.
+    await().untilAsserted(() -> assertRefusedByPrecheck(before, winner));
+  }
+
+  private void assertRefusedByPrecheck(long before, long winner) {
     StatusReply was = leader().status(StatusRequest.getDefaultInstance());
     StatusRuntimeException error =
         error(() ->
