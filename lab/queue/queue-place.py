@@ -3,6 +3,7 @@
 
 import argparse
 import csv
+import shutil
 import sys
 import time
 from collections.abc import Iterator
@@ -25,10 +26,14 @@ WARM_UP_SECONDS_MAX = 3600
 CPU_MIN, MEMORY_MIN = 1, 10
 
 
+def executable(name: str) -> Path:
+    return Path(shutil.which(name) or name)
+
+
 def parse_options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("system", choices=["nomad", "ordinal", "python"], help="python: Ordinal with first_fit.py")
-    parser.add_argument("program", type=Path, help="the system's executable")
+    parser.add_argument("program", type=executable, help="the system's executable, as a path or a name")
     parser.add_argument("nodes", type=Path, help="a node list of the trace")
     parser.add_argument("pods", type=Path, help="a pod list of the trace")
     parser.add_argument("--every", type=positive, default=1, metavar="N", help="take every Nth node and pod")

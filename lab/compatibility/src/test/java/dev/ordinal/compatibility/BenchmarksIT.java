@@ -35,6 +35,25 @@ class BenchmarksIT {
     assertThat(numbers(rounds, "placed")).containsExactly(3);
   }
 
+  /** Nomad gets its own network, because it needs UDP ports, which {@link Ports} would occupy. */
+  @Test
+  void nomadPlacesTheSameQueue() throws Exception {
+    requireRoot();
+    assumeTrue(
+        "required".equals(System.getenv("ORDINAL_PROGRAMS"))
+            || !shell("command -v micromamba || true").isBlank(),
+        "skipped: micromamba is not installed");
+
+    List<JsonNode> rounds =
+        jsonLines(
+            "lab/queue/with-peer nomad unshare --net sh -ec 'ip link set lo up;"
+                + " lab/queue/queue-place.py nomad nomad %s --every 40 --rounds 1'"
+                    .formatted(TRACE));
+
+    assertThat(numbers(rounds, "jobs")).containsExactly(3);
+    assertThat(numbers(rounds, "placed")).containsExactly(3);
+  }
+
   @Test
   void oneChangeIsMeasuredInTwoClusters() throws Exception {
     List<JsonNode> rounds =
@@ -52,13 +71,25 @@ class BenchmarksIT {
         "docker"
       })
   void tasksRunToTheirEnd(String system) throws Exception {
-    assumeTrue(
-        "required".equals(System.getenv("ORDINAL_NAMESPACES"))
-            || "root".equals(System.getProperty("user.name")),
-        "skipped: task-life.py needs root");
+    requireRoot();
     Program.require("docker", "ORDINAL_DOCKER");
 
     List<JsonNode> rounds = queue("task-life.py " + system + " --tasks 4 --slots 2 --rounds 1");
+
+    assertThat(numbers(rounds, "tasks")).containsExactly(4);
+    assertThat(rounds.getFirst().propertyNames()).contains("per_second", "mib");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--clients 2"})
+  void slurmRunsTheSameTasks(String options) throws Exception {
+    requireRoot();
+    Program.require("apt-get", "ORDINAL_DPKG");
+
+    List<JsonNode> rounds =
+        jsonLines(
+            "lab/queue/with-peer slurm lab/queue/task-life.py slurm --tasks 4 --slots 2 --rounds 1 "
+                + options);
 
     assertThat(numbers(rounds, "tasks")).containsExactly(4);
     assertThat(rounds.getFirst().propertyNames()).contains("per_second", "mib");
@@ -97,6 +128,13 @@ class BenchmarksIT {
 
     assertThat(numbers(result, "bound")).containsExactly(6);
     assertThat(result.getFirst().required("bound_by_scheduler").toString()).isEqualTo("[3,3]");
+  }
+
+  private static void requireRoot() {
+    assumeTrue(
+        "required".equals(System.getenv("ORDINAL_NAMESPACES"))
+            || "root".equals(System.getProperty("user.name")),
+        "skipped: a network namespace needs root");
   }
 
   private static List<JsonNode> queue(String command) throws Exception {
