@@ -13,7 +13,7 @@ import dev.ordinal.client.JournalRecord;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.client.Value;
-import dev.ordinal.client.tls.HttpTls;
+import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.DirectStore;
@@ -26,6 +26,7 @@ import dev.ordinal.node.folder.NodeFolder;
 import dev.ordinal.node.folder.Port;
 import dev.ordinal.node.service.NodeProcess;
 import dev.ordinal.node.service.RunFiles;
+import dev.ordinal.testbed.Http;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,27 +84,25 @@ class MillionTasksIT {
     NodeFolder node = server.start();
     TlsSettings tls = TlsSettings.of(node.admin().resolve("client.pem"), null, null).orElseThrow();
     List<String> store = List.of(node.settings().endpoints().address(Port.CLIENTS));
-    try (HttpClient http = HttpTls.client(TlsSettings.of(null, null, node.authority()));
+    TlsCredentials trust =
+        new TlsCredentials(TlsSettings.of(null, null, node.authority()).orElseThrow());
+    try (Http http = new Http(HttpClient.newBuilder().sslContext(trust.context()));
         OrdinalClient client = OrdinalClient.builder(store).tls(tls).build();
         Subscription _ =
             client.subscribe(
                 client.snapshot().order(), List.of(Keys.TASKS.under().start()), this::count)) {
-      try {
-        startAgents(node, http);
-        measure("without history");
-        List<Long> heaps = runRounds(client);
-        assertThat(heaps.getLast()).isLessThan(heaps.getFirst() + GROWTH_MIB_MAX);
-        Catalog seen = new DirectStore(client).current();
-        Usage sum =
-            UsageRows.read(seen, "default", seen.documents().now(), 2).sums().values().stream()
-                .reduce(Usage.NONE, Usage::plus);
-        assertThat(sum.attempts()).isEqualTo(TASKS).isEqualTo(ends.get());
-        assertThat(sum.allocated().cpu()).isEqualTo(cpuMillis.get());
-        System.out.println(server.run("./ordinal cluster history; ./ordinal cluster usage"));
-        measure("with history");
-      } finally {
-        http.shutdownNow();
-      }
+      startAgents(node, http.client());
+      measure("without history");
+      List<Long> heaps = runRounds(client);
+      assertThat(heaps.getLast()).isLessThan(heaps.getFirst() + GROWTH_MIB_MAX);
+      Catalog seen = new DirectStore(client).current();
+      Usage sum =
+          UsageRows.read(seen, "default", seen.documents().now(), 2).sums().values().stream()
+              .reduce(Usage.NONE, Usage::plus);
+      assertThat(sum.attempts()).isEqualTo(TASKS).isEqualTo(ends.get());
+      assertThat(sum.allocated().cpu()).isEqualTo(cpuMillis.get());
+      System.out.println(server.run("./ordinal cluster history; ./ordinal cluster usage"));
+      measure("with history");
     }
   }
 

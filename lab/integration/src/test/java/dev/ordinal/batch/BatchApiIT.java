@@ -9,13 +9,12 @@ import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.testing.EcsClient;
 import dev.ordinal.manager.testing.TestManager;
-import java.io.BufferedReader;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -350,19 +349,17 @@ class BatchApiIT {
   }
 
   @Test
-  void eachStatusOfAJobAndItsChildrenIsAnEvent() throws IOException {
+  void eachStatusOfAJobAndItsChildrenIsAnEvent() {
     String id =
         submit(asked ->
             asked
                 .arrayProperties(array -> array.size(2))
                 .dependsOn(JobDependency.builder().type("SEQUENTIAL").build()));
     URI events = URI.create("http://127.0.0.1:" + open.port() + "/events?after=0");
-    try (BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(events.toURL().openStream(), StandardCharsets.UTF_8))) {
+    try (Http http = new Http();
+        Stream<String> lines = http.stream(HttpRequest.newBuilder(events).build()).body()) {
       assertThat(
               lines
-                  .lines()
                   .map(line -> JsonMapper.shared().readTree(line).path("detail"))
                   .map(
                       job -> job.path("jobId").asString("") + " " + job.path("status").asString(""))

@@ -5,11 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.testing.TestCluster;
+import dev.ordinal.testbed.Http;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -77,22 +74,14 @@ class ReferenceTest {
 
   @Test
   void metricsAreThoseOfALeader(@TempDir Path folder) throws IOException {
-    try (TestCluster store = TestCluster.start(folder, 2, TestCluster.withEtcd());
-        HttpClient http = HttpClient.newHttpClient()) {
-      URI uri =
-          URI.create(
-              "http://%s/metrics".formatted(store.server(store.awaitLeader()).metricsAddress()));
+    try (TestCluster store = TestCluster.start(folder, 2, TestCluster.withEtcd())) {
+      String url =
+          "http://%s/metrics".formatted(store.server(store.awaitLeader()).metricsAddress());
       System.gc(); // the JVM counts collections from the first one on
       String scrape =
           await()
               .atMost(Duration.ofMinutes(1))
-              .until(
-                  () ->
-                      http.send(
-                              HttpRequest.newBuilder(uri).build(),
-                              HttpResponse.BodyHandlers.ofString())
-                          .body(),
-                  body -> body.contains("jvm_gc_pause_seconds_count"));
+              .until(() -> Http.get(url), body -> body.contains("jvm_gc_pause_seconds_count"));
       ReferencePage page = new ReferencePage("metrics.md");
       page.expect(MetricRows.fill(page.text(), scrape));
     }
