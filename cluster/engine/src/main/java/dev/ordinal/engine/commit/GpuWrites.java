@@ -29,8 +29,8 @@ final class GpuWrites {
   private GpuWrites() {}
 
   /**
-   * Returns the guards and writes that take a task's GPUs. They fail if a rival has taken a GPU, or
-   * has begun to share one that was planned as unused.
+   * Returns the guards and writes that take a task's GPUs. They fail if another scheduler has taken
+   * a GPU, or has begun to share one that was planned as unused.
    *
    * @param planned the instance before this task, with earlier launches that {@code seen} lacks
    */
