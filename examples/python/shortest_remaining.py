@@ -16,11 +16,7 @@ def policy(state: State) -> Plan:
             estimate *= 2
         return estimate - state.attained(job)
 
-    plan = arrange(state, sorted(state.jobs, key=remaining))
-    for job in state.waiting[:100]:
-        if job not in plan:
-            plan.wait(job, "It does not fit beside the jobs that will end sooner.")
-    return plan
+    return arrange(state, sorted(state.jobs, key=remaining))
 
 
 if __name__ == "__main__":

@@ -6,9 +6,12 @@ import shutil
 import subprocess
 import sys
 import tomllib
+from base64 import urlsafe_b64encode
+from hashlib import sha256
 from importlib.metadata import Distribution
 from pathlib import Path
 from typing import Any
+from zipfile import ZipFile
 
 import pytest
 from google.protobuf import descriptor_pb2, descriptor_pool
@@ -67,7 +70,12 @@ def test_the_types_have_the_fields_of_scheduler_proto(tmp_path: Path) -> None:
     for name, read in (("Job", read_job), ("Instance", read_instance), ("Refusal", read_refusal), ("Use", read_use)):
         json, expected = sample(messages[name])
         assert read(json) == expected
-    assert tuple(sample(messages["Item"])[0]) == scheduler.Item._fields
+    assert tuple(field.name for field in messages["Item"].fields) == (
+        *scheduler.Item._fields,
+        "successor",
+        "queues",
+        "spares",
+    )
     source = "".join(each.read_text() for each in (PACKAGE / "src/ordinal/scheduler").glob("*.py"))
     for name in ("StateRequest", "State", "Limits", "Ceiling", "Plan", "PlanRequest", "PlanResult"):
         assert [field.name for field in messages[name].fields if f'"{field.json_name}"' not in source] == []
@@ -100,7 +108,11 @@ def test_it_installs(way: str, tmp_path: Path) -> None:
     elif way == "archive":
         call(PROJECT / "packaging/scripts/wheel", tmp_path)
         source = str(next(tmp_path.glob("ordinal-*-py3-none-any.whl")))
-        call(sys.executable, "-m", "wheel", "unpack", "--dest", tmp_path, source)  # It checks the hashes.
+        with ZipFile(source) as wheel:
+            *files, record = wheel.namelist()
+            for name in files:
+                digest = urlsafe_b64encode(sha256(wheel.read(name)).digest()).decode().rstrip("=")
+                assert f"{name},sha256={digest},{len(wheel.read(name))}" in wheel.read(record).decode().split()
     else:
         for command in ("init", "add .", "-c user.name=test -c user.email=test@localhost commit --no-gpg-sign -m test"):
             call("git", "-C", repository, *command.split())

@@ -1,11 +1,18 @@
 """States, plans, and the tools of a policy."""
 
+import json
 import random
+from pathlib import Path
 
 import pytest
 from states import Json, instance, job, state_of, words
 
-from ordinal.scheduler import Action, Cause, Plan, Refusal, Space, arrange, fill
+from ordinal.scheduler import Action, Plan, Space, State, arrange, fill
+from ordinal.scheduler._messages import read_refusal
+from ordinal.scheduler._plan import write_plan
+
+# PlanningCasesTest runs them in Java.
+CASES = json.loads(Path(__file__).with_name("planning.json").read_text())
 
 
 def gpus(count: int, milli: int = 1000, *models: str) -> Json:
@@ -43,62 +50,15 @@ def test_a_plan_has_one_item_for_a_job_and_the_earliest_time() -> None:
         plan.suspend(only)
 
 
-def test_shares_take_the_fullest_gpu_of_the_right_model() -> None:
-    hosts = [instance("a", gpus=8), instance("b", gpus=2, gpuModel="T4")]
-    state = state_of(hosts, [job(f"j{milli}", need=gpus(1, milli, "T4")) for milli in (600, 400, 1000, 1)])
-    assert words(fill(state, state.waiting)) == ["START j600 b", "START j400 b", "START j1000 b"]
-
-
 def test_a_gang_obeys_its_rules() -> None:
     hosts = [
         instance(id, 2, attributes={"rack": rack}, open=id != "c") for id, rack in zip("abcd", "1222", strict=True)
     ]
     state = state_of(hosts, [job("g", 1, tasks=2, distinctInstance=True, sameAttribute="rack"), job("h", 1, tasks=3)])
-    assert words(fill(state, state.waiting)) == ["START g b d", "START h a a b"]
     space, gang = Space.free(state), state.jobs[0]
     assert [ids for ids in ("bd", "bb", "ab", "bc", "b") if space.fits(gang, list(ids))] == ["bd"]
     with pytest.raises(ValueError, match="does not fit"):
         space.take(gang, ["a", "b"])
-
-
-def test_independent_tasks_of_one_job_get_distinct_instances() -> None:
-    jobs = [job(f"n:{at}", on=on, name="n", distinctInstance=True) for at, on in enumerate(["a", "", ""])]
-    assert arranged([instance("a"), instance("b")], *jobs) == ["START n:1 b"]
-
-
-def test_without_passing_a_large_job_holds_back_the_others() -> None:
-    state = state_of([instance("a", 2)], [job("one", 1), job("large", 2), job("two", 1, constrained=True)])
-    assert words(fill(state, state.waiting, passing=False)) == ["START one a"]
-    assert words(fill(state, state.waiting)) == ["START one a", "START two"]
-
-
-def test_a_job_at_its_ceiling_holds_back_no_room() -> None:
-    state = state_of([instance("a", 1)], [job("capped", 1), job("other", 1)])
-    state.refusals = {"capped": Refusal("capped", Cause.CEILING, "")}
-    assert "START other a" in words(fill(state, state.jobs))
-    assert "START other a" in words(arrange(state, state.jobs))
-
-
-def test_a_job_takes_unused_room_and_then_that_of_the_last_job() -> None:
-    hosts = [instance(id, 1) for id in "abc"]
-    jobs = job("x", 1), job("y", 1), job("middle", 1, "a"), job("last", 1, "b")
-    assert arranged(hosts, *jobs) == ["SUSPEND last", "START x c", "START y b"]
-
-
-def test_a_displaced_job_moves_unless_it_is_constrained() -> None:
-    hosts = [instance("a", 2), instance("b", 1)]
-    assert arranged(hosts, job("x", 2), job("y", 1, "a")) == ["START x a", "MOVE y b"]
-    assert arranged(hosts, job("x", 2), job("y", 1, "a", constrained=True)) == ["SUSPEND y", "START x a"]
-
-
-def test_a_job_that_needs_another_gpu_of_its_instance_is_suspended() -> None:
-    halves = [job(f"h{at}", on="a", need=gpus(1, 500), places=[{"instance": "a", "gpus": [at]}]) for at in (0, 1)]
-    assert arranged([instance("a", gpus=2)], job("whole", need=gpus(1)), *halves) == ["SUSPEND h1", "START whole a"]
-
-
-def test_a_job_stays_on_a_closed_instance_and_an_unlisted_one_is_suspended() -> None:
-    state = state_of([instance("a", open=False)], [job("x", 1, "a"), job("y", 1, "a")])
-    assert words(arrange(state, state.jobs[:1])) == ["SUSPEND y"]
 
 
 def test_on_one_machine_each_job_runs_if_it_still_fits_and_none_moves() -> None:
@@ -141,21 +101,35 @@ def test_random_orders_of_gangs_with_shares_never_overbook() -> None:
                     jobs[item.job]["places"].append({"instance": id, "gpus": taken})
 
 
-def test_a_job_takes_the_place_of_a_later_one_below_their_ceiling() -> None:
-    jobs = [job("huge", 3, share="s"), job("short", 2, share="s"), job("long", 1, "a", share="s"), job("other", 1)]
-    state = state_of([instance("a", 9)], jobs)
-    state.apply({"limits": {"ceilings": [{"share": "s", "cpu": 2}]}})
-    assert words(arrange(state, state.jobs)) == ["SUSPEND long", "START short a", "START other a"]
-    assert words(fill(state, state.jobs)) == ["START other a"]
+def line(item: Json) -> str:
+    action = "QUEUE" if item.get("queues") else item["action"]
+    successor = ["for", item["successor"]] if "successor" in item else []
+    return " ".join([action, item["job"], *item.get("instances", ()), *item.get("spares", ()), *successor])
 
 
-def test_a_job_within_the_minimum_run_time_is_no_victim() -> None:
-    jobs = [job("x", 1), job("old", 1, "a", runningSince=0), job("young", 1, "a", runningSince=90)]
-    state = state_of([instance("a", 2)], jobs)
-    state.apply({"time": 100, "limits": {"minRunSeconds": 60}})
-    plan = arrange(state, state.jobs)
-    assert (words(plan), plan.wake_time) == (["SUSPEND old", "START x a"], 150)
+@pytest.mark.parametrize("case", CASES, ids=lambda case: case["claim"])
+def test_the_cases_of_both_languages(case: Json) -> None:
+    state = State()
+    state.apply({"revision": 1} | case["state"])
+    state.refusals = {each["job"]: read_refusal(each) for each in case["state"].get("refusals", ())}
+    by_id = {each.id: each for each in state.jobs}
+    jobs, scores = [by_id[id] for id in case["order"]], case.get("scores")
+    for call in case["calls"]:
+        if call == "arrange":
+            plan = arrange(state, jobs, prefer=(lambda _, host: scores[host.id]) if scores else None)
+        else:
+            plan = fill(state, jobs, passing=call == "fill")
+        for id in case.get("thenStart", ()):
+            assert by_id[id] not in plan
+            plan.start(by_id[id])
+        sent, _ = write_plan(plan, 1, state._revision)
+        wake = [f"WAKE {sent['wakeAt']:.0f}"] if "wakeAt" in sent else []
+        assert [*map(line, sent["items"]), *wake] == case["plan"], call
 
 
-def test_nothing_is_suspended_for_a_constrained_job() -> None:
-    assert arranged([instance("a", 1)], job("x", 1, constrained=True), job("y", 1, "a")) == []
+def test_a_long_backlog_keeps_no_other_rank_or_size_from_the_queue() -> None:
+    jobs = [*(job(f"j{at}", 2) for at in range(500)), job("urgent", 2, precedence=900), job("small", 1)]
+    state = state_of([instance("a", 2, usable={})], jobs)
+    sent, _ = write_plan(arrange(state, state.jobs), 1, 1)
+    assert [item["job"] for item in sent["items"]][9:] == ["j9", "urgent", "small"]
+    assert "no room" in sent["reason"]

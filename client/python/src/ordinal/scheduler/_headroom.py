@@ -1,9 +1,9 @@
 """What the ceilings of shares leave to one plan."""
 
+from collections.abc import Mapping
 from operator import sub
 
 from ._messages import Job
-from ._state import State
 
 
 def _amounts(job: Job) -> tuple[int, int, int]:
@@ -14,8 +14,8 @@ def _amounts(job: Job) -> tuple[int, int, int]:
 class Headroom:
     """Begins as if this scheduler ran nothing."""
 
-    def __init__(self, state: State) -> None:
-        self._left = dict(state.ceilings)
+    def __init__(self, ceilings: Mapping[str, tuple[float, ...]]) -> None:
+        self._left = dict(ceilings)
 
     def holds(self, job: Job) -> bool:
         left = self._left.get(job.share)

@@ -127,6 +127,8 @@ class Job:
     distinct_instance: bool
     same_attribute: str
     constrained: bool
+    claimed: bool = False
+    reserved_instances: tuple[str, ...] = ()
 
     def __hash__(self) -> int:
         return hash(self.id)
@@ -218,6 +220,8 @@ def read_job(json: Json) -> Job:
         distinct_instance=json.get("distinctInstance", False),
         same_attribute=json.get("sameAttribute", ""),
         constrained=json.get("constrained", False),
+        claimed=json.get("claimed", False),
+        reserved_instances=tuple(json.get("reservedInstances", ())),
     )
 
 

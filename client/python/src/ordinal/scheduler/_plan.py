@@ -2,7 +2,8 @@
 
 import json
 import math
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
 from typing import Self
 
 from ._messages import Action, Cause, Instance, Item, Job, Json, Refusal, write_item
@@ -26,6 +27,10 @@ class Plan:
     def __init__(self) -> None:
         self._items: dict[str, Item] = {}
         self.wake_time: float | None = None
+        self._successors: dict[str, str] = {}
+        # What `arrange` and `fill` say about the jobs that they leave out. An item of the policy replaces it.
+        self._defaults: dict[str, Json] = {}
+        self._reason = ""
 
     def __contains__(self, job: Job) -> bool:
         return job.id in self._items
@@ -38,13 +43,16 @@ class Plan:
         """Starts a job, with one instance for each task. Without instances, the job's own strategy chooses."""
         return self._add(Item(job.id, Action.START, ids_of(instances)))
 
-    def suspend(self, job: Job) -> Self:
-        """Stops a job, and lets it wait again. Its tasks get their stop timeout, and it uses up no retry."""
-        return self._add(Item(job.id, Action.SUSPEND))
+    def suspend(self, job: Job, *, successor: Job | None = None) -> Self:
+        """Stops a job, and lets it wait again. Its tasks get their stop timeout, and it uses up no retry.
 
-    def move(self, job: Job, instances: Instances) -> Self:
-        """Suspends a job, and starts it on these instances. It stays where it is if they lack room."""
-        return self._add(Item(job.id, Action.MOVE, ids_of(instances)))
+        With a `successor`, which this plan starts or moves, it stops only if that job gets its room.
+        """
+        return self._add(Item(job.id, Action.SUSPEND), successor)
+
+    def move(self, job: Job, instances: Instances, *, successor: Job | None = None) -> Self:
+        """Suspends a job, and starts it on these instances. It stays where it is if they or `successor` lack room."""
+        return self._add(Item(job.id, Action.MOVE, ids_of(instances)), successor)
 
     def wait(self, job: Job, reason: str) -> Self:
         """Says why a job waits. `ordinal batch explain` shows the first 200 characters."""
@@ -58,20 +66,54 @@ class Plan:
             self.wake_time = float(time)
         return self
 
-    def _add(self, item: Item) -> Self:
+    def _add(self, item: Item, successor: Job | None = None) -> Self:
         if earlier := self._items.get(item.job):
             raise ValueError(f"the plan has {earlier.action} for the job {item.job!r}, so it cannot take {item.action}")
         self._items[item.job] = item
+        if successor:
+            self._successors[item.job] = successor.id
         return self
 
 
-def write_plan(plan: Plan, order: int) -> tuple[Json, list[Refusal]]:
+def _in_sending_order(plan: Plan) -> list[Item]:
+    """Puts each suspension just before its successor, so that a plan which is cut has both."""
+    before: defaultdict[str, list[Item]] = defaultdict(list)
+    others = []
+    for item in plan.items:
+        successor = plan._items.get(plan._successors.get(item.job, ""))
+        if item.action is Action.SUSPEND and successor and successor.action is not Action.SUSPEND:
+            before[successor.job].append(item)
+        else:
+            others.append(item)
+    return [each for item in others for each in (*before[item.job], item)]
+
+
+def _write_defaults(plan: Plan) -> Iterator[Json]:
+    spares: list[str] = []
+    for job, fields in plan._defaults.items():
+        spares += fields.get("spares", ())
+        if job not in plan._items:
+            item = {"job": job, "action": Action.WAIT, **fields}
+            if "spares" in fields:
+                item["spares"], spares = spares, []
+            yield item
+
+
+def write_plan(plan: Plan, order: int, revision: int) -> tuple[Json, list[Refusal]]:
     """Returns the message with the items that fit into a request, and a refusal for each of the others."""
-    items = [write_item(item) for item in plan.items[:ITEMS_MAX]]
-    while len(items) > 1 and len(json.dumps(items)) > BYTES_MAX:
+    decided = _in_sending_order(plan)
+    items = [write_item(item) for item in decided[:ITEMS_MAX]]
+    if revision:
+        for item in items:
+            if successor := plan._successors.get(item["job"]):
+                item["successor"] = successor
+        items = [*items, *_write_defaults(plan)][:ITEMS_MAX]
+    while (len(items) > 1 or len(items) > len(decided)) and len(json.dumps(items)) > BYTES_MAX:
         del items[len(items) // 2 :]
     message: Json = {"order": str(order), "items": items}
+    if revision and plan._reason:
+        message["reason"] = plan._reason
     if plan.wake_time is not None:
         message["wakeAt"] = plan.wake_time
     advice = f"A plan has at most {ITEMS_MAX} items and 1 MiB. Repeat this item in the next."
-    return message, [Refusal(item.job, Cause.LIMIT, advice) for item in plan.items[len(items) :]]
+    return message, [Refusal(item.job, Cause.LIMIT, advice) for item in decided[len(items) :]]

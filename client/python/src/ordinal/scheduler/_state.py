@@ -1,7 +1,7 @@
 """The scheduler's copy of its cluster."""
 
 from bisect import bisect_left, insort
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from math import inf
 
 from ._messages import Instance, Job, Json, Phase, Refusal, Use, read_instance, read_job, read_use
@@ -9,6 +9,10 @@ from ._messages import Instance, Job, Json, Phase, Refusal, Use, read_instance, 
 
 def _arrival(job: Job) -> tuple[float, int, str, int]:
     return job.submitted_at, job.sequence, job.name, job.index
+
+
+def _read_ceilings(ceilings: Iterable[Json]) -> dict[str, tuple[float, ...]]:
+    return {each["share"]: tuple(each.get(name, inf) for name in ("cpu", "memory", "gpuMilli")) for each in ceilings}
 
 
 class State:
@@ -26,6 +30,8 @@ class State:
         self.refusals: Mapping[str, Refusal] = {}
         self.ceilings: Mapping[str, tuple[float, ...]] = {}
         self.min_run_seconds = 0.0
+        self._revision = 0
+        self._total_ceilings = self.ceilings
         self._instances: dict[str, Instance] = {}
         self._by_id: dict[str, Job] = {}
         self._use: dict[tuple[str, str], Use] = {}
@@ -35,7 +41,7 @@ class State:
 
     @property
     def instances(self) -> list[Instance]:
-        """All instances, also those that are not open."""
+        """All instances by ID, also those that are not open."""
         return list(self._instances.values())
 
     @property
@@ -78,16 +84,18 @@ class State:
                 each.clear()
         self.order = int(message.get("order", 0))
         self.time = message.get("time", 0.0)
+        self._revision = message.get("revision", 0)
         if (limits := message.get("limits")) is not None:
             self.min_run_seconds = limits.get("minRunSeconds", 0.0)
-            self.ceilings = {
-                each["share"]: tuple(each.get(name, inf) for name in ("cpu", "memory", "gpuMilli"))
-                for each in limits.get("ceilings", ())
-            }
+            self.ceilings = _read_ceilings(limits.get("ceilings", ()))
+            self._total_ceilings = _read_ceilings(limits.get("totalCeilings", ())) or self.ceilings
         for id in message.get("removedInstances", ()):
             self._instances.pop(id, None)
+        known = len(self._instances)
         for instance in map(read_instance, message.get("instances", ())):
             self._instances[instance.id] = instance
+        if len(self._instances) > known:  # The order of the messages differs between managers, and in a replay.
+            self._instances = dict(sorted(self._instances.items()))
         for id in message.get("removedJobs", ()):
             self._remove(id)
         for job in map(read_job, message.get("jobs", ())):

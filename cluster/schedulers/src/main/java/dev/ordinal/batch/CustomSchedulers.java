@@ -13,6 +13,7 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Quota;
 import dev.ordinal.manager.share.Resources;
@@ -20,6 +21,7 @@ import dev.ordinal.manager.waiting.WaitReason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Says which custom schedulers run in a cluster, and why their jobs wait. */
@@ -107,7 +109,7 @@ public record CustomSchedulers(Catalog seen, String cluster) {
     String scheduler = job.scheduler();
     if (Sharing.policy(seen, cluster).isPaused(scheduler)) {
       return Diagnosis.of(new WaitReason.Paused(scheduler));
-    } else if (isStarting(job)) {
+    } else if (hasReservation(job, each -> !each.waits())) {
       return Diagnosis.of(
           Diagnosis.Cause.STARTING,
           "Scheduler %s has placed it on the room of stopping tasks.".formatted(scheduler));
@@ -116,16 +118,23 @@ public record CustomSchedulers(Catalog seen, String cluster) {
           Diagnosis.Cause.NO_SCHEDULER,
           "Its scheduler %s is not running. %s".formatted(scheduler, remedy()));
     }
-    return Diagnosis.of(
-        Diagnosis.Cause.STARTING,
-        PlanReasons.find(seen, cluster, scheduler, job.name())
-            .orElse("It waits for its scheduler %s.".formatted(scheduler)));
+    Diagnosis planned =
+        Diagnosis.of(
+            Diagnosis.Cause.STARTING,
+            PlanReasons.find(seen, cluster, scheduler, job.name())
+                .orElse("It waits for its scheduler %s.".formatted(scheduler)));
+    return hasReservation(job, Reservation::waits)
+        ? planned.and(
+            Diagnosis.of(
+                Diagnosis.Cause.STARTING,
+                "It has reserved room, and waits for running tasks to end."))
+        : planned;
   }
 
-  private boolean isStarting(Job job) {
+  private boolean hasReservation(Job job, Predicate<Reservation> kind) {
     Reservations all = ReservationRows.in(seen, cluster);
     return all.owners(JobUnit.queueOf(job.scheduler()).ownerPrefix() + job.name()).stream()
-        .filter(owner -> !all.of(owner).getFirst().waits())
+        .filter(owner -> kind.test(all.of(owner).getFirst()))
         .flatMap(owner -> JobUnit.sliceOf(owner).stream())
         .anyMatch(slice -> slice.job().equals(job.name()));
   }

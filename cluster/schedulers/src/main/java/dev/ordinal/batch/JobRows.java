@@ -11,6 +11,8 @@ import dev.ordinal.batch.plan.UnitStatus;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Row;
+import dev.ordinal.engine.preemption.Preemption;
+import dev.ordinal.engine.preemption.plan.SuccessorPlanner;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
@@ -236,15 +238,24 @@ public final class JobRows {
   }
 
   /** Reads the tasks and reservations of a unit. One with an unreadable task has no status. */
-  public static Optional<UnitStatus> status(Catalog seen, JobUnit unit) {
+  public static Optional<UnitStatus> status(Catalog seen, JobUnit unit, Moment now) {
     String cluster = unit.job().request().cluster();
     try {
       return UnitStatus.of(
-          unit,
-          id -> seen.task(cluster, id).map(Versioned::value),
-          ReservationRows.in(seen, cluster));
+              unit,
+              id -> seen.task(cluster, id).map(Versioned::value),
+              ReservationRows.in(seen, cluster))
+          .filter(status -> !isStuck(seen, status, now));
     } catch (UnreadableRowException logged) {
       return Optional.empty();
     }
+  }
+
+  /** A unit cannot start before its old tasks have stopped, and an overdue one may never do so. */
+  private static boolean isStuck(Catalog seen, UnitStatus status, Moment now) {
+    return status.phase() != UnitStatus.Phase.RUNNING
+        && !status.live().isEmpty()
+        && SuccessorPlanner.isAnyOverdue(
+            Preemption.snapshot(seen, status.unit().job().request().cluster(), now), status.live());
   }
 }

@@ -56,7 +56,7 @@ final class Successors {
     List<Reservation> unused = new ArrayList<>();
     Map<String, Optional<ResolvedJob>> jobs = new HashMap<>();
     for (String owner : all.owners(JobUnit.OWNERS)) {
-      UnitStatus status = status(seen, owner, jobs).orElse(null);
+      UnitStatus status = status(seen, owner, jobs, now).orElse(null);
       Reservation first = all.of(owner).getFirst();
       if (status == null
           || (status.phase() == UnitStatus.Phase.RUNNING
@@ -71,14 +71,14 @@ final class Successors {
   }
 
   private Optional<UnitStatus> status(
-      Catalog seen, String owner, Map<String, Optional<ResolvedJob>> jobs) {
+      Catalog seen, String owner, Map<String, Optional<ResolvedJob>> jobs, Moment now) {
     return JobUnit.sliceOf(owner).stream()
         .flatMap(slice ->
             jobs.computeIfAbsent(slice.job(), name -> resolver.find(seen, cluster, name)).stream()
                 .flatMap(job -> JobUnit.in(job, slice.index())))
         .filter(unit -> unit.owner().equals(owner))
         .findAny()
-        .flatMap(unit -> JobRows.status(seen, unit));
+        .flatMap(unit -> JobRows.status(seen, unit, now));
   }
 
   private boolean start(List<UnitStatus> starting, Moment now) {

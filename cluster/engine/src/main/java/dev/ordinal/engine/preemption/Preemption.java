@@ -184,7 +184,8 @@ public final class Preemption {
                 ? PreemptionOptions.Scope.NONE
                 : wanted.scope(),
             mayBeginWait() && wanted.waits(),
-            wanted.stopMillisMax()),
+            wanted.stopMillisMax(),
+            wanted.spared()),
         hasLostRoom && stored == PendingTasks.History.NONE
             ? PendingTasks.History.PREEMPTED
             : stored);

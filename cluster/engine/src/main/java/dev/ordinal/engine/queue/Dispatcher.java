@@ -67,6 +67,11 @@ public final class Dispatcher {
   /** Gives the request for all tasks that some work still lacks, if it lacks any. */
   public interface Requests {
     Optional<PreemptionRequest> of(WaitingWork work);
+
+    /** Returns the IDs of the tasks and reservations that this work must not preempt. */
+    default Set<String> sparedBy(WaitingWork work) {
+      return Set.of();
+    }
   }
 
   /** Commits the starts of turns, and takes the started tasks out of the backlog. */
@@ -256,7 +261,11 @@ public final class Dispatcher {
     }
     Reservations before = preemption.reservations();
     boolean hasChanged =
-        requests.of(turn.work()).map(request -> preemption.reserve(request, options)).orElse(false);
+        requests
+            .of(turn.work())
+            .map(request ->
+                preemption.reserve(request, options.sparing(requests.sparedBy(turn.work()))))
+            .orElse(false);
     if (!waiting(turn.work()).isEmpty()) {
       rule.hasReserved(turn);
     }

@@ -15,6 +15,9 @@ import java.util.SequencedMap;
  */
 @Internal
 public final class PlanReasons implements AutoCloseable {
+  /** Stands for the name of each job without a reason of its own. */
+  public static final String OTHERS = "";
+
   /** The row has the first reasons, up to so many characters. */
   private static final int CHARACTERS_MAX = 50_000;
 
@@ -39,7 +42,9 @@ public final class PlanReasons implements AutoCloseable {
   }
 
   public static Optional<String> find(Catalog seen, String cluster, String scheduler, String job) {
-    return seen.on(SHELF.in(cluster), scheduler).map(Stored::byJob).map(all -> all.get(job));
+    return seen.on(SHELF.in(cluster), scheduler)
+        .map(Stored::byJob)
+        .map(all -> all.getOrDefault(job, all.get(OTHERS)));
   }
 
   /** Writes the reasons if they have changed and the pause is over. Repeat the call. */

@@ -1,15 +1,27 @@
 package dev.ordinal.batch.policy;
 
+import com.google.common.collect.Lists;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.ordinal.common.Internal;
+import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Item;
 import dev.ordinal.proto.scheduler.v1.Job;
 import dev.ordinal.proto.scheduler.v1.Plan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.ToDoubleBiFunction;
 
 /** Collects the decisions of a policy, the most urgent first. It may have one for each job. */
 public final class JobPlan {
   private final Plan.Builder plan;
+
+  /** Holds the items for the jobs that a helper has left out. The policy's own replace them. */
+  private final List<Item> defaults = new ArrayList<>();
+
+  private final Set<String> decided = new HashSet<>();
 
   public JobPlan() {
     this.plan = Plan.newBuilder();
@@ -18,6 +30,65 @@ public final class JobPlan {
   /** Begins with a message of the protocol. It keeps its order ID, if it has one. */
   public JobPlan(Plan message) {
     this.plan = message.toBuilder();
+    message.getItemsList().forEach(item -> decided.add(item.getJob()));
+  }
+
+  /**
+   * Lets these jobs run, in this order and as far as they fit, and suspends all others. A job takes
+   * unused room first, and then that of the last jobs. A displaced job moves if it fits elsewhere.
+   * A job that the work of other schedulers keeps out reserves and preempts by the cluster's rules.
+   */
+  public static JobPlan arrange(SchedulerState state, Collection<Job> jobs) {
+    return new Arrangement(state, jobs, null).plan();
+  }
+
+  /**
+   * The same with a score for each instance. A job gets the highest one that the earlier jobs
+   * leave, and moves for a higher one. The score of a gang is that of its worst instance.
+   */
+  public static JobPlan arrange(
+      SchedulerState state, Collection<Job> jobs, ToDoubleBiFunction<Job, Instance> preference) {
+    return new Arrangement(state, jobs, preference).plan();
+  }
+
+  /**
+   * Starts these jobs in this order, as far as they fit into the free room. It leaves running jobs
+   * alone. A job that the work of other schedulers keeps out reserves and preempts by the cluster's
+   * rules.
+   *
+   * @param passing false: the first job that does not fit holds back all later ones
+   */
+  public static JobPlan fill(SchedulerState state, Collection<Job> jobs, boolean passing) {
+    JobPlan plan = new JobPlan();
+    Space space = new Space(state, Instance::getFree);
+    CeilingRoom ceilings = new CeilingRoom(state.limits().getCeilingsList());
+    LeftOut leftOut = new LeftOut(state, plan);
+    Set<String> barred = state.barred();
+    for (Job job : state.jobs().stream().filter(SchedulerState::isPlaced).toList()) {
+      ceilings.take(job);
+      leftOut.noteStaying(job);
+    }
+    for (Job job : jobs.stream().filter(each -> !SchedulerState.isPlaced(each)).toList()) {
+      List<Instance> found = ceilings.holds(job) ? space.firstFit(job) : List.of();
+      if (found.isEmpty()) {
+        leftOut.add(job);
+      } else {
+        plan.start(job, job.getConstrained() ? List.of() : Lists.transform(found, Instance::getId));
+      }
+      if (!found.isEmpty() && !barred.contains(job.getId())) {
+        space.take(job, found);
+        ceilings.take(job);
+        leftOut.notePlaced(job, found);
+      } else if (!passing) {
+        break;
+      }
+    }
+    return plan;
+  }
+
+  /** Returns whether it has a decision for this job, and so can take no other. */
+  public boolean contains(Job job) {
+    return decided.contains(job.getId());
   }
 
   /** Starts a job wherever its strategy finds room. */
@@ -44,6 +115,19 @@ public final class JobPlan {
     return add(item(job, Item.Action.MOVE).addAllInstances(instances));
   }
 
+  /** Suspends a job only if its successor, which this plan starts or moves, gets its room. */
+  @CanIgnoreReturnValue
+  public JobPlan suspendFor(Job job, Job successor) {
+    return add(item(job, Item.Action.SUSPEND).setSuccessor(successor.getId()));
+  }
+
+  /** Moves a job only if its successor, which this plan starts or moves, gets its room. */
+  @CanIgnoreReturnValue
+  public JobPlan moveFor(Job job, List<String> instances, Job successor) {
+    return add(
+        item(job, Item.Action.MOVE).addAllInstances(instances).setSuccessor(successor.getId()));
+  }
+
   /** Tells users why a job waits, in at most 200 characters. */
   @CanIgnoreReturnValue
   public JobPlan explain(Job job, String reason) {
@@ -57,18 +141,43 @@ public final class JobPlan {
     return this;
   }
 
+  void addDefault(Item item) {
+    defaults.add(item);
+  }
+
+  void explainOthers(String reason) {
+    plan.setReason(reason);
+  }
+
   private static Item.Builder item(Job job, Item.Action action) {
     return Item.newBuilder().setJob(job.getId()).setAction(action);
   }
 
   private JobPlan add(Item.Builder item) {
     plan.addItems(item);
+    decided.add(item.getJob());
     return this;
   }
 
   /** Returns it as the answer to a state. */
   @Internal
   public Plan answering(SchedulerState state) {
-    return plan.getOrder() == 0 ? plan.clone().setOrder(state.order()).build() : plan.build();
+    Plan.Builder answer =
+        plan.clone().setOrder(plan.getOrder() == 0 ? state.order() : plan.getOrder());
+    if (state.revision() == 0) {
+      answer.getItemsBuilderList().forEach(Item.Builder::clearSuccessor);
+      return answer.clearReason().build();
+    }
+    List<String> spares = new ArrayList<>();
+    for (Item item : defaults) {
+      spares.addAll(item.getSparesList());
+      if (!decided.contains(item.getJob()) && item.getQueues()) {
+        answer.addItems(item.toBuilder().clearSpares().addAllSpares(spares));
+        spares.clear();
+      } else if (!decided.contains(item.getJob())) {
+        answer.addItems(item);
+      }
+    }
+    return answer.build();
   }
 }

@@ -6,6 +6,7 @@ import dev.ordinal.batch.protocol.ProtocolJson;
 import dev.ordinal.common.Internal;
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.proto.scheduler.v1.Item;
 import dev.ordinal.proto.scheduler.v1.Plan;
 import dev.ordinal.proto.scheduler.v1.PlanRequest;
@@ -51,6 +52,25 @@ public final class PolicyLoop {
     if (result.hasWakeAt()) {
       request.setWakeAt(result.getWakeAt());
     }
+    read(request);
+    int revision = state.revision();
+    Plan plan = policy.plan(state).answering(state);
+    try {
+      result = commit(plan);
+    } catch (EcsException refused) {
+      // The call may have failed over to an older manager.
+      read(request.setWakeAt(0));
+      if (state.revision() >= revision) {
+        throw refused;
+      }
+      result = PlanResult.newBuilder().setWakeAt(0).build();
+      return;
+    }
+    warnOfMistakes();
+    state.planned(result.getRefusalsList());
+  }
+
+  private void read(StateRequest.Builder request) throws InterruptedException {
     State part;
     do {
       part =
@@ -61,15 +81,12 @@ public final class PolicyLoop {
               .build();
       state.apply(part);
     } while (part.getMore());
-    result = commit(policy.plan(state).answering(state));
-    warnOfMistakes();
-    state.planned(result.getRefusalsList());
   }
 
   /** Sends as many items as fit into a request, and counts the others as refused. */
   private PlanResult commit(Plan whole) throws InterruptedException {
     Plan sent = whole;
-    while (sent.getItemsCount() > 1
+    while ((sent.getItemsCount() > 1 || sent.getItemsList().stream().anyMatch(Item::getQueues))
         && Utf8.encodedLength(ProtocolJson.write(sent)) > PLAN_BYTES_MAX) {
       sent =
           sent.toBuilder()

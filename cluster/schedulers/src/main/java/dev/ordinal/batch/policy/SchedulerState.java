@@ -4,6 +4,7 @@ import dev.ordinal.common.Internal;
 import dev.ordinal.proto.scheduler.v1.Instance;
 import dev.ordinal.proto.scheduler.v1.Job;
 import dev.ordinal.proto.scheduler.v1.Limits;
+import dev.ordinal.proto.scheduler.v1.Place;
 import dev.ordinal.proto.scheduler.v1.Refusal;
 import dev.ordinal.proto.scheduler.v1.State;
 import dev.ordinal.proto.scheduler.v1.Use;
@@ -17,9 +18,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A scheduler's copy of the instances and of its jobs. It changes between the calls of a policy.
@@ -68,8 +72,9 @@ public final class SchedulerState {
 
   /** Returns for how many seconds a job has had room, in all its attempts. */
   public double attained(Job job) {
-    return job.getAttainedSeconds()
-        + (job.hasRunningSince() ? Math.max(0, time() - job.getRunningSince()) : 0);
+    double present = job.hasRunningSince() ? Math.max(0, time() - job.getRunningSince()) : 0;
+    // The times have whole milliseconds. Without rounding, float errors would break ties.
+    return Math.rint((job.getAttainedSeconds() + present) * 1_000) / 1_000;
   }
 
   /** Returns what a running job really uses; empty if none of its tasks is measured. */
@@ -96,6 +101,36 @@ public final class SchedulerState {
   /** Returns the messages since the last plan, for a policy that keeps an index of its own. */
   public List<State> changes() {
     return Collections.unmodifiableList(changes);
+  }
+
+  static boolean isPlaced(Job job) {
+    return job.getPhase() == Job.Phase.RUNNING || job.getPhase() == Job.Phase.STARTING;
+  }
+
+  Stream<Instance> instancesOf(Job job) {
+    return job.getPlacesList().stream()
+        .map(Place::getInstance)
+        .distinct()
+        .flatMap(id -> Stream.ofNullable(instances.get(id)));
+  }
+
+  /** Returns the IDs of the jobs that wait for something which the state does not show. */
+  Set<String> barred() {
+    return refusals.stream().filter(this::bars).map(Refusal::getJob).collect(Collectors.toSet());
+  }
+
+  private boolean bars(Refusal refusal) {
+    Job job = byId.get(refusal.getJob());
+    Refusal.Cause cause = refusal.getCause();
+    return job != null
+        && !isPlaced(job)
+        && (cause == Refusal.Cause.CEILING
+            || cause == Refusal.Cause.INVALID
+            || (job.getConstrained() && cause == Refusal.Cause.NO_ROOM));
+  }
+
+  int revision() {
+    return last.getRevision();
   }
 
   @Internal

@@ -30,6 +30,10 @@ record Decision(Item item, UnitStatus status) {
     return item.getInstancesList();
   }
 
+  Optional<String> successor() {
+    return Optional.of(item.getSuccessor()).filter(id -> !id.isEmpty());
+  }
+
   PreemptionRequest request() {
     return new UnitLauncher.Start(unit(), instances()).request();
   }

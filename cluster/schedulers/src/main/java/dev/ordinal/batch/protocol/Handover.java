@@ -18,8 +18,10 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Preemptor;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.reservation.Reservation;
+import dev.ordinal.proto.scheduler.v1.Item;
 import dev.ordinal.proto.scheduler.v1.Refusal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,15 +47,22 @@ final class Handover {
   private final ClusterSnapshot snapshot;
   private final Refusals refusals;
 
+  /** Holds the IDs of the jobs that the plan has started on free room. */
+  private final Set<String> started;
+
   /** Holds the steps that reserve, by the ID of their job. */
   private final Map<String, Step> reserving = new LinkedHashMap<>();
 
   private final List<Step> stopping = new ArrayList<>();
 
+  /** Holds the IDs of the jobs that a step names as its successor. */
+  private final Set<String> named = new HashSet<>();
+
   /** A step replaces the reservations of a unit. Without a new one, it stops its tasks. */
   private record Step(Decision decision, @Nullable Reservation reservation) {}
 
-  Handover(ClusterStore store, String cluster, Moment now, Refusals refusals) {
+  Handover(ClusterStore store, String cluster, Moment now, Refusals refusals, Set<String> started) {
+    this.started = started;
     this.store = store;
     this.cluster = cluster;
     this.snapshot = Preemption.snapshot(store.latest(), cluster, now);
@@ -68,19 +77,33 @@ final class Handover {
    */
   void plan(
       List<Decision> suspensions, List<Decision> moves, List<Decision> starts, List<Task> earlier) {
+    List<Decision> suspending = new ArrayList<>(suspensions);
     List<Decision> moving = new ArrayList<>(moves);
-    SuccessorPlanner planner = planner(suspensions, moving, starts, earlier);
-    // A job that cannot move stays, so the others must be planned again without its room.
-    for (int round = 1; !reserveAll(planner, moving); round++) {
+    // A job that is refused stays, so the others must be planned again without its room.
+    for (int round = 1; !planRound(suspending, moving, starts, earlier); round++) {
       if (round == ROUNDS_MAX) {
-        moving.forEach(move ->
-            refusals.add(
-                move.id(),
-                Refusal.Cause.LIMIT,
-                "Too many moves of the plan depend on others that lack room."));
+        Stream.concat(
+                moving.stream(), suspending.stream().filter(each -> each.successor().isPresent()))
+            .forEach(each ->
+                refusals.add(
+                    each.id(),
+                    Refusal.Cause.LIMIT,
+                    "Too many items of the plan depend on others that lack room."));
         moving.clear();
+        suspending.removeIf(each -> each.successor().isPresent());
       }
-      planner = planner(suspensions, moving, starts, earlier);
+    }
+    Stream.concat(moving.stream(), suspending.stream())
+        .forEach(each -> stopping.add(new Step(each, null)));
+    stopping.forEach(step -> step.decision.successor().ifPresent(named::add));
+  }
+
+  /** Removes the suspensions and moves that are refused, and returns whether there was none. */
+  private boolean planRound(
+      List<Decision> suspensions, List<Decision> moves, List<Decision> starts, List<Task> earlier) {
+    SuccessorPlanner planner = planner(suspensions, moves, starts, earlier);
+    if (!reserveAll(planner, moves)) {
+      return false;
     }
     Set<Shape> failed = new HashSet<>();
     for (Decision start : starts) {
@@ -91,8 +114,17 @@ final class Handover {
         failed.add(start.unit().shape());
       }
     }
-    Stream.concat(suspensions.stream(), moving.stream())
-        .forEach(each -> stopping.add(new Step(each, null)));
+    List<Decision> inVain =
+        Stream.concat(suspensions.stream(), moves.stream())
+            .filter(each ->
+                each.successor()
+                    .filter(id -> !started.contains(id) && !reserving.containsKey(id))
+                    .isPresent())
+            .toList();
+    inVain.forEach(each -> refusals.addLostSuccessor(each.id(), each.item().getSuccessor()));
+    suspensions.removeIf(each -> refusals.of(each.id()).isPresent());
+    moves.removeIf(each -> refusals.of(each.id()).isPresent());
+    return inVain.isEmpty();
   }
 
   private SuccessorPlanner planner(
@@ -103,7 +135,10 @@ final class Handover {
     return new SuccessorPlanner(
         snapshot,
         leaving,
-        Stream.concat(moves.stream(), starts.stream()).map(each -> each.unit().owner()).toList());
+        Stream.of(suspensions, moves, starts)
+            .flatMap(List::stream)
+            .map(each -> each.unit().owner())
+            .toList());
   }
 
   /** Removes the moves that lack room, and returns whether there was none. */
@@ -141,7 +176,13 @@ final class Handover {
 
   /** Commits in one transaction, unless the steps are too many for that. */
   void commit() {
-    List<Step> steps = Stream.concat(reserving.values().stream(), stopping.stream()).toList();
+    // The starts come first, because the other steps may depend on them.
+    List<Step> steps =
+        Stream.concat(
+                reserving.values().stream()
+                    .sorted(Comparator.comparing(step -> step.decision.status().isPlaced())),
+                stopping.stream())
+            .toList();
     for (int done = 0; done < steps.size(); ) {
       List<Step> rest = steps.subList(done, steps.size());
       Set<String> stale = new HashSet<>();
@@ -152,7 +193,9 @@ final class Handover {
                 rest,
                 (part, step) -> {
                   String id = step.decision.id();
-                  if (stale.contains(id) || refusals.of(id).isPresent() || !holds(part, step)) {
+                  if (Stream.of(id, step.decision.item().getSuccessor())
+                          .anyMatch(each -> stale.contains(each) || refusals.of(each).isPresent())
+                      || !holds(part, step)) {
                     stale.add(id);
                   } else {
                     write(part, step);
@@ -163,19 +206,36 @@ final class Handover {
     }
   }
 
+  /** Tells for whom each job was stopped. Without a named successor, those are all of the plan. */
+  void tell(PlanMemory memory) {
+    for (Step step : stopping) {
+      String id = step.decision.id();
+      if (refusals.of(id).isEmpty()) {
+        step.decision
+            .successor()
+            .map(Stream::of)
+            .orElseGet(() -> successors().stream())
+            .filter(each -> !each.equals(id))
+            .limit(PlanMemory.SUCCESSORS_MAX)
+            .forEach(each -> memory.noteSuspension(id, each));
+      }
+    }
+  }
+
   private boolean holds(Draft draft, Step step) {
     UnitStatus status = step.decision.status();
     return UnitLauncher.goesOn(draft, status.unit())
         && (status.phase() != UnitStatus.Phase.RUNNING
             || status.live().stream().allMatch(task -> canStop(draft, task)))
         && (step.reservation == null
-            || (hasSameReservations(draft, status) && keepsTarget(draft, step.decision)));
+            || (hasSameReservations(draft, status)
+                && keepsTarget(draft, step.decision, step.reservation)));
   }
 
-  /** A job that has room gives it up only if no other task has come to its target meanwhile. */
-  private boolean keepsTarget(Draft draft, Decision move) {
-    return !move.status().isPlaced()
-        || move.instances().stream().distinct().allMatch(id -> hasNoNewTask(draft, id));
+  /** A job gives up its room only if no other task has come to its target, or its successor's. */
+  private boolean keepsTarget(Draft draft, Decision job, Reservation target) {
+    return !(job.status().isPlaced() || named.contains(job.id()))
+        || target.instances().stream().allMatch(id -> hasNoNewTask(draft, id));
   }
 
   private boolean hasNoNewTask(Draft draft, String instance) {
@@ -213,12 +273,15 @@ final class Handover {
 
   private void write(Draft draft, Step step) {
     JobUnit unit = step.decision.unit();
+    Reservation held = step.decision.status().reservation();
     if (step.reservation != null) {
       snapshot
           .reservations()
           .of(unit.owner())
           .forEach(each -> ReservationWrites.delete(draft, cluster, each));
       ReservationWrites.put(draft, cluster, step.reservation);
+    } else if (held != null && step.decision.item().getAction() == Item.Action.SUSPEND) {
+      ReservationWrites.delete(draft, cluster, held);
     } else {
       String reason = Preemptor.suspending(unit.job().entitlement()).reason();
       step.decision.status().live().forEach(task -> draft.stop(cluster, task.id(), reason));

@@ -66,7 +66,8 @@ final class PlanAdmission {
             .findFirst();
     if (mistake.isPresent()) {
       refusals.add(decision.id(), Refusal.Cause.INVALID, mistake.get());
-    } else if (paused.isPresent() && decision.item().getAction() != Item.Action.WAIT) {
+    } else if (paused.isPresent()
+        && (decision.item().getAction() != Item.Action.WAIT || decision.item().getQueues())) {
       refusals.add(decision.id(), new WaitReason.Paused(paused.get()));
     } else if (decision.status().isPlaced()) {
       checkSuspension(decision);

@@ -12,6 +12,7 @@ import dev.ordinal.engine.queue.plan.PolicyPlanner;
 import dev.ordinal.engine.queue.plan.QueueSpec;
 import dev.ordinal.engine.queue.plan.Shape;
 import dev.ordinal.engine.queue.plan.Turn;
+import dev.ordinal.manager.catalog.PlanReasons;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ReservationWrites;
 import dev.ordinal.manager.model.Entitlement;
@@ -25,6 +26,7 @@ import dev.ordinal.proto.scheduler.v1.PlanResult;
 import dev.ordinal.proto.scheduler.v1.Refusal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,10 @@ final class PlanCommit {
   /** Holds the starts that have no room so far, by their owner. */
   private final Map<String, Blocked> blocked = new LinkedHashMap<>();
 
-  private record Blocked(Decision start, Turn turn) {}
+  /** Holds the IDs of the jobs that have started on free room. */
+  private final Set<String> started = new HashSet<>();
+
+  record Blocked(Decision start, Turn turn) {}
 
   PlanCommit(Engine engine, StateFeed feed, Dispatcher dispatcher, PlanLimits limits, Plan plan) {
     this.engine = engine;
@@ -60,7 +65,9 @@ final class PlanCommit {
   PlanResult run() {
     ListMultimap<Item.Action, Decision> items =
         new PlanAdmission(feed, limits, now, refusals).admit(plan);
-    items.get(Item.Action.SUSPEND).forEach(this::release);
+    items.get(Item.Action.SUSPEND).stream()
+        .filter(each -> each.successor().isEmpty())
+        .forEach(this::release);
     launch(items.get(Item.Action.START));
     var _ =
         withoutRivals(
@@ -69,9 +76,11 @@ final class PlanCommit {
                 .toList());
     handOver(
         items.get(Item.Action.SUSPEND).stream()
-            .filter(each -> each.status().phase() == UnitStatus.Phase.RUNNING)
+            .filter(each ->
+                each.status().phase() == UnitStatus.Phase.RUNNING || each.successor().isPresent())
             .toList(),
         withoutRivals(items.get(Item.Action.MOVE)));
+    launch(items.get(Item.Action.WAIT).stream().filter(each -> each.item().getQueues()).toList());
     boolean hasReserved = !blocked.isEmpty() && preempt();
     blocked
         .values()
@@ -86,7 +95,7 @@ final class PlanCommit {
     QueueSpec queue = JobUnit.queueOf(feed.scheduler());
     Set<String> holders = queue.holders(all);
     plan.getItemsList().stream()
-        .filter(item -> item.getAction() == Item.Action.START)
+        .filter(PlanCommit::wantsRoom)
         .forEach(item -> holders.remove(queue.ownerPrefix() + item.getJob()));
     ReservationWrites.deleteAll(
         engine.store(),
@@ -95,6 +104,10 @@ final class PlanCommit {
             .flatMap(owner -> all.of(owner).stream())
             .filter(Reservation::waits)
             .toList());
+  }
+
+  private static boolean wantsRoom(Item item) {
+    return item.getAction() == Item.Action.START || item.getQueues();
   }
 
   /** Suspends a job that has only reserved its room so far. */
@@ -165,7 +178,7 @@ final class PlanCommit {
                 unit, start.instances().isEmpty() ? turn.places() : start.instances()));
       }
     }
-    Set<String> started = new UnitLauncher(engine, engine.clock(), feed.cluster()).launch(placed);
+    started.addAll(new UnitLauncher(engine, engine.clock(), feed.cluster()).launch(placed));
     placed.stream()
         .map(each -> each.unit().id())
         .filter(id -> !started.contains(id))
@@ -175,7 +188,7 @@ final class PlanCommit {
   private void handOver(List<Decision> suspensions, List<Decision> moves) {
     List<Task> stopping = feed.units().stopping();
     boolean freesRoom = !suspensions.isEmpty() || !moves.isEmpty() || !stopping.isEmpty();
-    Handover handover = new Handover(engine.store(), feed.cluster(), now, refusals);
+    Handover handover = new Handover(engine.store(), feed.cluster(), now, refusals, started);
     handover.plan(
         suspensions,
         moves,
@@ -190,6 +203,7 @@ final class PlanCommit {
     blocked.values().removeIf(each -> handover.successors().contains(each.start.id()));
     if (handover.successors().isEmpty() || limits.handovers().tryTake(1)) {
       handover.commit();
+      handover.tell(feed.units().memory());
     } else {
       handover
           .jobs()
@@ -206,14 +220,12 @@ final class PlanCommit {
    * Reserves and preempts as for any waiting work, and returns whether that has changed anything.
    */
   private boolean preempt() {
-    PlanPreemption requests = new PlanPreemption(engine.store(), feed.cluster(), limits);
+    PlanPreemption requests = new PlanPreemption(engine.store(), feed, limits, plan, blocked);
     boolean hasChanged =
         dispatcher.reserve(
             JobUnit.queueOf(feed.scheduler()),
             blocked.values().stream().map(Blocked::turn).toList(),
-            work ->
-                Optional.ofNullable(blocked.get(work.owner()))
-                    .flatMap(each -> requests.request(each.start, each.turn)));
+            requests);
     requests.finish().forEach(blocked::remove);
     return hasChanged;
   }
@@ -230,6 +242,9 @@ final class PlanCommit {
   /** Returns why jobs wait after this plan, by their names. */
   SequencedMap<String, String> reasons() {
     SequencedMap<String, String> reasons = new LinkedHashMap<>();
+    if (!plan.getReason().isEmpty()) {
+      reasons.put(PlanReasons.OTHERS, quoted(plan.getReason()));
+    }
     for (Item item : plan.getItemsList()) {
       reason(item)
           .ifPresent(text ->
@@ -242,12 +257,15 @@ final class PlanCommit {
 
   private Optional<String> reason(Item item) {
     if (!item.getReason().isEmpty()) {
-      return Optional.of("Scheduler " + feed.scheduler() + " says: " + item.getReason());
+      return Optional.of(quoted(item.getReason()));
     }
     return refusals
         .of(item.getJob())
-        .filter(
-            each -> item.getAction() == Item.Action.START && each.getCause() != Refusal.Cause.STALE)
+        .filter(each -> wantsRoom(item) && each.getCause() != Refusal.Cause.STALE)
         .map(each -> "Scheduler " + feed.scheduler() + " could not start it. " + each.getMessage());
+  }
+
+  private String quoted(String reason) {
+    return "Scheduler " + feed.scheduler() + " says: " + reason;
   }
 }

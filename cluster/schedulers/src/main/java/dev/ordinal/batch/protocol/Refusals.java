@@ -19,6 +19,11 @@ final class Refusals {
           Refusal.Cause.LIMIT,
           Refusal.Cause.CONFLICT,
           Refusal.Cause.PROTECTED);
+
+  /** These causes only say why a job in the queue waits. */
+  private static final Set<Refusal.Cause> LACKING =
+      Set.of(Refusal.Cause.NO_ROOM, Refusal.Cause.CEILING, Refusal.Cause.BEHIND);
+
   private static final double RETRY_SECONDS = 1;
 
   private final Map<String, Refusal> byJob = new HashMap<>();
@@ -42,6 +47,15 @@ final class Refusals {
     add(job, Refusal.Cause.CONFLICT, "Another transaction has changed it, or has taken its room.");
   }
 
+  /** Refuses a suspension or move whose successor gets no room. */
+  void addLostSuccessor(String job, String successor) {
+    add(
+        job,
+        of(successor).map(Refusal::getCause).orElse(Refusal.Cause.NO_ROOM),
+        "Its successor %s gets no room in this plan, so it stays where it is."
+            .formatted(successor));
+  }
+
   Optional<Refusal> of(String job) {
     return Optional.ofNullable(byJob.get(job));
   }
@@ -49,7 +63,11 @@ final class Refusals {
   /** With {@code retriesNow}, the scheduler is asked again at once. */
   PlanResult result(Plan plan, Moment now, boolean retriesNow) {
     PlanResult.Builder result = PlanResult.newBuilder();
-    plan.getItemsList().forEach(item -> of(item.getJob()).ifPresent(result::addRefusals));
+    plan.getItemsList()
+        .forEach(item ->
+            of(item.getJob())
+                .filter(each -> !(item.getQueues() && LACKING.contains(each.getCause())))
+                .ifPresent(result::addRefusals));
     double wakeAt = plan.hasWakeAt() ? plan.getWakeAt() : Double.POSITIVE_INFINITY;
     if (retriesNow || byJob.values().stream().map(Refusal::getCause).anyMatch(PASSING::contains)) {
       wakeAt =

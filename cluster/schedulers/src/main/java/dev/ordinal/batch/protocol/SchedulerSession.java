@@ -18,13 +18,18 @@ import dev.ordinal.proto.scheduler.v1.State;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all copies of one custom scheduler at one manager, or in a replay. It holds nothing that a
- * new session could not read from the store. Thread-safe.
+ * Serves all copies of one custom scheduler at one manager, or in a replay. A new session reads all
+ * that it needs from the store, and lacks only the {@link PlanMemory}. Thread-safe.
  */
 public final class SchedulerSession implements AutoCloseable {
+  /** The revision of scheduler.proto. */
+  private static final int REVISION = 1;
+
   private final ClusterStore store;
   private final String cluster;
   private final String scheduler;
@@ -44,14 +49,28 @@ public final class SchedulerSession implements AutoCloseable {
   private long useDueNanos;
   private volatile int hiddenJobs;
 
-  /** Begins on the mirror of {@code shared}, which it leaves open. It does not wait. */
+  /**
+   * Begins on the mirror of {@code shared}, which it leaves open. It does not wait. Its limits
+   * follow the wall clock, so they recover in the time that a replay skips.
+   */
   public SchedulerSession(ClusterStore shared, Realm realm, String cluster, String scheduler) {
-    this(shared, realm, cluster, scheduler, LiveUse.UNKNOWN);
+    this(
+        shared,
+        realm,
+        cluster,
+        scheduler,
+        LiveUse.UNKNOWN,
+        () -> TimeUnit.MILLISECONDS.toNanos(shared.host().clock().millis()));
   }
 
-  /** The same with a source of measurements. */
+  /** The same with a source of measurements, and the clock of its limits. */
   SchedulerSession(
-      ClusterStore shared, Realm realm, String cluster, String scheduler, LiveUse use) {
+      ClusterStore shared,
+      Realm realm,
+      String cluster,
+      String scheduler,
+      LiveUse use,
+      LongSupplier nanoTime) {
     this.use = use;
     this.useDueNanos = shared.host().nanoTime();
     this.scheduler = SchedulerName.checkedCustom(scheduler);
@@ -62,7 +81,7 @@ public final class SchedulerSession implements AutoCloseable {
         new Engine(
             store, realm, new StoreClock(store), new Random(store.host().random().nextLong()));
     this.dispatcher = engine.dispatcher(cluster, scheduler);
-    this.limits = new PlanLimits(store.host()::nanoTime);
+    this.limits = new PlanLimits(nanoTime);
 
     store.watch(change -> changes.add(change, store.latest()));
   }
@@ -78,6 +97,7 @@ public final class SchedulerSession implements AutoCloseable {
       return current
           .log()
           .after(cursor)
+          .setRevision(REVISION)
           .setOrder(current.seen().order())
           .setTime(StateMessages.seconds(engine.clock().millis()))
           .build();
@@ -156,10 +176,12 @@ public final class SchedulerSession implements AutoCloseable {
               batch == null ? store.latest() : batch.seen(),
               cluster,
               scheduler,
-              Long.toHexString(store.host().random().nextLong()));
+              Long.toHexString(store.host().random().nextLong()),
+              () -> new Moment(engine.clock().millis()));
     } else if (batch != null) {
       current.advance(batch);
     }
+    current.passTime();
     feed = current;
     hiddenJobs = current.units().hiddenJobs();
     return current;

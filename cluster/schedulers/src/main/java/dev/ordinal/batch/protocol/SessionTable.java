@@ -48,7 +48,9 @@ public final class SessionTable implements AutoCloseable {
     long usedNanos;
 
     Entry(Touched.Name name) {
-      this.session = new SchedulerSession(store, realm, name.cluster(), name.name(), use);
+      this.session =
+          new SchedulerSession(
+              store, realm, name.cluster(), name.name(), use, store.host()::nanoTime);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.channel.LiveUse;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
@@ -16,28 +17,41 @@ import dev.ordinal.proto.scheduler.v1.Limits;
 import dev.ordinal.scheduler.chain.Fleet;
 import dev.ordinal.scheduler.chain.Instance;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Derives the state of one scheduler from a catalog, and keeps it current. For one thread at a
  * time.
  */
 final class StateFeed {
+  private static final long CHECK_PAUSE_MILLIS = 1_000;
+
   private final String cluster;
   private final String scheduler;
   private final StateLog log;
   private final AttributeCoverage attributes = new AttributeCoverage();
   private final UnitIndex units;
   private final UseFeed use;
-  private Catalog seen;
+  private final Supplier<Moment> clock;
 
-  StateFeed(Catalog first, String cluster, String scheduler, String logName) {
+  /** Holds the instances on which this scheduler's tasks are stopping. */
+  private final Set<String> withStops = new TreeSet<>();
+
+  private Catalog seen;
+  private long checkedMillis;
+
+  StateFeed(
+      Catalog first, String cluster, String scheduler, String logName, Supplier<Moment> clock) {
+    this.clock = clock;
     this.cluster = cluster;
     this.scheduler = scheduler;
     this.seen = first;
     this.log = new StateLog(logName);
-    this.units = new UnitIndex(cluster, scheduler, log, attributes);
+    this.units = new UnitIndex(cluster, scheduler, log, attributes, clock);
     this.use = new UseFeed(log);
     units.readAll(first);
     readInstances(Lists.transform(first.fleet(cluster).instances(), Instance::id));
@@ -83,7 +97,14 @@ final class StateFeed {
     batch.changes().stream()
         .flatMap(change -> change.assignments().stream())
         .filter(each -> each.cluster().equals(cluster))
-        .forEach(each -> instances.add(each.instance()));
+        .forEach(each -> {
+          instances.add(each.instance());
+          // A reservation hides the room that becomes free under it, although a job may get it.
+          if (ReservationRows.in(seen, cluster).on(each.instance()).stream()
+              .anyMatch(Reservation::waits)) {
+            log.repeat(StateLog.Subject.instance(each.instance()), seen.order());
+          }
+        });
     Set<Reservation> reservations =
         changed(ReservationRows.in(before, cluster), ReservationRows.in(seen, cluster));
     reservations.forEach(each -> instances.addAll(each.instances()));
@@ -101,6 +122,18 @@ final class StateFeed {
     readLimits();
   }
 
+  /** Applies what changes without a transaction: a stop becomes overdue. */
+  void passTime() {
+    Moment now = clock.get();
+    if (!withStops.isEmpty() && Math.abs(now.millis() - checkedMillis) >= CHECK_PAUSE_MILLIS) {
+      checkedMillis = now.millis();
+      units.checkStops(Preemption.snapshot(seen, cluster, now));
+      units.update(seen, List.of(), Stream.empty());
+      readInstances(List.copyOf(withStops));
+      readLimits();
+    }
+  }
+
   private static Set<Reservation> changed(Reservations before, Reservations after) {
     return before.equals(after)
         ? Set.of()
@@ -108,9 +141,14 @@ final class StateFeed {
   }
 
   private void readInstances(Collection<String> ids) {
-    ClusterSnapshot snapshot = Preemption.snapshot(seen, cluster, seen.documents().now());
+    ClusterSnapshot snapshot = Preemption.snapshot(seen, cluster, clock.get());
     Fleet fleet = seen.fleet(cluster);
     for (String id : ids) {
+      withStops.remove(id);
+      snapshot
+          .instance(id)
+          .filter(host -> host.hasStopsOf(scheduler))
+          .ifPresent(_ -> withStops.add(id));
       log.put(
           StateLog.Subject.instance(id),
           fleet
@@ -120,7 +158,9 @@ final class StateFeed {
                   StateMessages.instance(
                       host,
                       fleet,
-                      host.usableBy(scheduler, units::hasTask, snapshot.reservations()).free()))
+                      host.usableBy(
+                              scheduler, units::hasTask, snapshot.reservations(), snapshot.now())
+                          .free()))
               .orElse(null),
           seen.order());
     }
@@ -134,6 +174,7 @@ final class StateFeed {
         .forEach((share, own) -> {
           Resources ceiling = policy.quota(share).ceiling();
           if (!ceiling.equals(Resources.UNLIMITED)) {
+            limits.addTotalCeilings(StateMessages.ceiling(share, ceiling, Resources.NONE));
             limits.addCeilings(
                 StateMessages.ceiling(
                     share, ceiling, Sharing.usage(seen, cluster, share).minus(own)));

@@ -77,11 +77,18 @@ final class StateLog {
   /** Records a form that was found at this order ID, unless it is known. Null is a removal. */
   void put(Subject subject, @Nullable Message value, long order) {
     Entry before = entries.get(subject);
-    if (Objects.equals(before == null ? null : before.value, value)) {
-      return;
-    } else if (before != null) {
-      forget(before);
+    if (!Objects.equals(before == null ? null : before.value, value)) {
+      append(subject, value, order);
     }
+  }
+
+  /** Counts a known subject as changed, so that the scheduler plans again. */
+  void repeat(Subject subject, long order) {
+    Optional.ofNullable(entries.get(subject)).ifPresent(last -> append(subject, last.value, order));
+  }
+
+  private void append(Subject subject, @Nullable Message value, long order) {
+    Optional.ofNullable(entries.get(subject)).ifPresent(this::forget);
     Entry entry = new Entry(subject, value, ++lastSequence, order);
     version += subject.kind == Kind.JOB_USE || subject.kind == Kind.INSTANCE_USE ? 0 : 1;
     entries.put(subject, entry);

@@ -8,6 +8,7 @@ import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.UnitStatus;
 import dev.ordinal.engine.preemption.plan.InstanceAllocations;
 import dev.ordinal.manager.model.TaskLimits;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.reservation.Slot;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.proto.scheduler.v1.Ceiling;
@@ -21,6 +22,7 @@ import dev.ordinal.scheduler.chain.Free;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.scheduler.chain.Instance.Intake;
 import dev.ordinal.scheduler.chain.Rules;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,6 +78,17 @@ final class StateMessages {
       job.setRunningSince(seconds(status.live().getFirst().createdAt().millis()));
     }
     return job.build();
+  }
+
+  static Job claimed(Job job, Collection<Reservation> held) {
+    return job.toBuilder()
+        .setClaimed(true)
+        .addAllReservedInstances(
+            held.stream()
+                .filter(Reservation::waits)
+                .flatMap(each -> each.instances().stream())
+                .toList())
+        .build();
   }
 
   /** Describes what all units of a job have in common. */

@@ -14,10 +14,15 @@ import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.plan.JobUnit;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.UnitStatus;
+import dev.ordinal.engine.preemption.plan.ClusterSnapshot;
+import dev.ordinal.engine.preemption.plan.SuccessorPlanner;
 import dev.ordinal.engine.queue.plan.Backlog;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.manager.share.Resources;
 import java.util.Collection;
 import java.util.Collections;
@@ -35,6 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,6 +56,8 @@ final class UnitIndex {
   private final StateLog log;
   private final JobResolver resolver = new JobResolver();
   private final AttributeCoverage attributes;
+  private final Supplier<Moment> clock;
+  private final PlanMemory memory = new PlanMemory();
   private final Backlog backlog = new Backlog();
   private final Map<String, UnitStatus> byId = new HashMap<>();
 
@@ -65,11 +73,20 @@ final class UnitIndex {
   /** Holds the names of the jobs with hidden slices, the oldest first. */
   private final SequencedSet<String> hidden = new LinkedHashSet<>();
 
+  /** Holds the slices that must be read again, although their rows may be unchanged. */
+  private final Set<Slice.Id> outdated = new LinkedHashSet<>();
+
   private final Set<String> leftInstances = new TreeSet<>();
   private final Multiset<String> unitsByShare = HashMultiset.create();
   private final SortedMap<String, Resources> usage = new TreeMap<>();
 
-  UnitIndex(String cluster, String scheduler, StateLog log, AttributeCoverage attributes) {
+  UnitIndex(
+      String cluster,
+      String scheduler,
+      StateLog log,
+      AttributeCoverage attributes,
+      Supplier<Moment> clock) {
+    this.clock = clock;
     this.cluster = cluster;
     this.scheduler = scheduler;
     this.log = log;
@@ -82,6 +99,23 @@ final class UnitIndex {
 
   Collection<UnitStatus> all() {
     return Collections.unmodifiableCollection(byId.values());
+  }
+
+  PlanMemory memory() {
+    return memory;
+  }
+
+  /** Notes that a unit has reserved or preempted. */
+  void noteClaim(JobUnit unit) {
+    memory.noteClaim(unit);
+    outdated.add(unit.slice());
+  }
+
+  /** Lets the next update hide the units whose stop is overdue. */
+  void checkStops(ClusterSnapshot snapshot) {
+    stopping.values().stream()
+        .filter(task -> SuccessorPlanner.isAnyOverdue(snapshot, List.of(task)))
+        .forEach(task -> outdated.add(Objects.requireNonNull(byTask.get(task.id()))));
   }
 
   Backlog backlog() {
@@ -119,6 +153,8 @@ final class UnitIndex {
     Set<String> whole = new LinkedHashSet<>();
     SetMultimap<String, Integer> slices = LinkedHashMultimap.create();
     Consumer<Slice.Id> add = slice -> slices.put(slice.job(), slice.index());
+    outdated.forEach(add);
+    outdated.clear();
     owners.forEach(owner -> JobUnit.sliceOf(owner).ifPresent(add));
     for (Touched change : changes) {
       whole.addAll(change.on(Job.SHELF));
@@ -203,7 +239,9 @@ final class UnitIndex {
     show(
         seen,
         new Slice.Id(job.name(), index),
-        JobUnit.in(job, index).flatMap(unit -> JobRows.status(seen, unit).stream()).toList());
+        JobUnit.in(job, index)
+            .flatMap(unit -> JobRows.status(seen, unit, clock.get()).stream())
+            .toList());
   }
 
   private void show(Catalog seen, Slice.Id slice, List<UnitStatus> units) {
@@ -212,9 +250,13 @@ final class UnitIndex {
     before.forEach(this::remove);
     for (UnitStatus status : units) {
       add(status);
+      Set<Reservation> held = ReservationRows.in(seen, cluster).of(status.unit().owner());
+      var message = StateMessages.job(status, seen.fleet(cluster), attributes);
       log.put(
           StateLog.Subject.job(status.unit().id()),
-          StateMessages.job(status, seen.fleet(cluster), attributes),
+          memory.keepsClaim(status, !held.isEmpty())
+              ? StateMessages.claimed(message, held)
+              : message,
           seen.order());
     }
     if (!units.isEmpty()) {
@@ -223,6 +265,7 @@ final class UnitIndex {
     for (UnitStatus status : before) {
       if (!byId.containsKey(status.unit().id())) {
         log.put(StateLog.Subject.job(status.unit().id()), null, seen.order());
+        memory.forget(status.unit().id());
         leftInstances.addAll(status.instances());
       }
     }

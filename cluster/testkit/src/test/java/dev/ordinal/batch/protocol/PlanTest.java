@@ -162,6 +162,52 @@ class PlanTest {
   }
 
   @Test
+  void aSuspensionOrMoveCommitsOnlyWithItsSuccessor() {
+    Job running = run("a", SMALL, left);
+    Job rival = run("rival", SMALL, left);
+    Job next = submit("next", LARGE);
+
+    for (JobPlan inVain :
+        List.of(
+            new JobPlan().suspendFor(running, next), new JobPlan().moveFor(running, right, next))) {
+      assertThat(mine.commit(inVain)).containsExactly(Cause.NO_ROOM);
+      assertThat(mine.commit(inVain.start(next, left)))
+          .containsExactly(Cause.NO_ROOM, Cause.NO_ROOM);
+      assertThat(mine.job("a")).isEqualTo(running);
+    }
+    assertThat(
+            mine.commit(
+                new JobPlan()
+                    .moveFor(running, right, next)
+                    .suspendFor(rival, next)
+                    .start(next, left)))
+        .isEmpty();
+    Job last = submit("last", LARGE);
+    JobPlan again = new JobPlan().suspendFor(mine.job("next"), last);
+    assertThat(mine.commit(again)).containsExactly(Cause.NO_ROOM);
+    assertThat(mine.commit(again.start(last, left))).isEmpty();
+    pass(5);
+
+    assertThat(places("last")).isEqualTo(left);
+    assertThat(places("a")).isEqualTo(right);
+  }
+
+  @Test
+  void aStartPreemptsOwnLowerJobsExceptItsSuccessor() {
+    cluster.shares().setPreemption(true);
+    run("other", LARGE.withPrecedence(200), right);
+    Job high = run("high", LARGE.withPrecedence(900), left);
+    assertThat(mine.commit(new JobPlan().suspend(high).start(submit("next", LARGE)))).isEmpty();
+    pass(5);
+
+    assertThat(mine.commit(new JobPlan().start(mine.job("high")))).isEmpty();
+    pass(5);
+
+    assertThat(places("next")).isEqualTo(left);
+    assertThat(places("high")).isEqualTo(right);
+  }
+
+  @Test
   void aSuccessorInheritsItsPlaceBelowTheCeiling() {
     cluster.shares().setQuota("team", Amounts.NONE, Amounts.UNLIMITED.withCpu(1_024));
     JobSpec job = SMALL.withShare("team");
@@ -337,6 +383,9 @@ class PlanTest {
             "{'job':'b','action':'MOVE'}", "needs the instances",
             "{'job':'b','action':'START','on':['x']}", "field: on",
             "{'job':'b','action':'START','reason':'x'}", "only WAIT",
+            "{'job':'b','action':'START','successor':'a'}", "only SUSPEND and MOVE",
+            "{'job':'b','action':'START','queues':true}", "only WAIT does",
+            "{'job':'b','action':'WAIT','spares':['a']}", "does not queue",
             "{'action':'START'}", "needs the ID");
 
     messages.forEach((item, message) -> {

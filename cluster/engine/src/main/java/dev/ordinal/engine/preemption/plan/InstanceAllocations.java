@@ -1,6 +1,7 @@
 package dev.ordinal.engine.preemption.plan;
 
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.reservation.FreeResources;
 import dev.ordinal.manager.reservation.Reservations;
 import dev.ordinal.manager.share.Resources;
@@ -77,16 +78,22 @@ public final class InstanceAllocations {
    *
    * @param canSuspend whether a running task with this ID is still its own
    */
-  public Instance usableBy(String scheduler, Predicate<String> canSuspend, Reservations all) {
+  public Instance usableBy(
+      String scheduler, Predicate<String> canSuspend, Reservations all, Moment now) {
     FreeResources free = new FreeResources(instance);
     tasks.stream()
         .filter(task -> task.entitlement().scheduler().equals(scheduler))
-        .filter(task -> task.isStopping() || canSuspend.test(task.id()))
+        .filter(task -> task.isStopping() ? !task.isOverdue(now) : canSuspend.test(task.id()))
         .forEach(task -> task.releaseTo(free));
     all.on(id()).stream()
         .filter(each -> !each.entitlement().scheduler().equals(scheduler))
         .forEach(each -> each.slotsOn(id()).forEach(free::take));
     return free.instance();
+  }
+
+  /** Returns whether a task of this scheduler is stopping here. */
+  public boolean hasStopsOf(String scheduler) {
+    return stopping.stream().anyMatch(task -> task.entitlement().scheduler().equals(scheduler));
   }
 
   /** Returns the instance without any task. */

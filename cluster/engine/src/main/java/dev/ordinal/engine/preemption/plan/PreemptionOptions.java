@@ -1,12 +1,17 @@
 package dev.ordinal.engine.preemption.plan;
 
+import com.google.common.collect.ImmutableSet;
+import java.util.Set;
+
 /**
  * Says what a request may do to get resources.
  *
  * @param waits whether it has waited long enough to reserve the room of running tasks
  * @param stopMillisMax it counts on no task that may take longer to stop
+ * @param spared the IDs of the tasks and reservations that it must not preempt
  */
-public record PreemptionOptions(Scope scope, boolean waits, long stopMillisMax) {
+public record PreemptionOptions(
+    Scope scope, boolean waits, long stopMillisMax, Set<String> spared) {
   /** The request only keeps what it has reserved, or passes a lower rank. */
   public static final PreemptionOptions NONE = new PreemptionOptions(Scope.NONE, false);
 
@@ -21,5 +26,13 @@ public record PreemptionOptions(Scope scope, boolean waits, long stopMillisMax) 
   /** Accepts victims with any stop timeout. */
   public PreemptionOptions(Scope scope, boolean waits) {
     this(scope, waits, Long.MAX_VALUE);
+  }
+
+  public PreemptionOptions(Scope scope, boolean waits, long stopMillisMax) {
+    this(scope, waits, stopMillisMax, ImmutableSet.of());
+  }
+
+  public PreemptionOptions sparing(Set<String> ids) {
+    return new PreemptionOptions(scope, waits, stopMillisMax, ids);
   }
 }

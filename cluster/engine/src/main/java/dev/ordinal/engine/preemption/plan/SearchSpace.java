@@ -97,6 +97,7 @@ final class SearchSpace {
 
   private boolean isSpared(Allocation one) {
     return one.kind() == Allocation.Kind.REPLACEMENT
+        || (mode == Mode.PREEMPT && pending.options().spared().contains(one.id()))
         || (sparesOwnShare
             && one.isTask()
             && one.entitlement().share().equals(pending.entitlement().share()));

@@ -54,6 +54,11 @@ public final class SuccessorPlanner {
         .findFirst();
   }
 
+  /** Returns whether one of these tasks should have stopped by now. */
+  public static boolean isAnyOverdue(ClusterSnapshot snapshot, Collection<Task> tasks) {
+    return allocations(snapshot, tasks).anyMatch(task -> task.isOverdue(snapshot.now()));
+  }
+
   private static Stream<Allocation> allocations(ClusterSnapshot snapshot, Collection<Task> tasks) {
     return tasks.stream()
         .flatMap(task ->
