@@ -164,9 +164,11 @@ record Operating(World world, Product product, Reference model, Reference.Settin
 
   void setQuota() {
     if (settings.ceilings.remove("blue") != null) {
+      settings.guarantees.clear();
       product.verb("cluster quota blue --remove").accepted();
     } else {
       settings.ceilings.put("blue", 3);
+      settings.guarantees.put("blue", 2);
       product.verb("cluster quota blue --guarantee cpu=2048 --ceiling cpu=3072").accepted();
     }
     world.disturb(0);
@@ -176,8 +178,10 @@ record Operating(World world, Product product, Reference model, Reference.Settin
   void allowPreemption() {
     if (model.isCalm()) {
       settings.preempts = true;
+      boolean isOfQueue = world.oneIn(3);
+      settings.preemptsAll |= !isOfQueue;
       product
-          .verb(world.oneIn(3) ? "batch queue --preemption true" : "cluster preemption on")
+          .verb(isOfQueue ? "batch queue --preemption true" : "cluster preemption on")
           .accepted();
     }
   }

@@ -45,8 +45,13 @@ enum Operation {
   DRAIN(1),
   REPLACE_MACHINE(1),
   BREAK_REGISTRY(1),
-  /** It is not drawn, but added to some scenarios. */
-  ROGUE_PLANS(0);
+  /** This and the next are not drawn, but added to some scenarios. */
+  ROGUE_PLANS(0),
+  START_POLICIES(0),
+  /** This and the following ones are drawn only for a contest. */
+  FLOOD(0),
+  STAND_STILL(0),
+  FREEZE_DURING_STOP(0);
 
   final int weight;
 
@@ -59,6 +64,7 @@ enum Operation {
     Changing owner = new Changing(world);
     Operating operator = new Operating(world);
     operator.dropWishesBefore(world.now());
+    world.model.progress.changed();
     switch (this) {
       case SUBMIT_JOB -> user.job();
       case SUBMIT_JOB_OF_AMAZON -> user.jobOfAmazon();
@@ -102,6 +108,22 @@ enum Operation {
       case REPLACE_MACHINE -> operator.replaceMachine();
       case BREAK_REGISTRY -> operator.breakRegistry();
       case ROGUE_PLANS -> operator.sendRoguePlans();
+      case START_POLICIES -> new Contending(world).startPolicies();
+      case FLOOD -> new Contending(world).flood();
+      case STAND_STILL -> new Contending(world).standStill();
+      case FREEZE_DURING_STOP -> new Contending(world).freezeDuringStop();
     }
+  }
+
+  /** Returns how often it is drawn in a contest, which keeps the cluster full and mostly calm. */
+  int contestWeight() {
+    return switch (this) {
+      case SUBMIT_JOB -> 20;
+      case EXIT, RECOVER -> 8;
+      case FLOOD, STAND_STILL, CANCEL, RUN_TASK, ALLOW_PREEMPTION -> 3;
+      case WISH, SUBMISSION, CREATE_SERVICE, SET_QUOTA, SKIP_TIME -> 2;
+      case FREEZE_DURING_STOP, START_FAULTS, DRAIN -> 1;
+      default -> 0;
+    };
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("cluster")
 class ReferenceSweepIT {
   @ParameterizedTest
-  @ValueSource(longs = {3, 4, 5, 6, 29, 248})
+  @ValueSource(longs = {3, 4, 5, 6, 7, 29, 248})
   void aSeedAgrees(long seed) {
     assertThat(Scenario.of(seed).check().transcript()).isNotEmpty();
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -24,6 +25,13 @@ public record Scenario(long seed, List<Step> steps) {
 
   private static final int ROGUE_STEPS = 4;
 
+  /**
+   * One of so many seeds has policies of {@code arrange} and {@code fill}. Each second is a
+   * contest.
+   */
+  private static final int POLICY_SEEDS = 4;
+
+  private static final int CONTEST_STEPS = 60;
   private static final int SHRINKING_RUNS_MAX = 150;
 
   /** A step draws its arguments from its own seed, so it can run without the steps before it. */
@@ -48,14 +56,20 @@ public record Scenario(long seed, List<Step> steps) {
   /** Each seed leaves out half of the rare operations, so that no fault hides all others. */
   public static Scenario of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
+    boolean hasPolicies = (seed + 1) % POLICY_SEEDS == 0;
+    boolean isContest = (seed + 1) % (2 * POLICY_SEEDS) == 0;
+    ToIntFunction<Operation> weight = each -> isContest ? each.contestWeight() : each.weight;
     List<Operation> lots =
         Stream.of(Operation.values())
-            .filter(each -> each.weight > 0)
-            .filter(each -> each.weight >= COMMON_WEIGHT || random.nextBoolean())
-            .flatMap(each -> Collections.nCopies(each.weight, each).stream())
+            .filter(each -> weight.applyAsInt(each) > 0)
+            .filter(each -> weight.applyAsInt(each) >= COMMON_WEIGHT || random.nextBoolean())
+            .flatMap(each -> Collections.nCopies(weight.applyAsInt(each), each).stream())
             .toList();
     List<Step> steps = new ArrayList<>();
-    while (steps.size() < STEPS) {
+    if (hasPolicies) {
+      steps.add(new Step(Operation.START_POLICIES, 0));
+    }
+    while (steps.size() < (isContest ? CONTEST_STEPS : STEPS)) {
       steps.add(new Step(lots.get(random.nextInt(lots.size())), random.nextLong()));
     }
     if (seed % ROGUE_SEEDS == 0) {

@@ -6,6 +6,7 @@ import dev.ordinal.kit.Wish;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.testkit.reference.model.Cron;
+import dev.ordinal.testkit.reference.model.JobOrder;
 import dev.ordinal.testkit.reference.model.Known;
 import dev.ordinal.testkit.reference.model.Reference;
 import dev.ordinal.testkit.reference.model.Terms;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The steps that add work. */
 record Submitting(World world) {
@@ -141,6 +143,9 @@ record Submitting(World world) {
         new StringBuilder("batch submit %s %s ".formatted(job.name, job.definition));
     job.hasCustomScheduler = world.rogue != null && !world.oneIn(3);
     line.append(job.hasCustomScheduler ? "--scheduler " + Rogue.NAME + " " : "");
+    if (world.hasPolicies && !job.hasCustomScheduler) {
+      line.append(assign(job, anyPolicy(), world.oneOf(List.of(60, 600, 3_600))));
+    }
     dependencies(terms)
         .forEach((other, byIndex) -> {
           job.dependOn(other, byIndex);
@@ -152,6 +157,35 @@ record Submitting(World world) {
             canRun(terms, job.definition).and(Known.of(!world.model.work.containsKey(job.name))))) {
       world.model.add(job);
     }
+  }
+
+  /** Draws the scheduler of a job. Null is the shipped one. */
+  @Nullable JobOrder anyPolicy() {
+    return !world.hasPolicies || world.oneIn(4)
+        ? null
+        : world.oneOf(
+            List.of(JobOrder.SHORTEST, JobOrder.SHORTEST, JobOrder.INSISTENT, JobOrder.FILLING));
+  }
+
+  /** Gives a job to a scheduler, and returns the options for that. */
+  private static String assign(Work job, @Nullable JobOrder policy, int duration) {
+    job.policy = policy;
+    job.hasCustomScheduler = policy != null;
+    return policy == null
+        ? ""
+        : "--scheduler %s --tag duration=%d ".formatted(policy.scheduler(), duration);
+  }
+
+  /** Submits a job under a new name, however many wait. */
+  Work newJobOf(@Nullable JobOrder policy, Terms terms, int duration) {
+    Work job = newJob(world.newName("rival"), terms, "fixed");
+    world
+        .as(terms.share())
+        .verb(
+            "batch submit %s %s %s%s"
+                .formatted(job.name, job.definition, assign(job, policy, duration), options(terms)))
+        .accepted();
+    return world.model.add(job);
   }
 
   /** Replaces an ended job. With another share, the new one is only a namesake. */

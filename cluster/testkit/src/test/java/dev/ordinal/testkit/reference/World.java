@@ -10,8 +10,10 @@ import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.testkit.InstanceSpec;
@@ -81,6 +83,9 @@ final class World implements AutoCloseable {
 
   /** Null unless the scenario has a custom scheduler. */
   @Nullable Rogue rogue;
+
+  /** Whether the schedulers of {@link JobOrder} run. */
+  boolean hasPolicies;
 
   /** The choices of the current step. */
   RandomGenerator random = new SplittableRandom(0);
@@ -321,6 +326,12 @@ final class World implements AutoCloseable {
         .forEach(missing::add);
     missing.forEach(model::gone);
     model.passTo(now());
+    model.progress.shownReserved(
+        ReservationRows.in(seen, cluster.name()).all().stream()
+            .map(each -> Reservation.groupOf(each.owner()))
+            .filter(group -> group.startsWith("job:"))
+            .flatMap(group -> Stream.ofNullable(model.work.get(group.substring("job:".length()))))
+            .toList());
     return hasEvents;
   }
 

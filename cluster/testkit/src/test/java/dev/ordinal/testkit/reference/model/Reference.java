@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ public final class Reference {
   private static final long SERVICE_PAUSE_MAX = 3_600_000;
 
   public final Settings settings = new Settings();
+  public final Progress progress = new Progress(this);
 
   /** Holds the work that the product still has, by name. */
   public final Map<String, Work> work = new LinkedHashMap<>();
@@ -55,6 +57,7 @@ public final class Reference {
     public final Set<String> definitions = new TreeSet<>();
     public final Map<String, Integer> weights = new TreeMap<>();
     public final Map<String, Integer> ceilings = new TreeMap<>();
+    public final Map<String, Integer> guarantees = new TreeMap<>();
     public final Set<Kind> crashed = EnumSet.noneOf(Kind.class);
     public final Set<Kind> paused = EnumSet.noneOf(Kind.class);
     public long patience = 60_000;
@@ -63,6 +66,7 @@ public final class Reference {
     public boolean hasBackfill = true;
     public boolean countsPastUse;
     public boolean preempts;
+    public boolean preemptsAll;
     public boolean givesUpMachines;
     public boolean hasTinyArchive;
   }
@@ -105,7 +109,33 @@ public final class Reference {
     return work.values().stream().filter(each -> each.outcome == null);
   }
 
+  /** Returns the cores of these attempts. */
+  int used(Predicate<Attempt> counts) {
+    return attempts.values().stream()
+        .filter(counts)
+        .mapToInt(each -> each.work.terms.cores())
+        .sum();
+  }
+
+  /** Returns whether work fits the machines and its ceiling if only these attempts stay. */
+  boolean fitsBeside(Work waiting, Predicate<Attempt> stays) {
+    Terms terms = waiting.terms;
+    int places =
+        settings.coresByMachine.entrySet().stream()
+            .mapToInt(machine ->
+                (machine.getValue()
+                        - used(stays.and(each -> each.machine.equals(machine.getKey()))))
+                    / terms.cores())
+            .sum();
+    int total =
+        used(stays.and(each -> each.work.terms.share().equals(terms.share())))
+            + terms.cores() * terms.together();
+    return places >= terms.together()
+        && total <= settings.ceilings.getOrDefault(terms.share(), total);
+  }
+
   public Work add(Work more) {
+    progress.changed();
     work.put(more.name, more);
     return more;
   }
@@ -172,6 +202,7 @@ public final class Reference {
         "%s overlaps another run of its schedule",
         attempt);
     order.started(attempt);
+    progress.started(attempt);
     attempts.put(attempt.task, attempt);
   }
 
@@ -199,6 +230,7 @@ public final class Reference {
             || settings.preempts
             || !isCalm();
     require(hasCause, "%s is stopped without a cause", attempt);
+    progress.toldToStop(attempt);
     attempt.isToldToStop = true;
   }
 
@@ -209,6 +241,7 @@ public final class Reference {
     own.running.remove(attempt);
     own.hasLateReports |= !isCalm();
     order.exited(attempt);
+    progress.exited(attempt, code);
 
     boolean byItself = !attempt.isToldToStop && !byMachine;
     Known isHeard =

@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** The promises about who gets room: none stays idle, and all schedulers keep one order. */
 final class StartOrder {
@@ -55,7 +54,7 @@ final class StartOrder {
         .forEach(share ->
             loads.put(
                 share,
-                (double) used(each -> each.work.terms.share().equals(share))
+                (double) model.used(each -> each.work.terms.share().equals(share))
                     / model.settings.weights.getOrDefault(share, 1)));
     starts.put(attempt, loads);
     waited.remove(attempt.work);
@@ -69,13 +68,6 @@ final class StartOrder {
     }
   }
 
-  private int used(Predicate<Attempt> counts) {
-    return model.attempts.values().stream()
-        .filter(counts)
-        .mapToInt(each -> each.work.terms.cores())
-        .sum();
-  }
-
   void atRest() {
     replacingUntil.values().removeIf(until -> until < model.now() && starts.isEmpty());
     model.work.values().stream().filter(this::isOverdue).forEach(overdue::add);
@@ -86,6 +78,7 @@ final class StartOrder {
         starts.forEach((start, loads) -> compare(start.work, each, loads));
       }
     }
+    model.progress.atRest(waiting);
     starts.clear();
     exits = 0;
     hadSuspension = false;
@@ -102,25 +95,16 @@ final class StartOrder {
     Terms terms = work.terms;
     return terms.cluster().equals("default")
         && model.isServed(terms.kind())
-        && !work.hasCustomScheduler
+        && (!work.hasCustomScheduler
+            || work.policy == JobOrder.SHORTEST
+            || work.policy == JobOrder.FILLING)
         && work.waiting(Known.YES) > 0
         && work.pausedUntil < model.now()
         && (model.settings.hasBackfill || !work.is(Kind.JOB));
   }
 
   private boolean fits(Work work) {
-    Terms terms = work.terms;
-    int places =
-        model.settings.coresByMachine.entrySet().stream()
-            .mapToInt(machine ->
-                (machine.getValue() - used(each -> each.machine.equals(machine.getKey())))
-                    / terms.cores())
-            .sum();
-    int total =
-        used(each -> each.work.terms.share().equals(terms.share()))
-            + terms.cores() * terms.together();
-    return places >= terms.together()
-        && total <= model.settings.ceilings.getOrDefault(terms.share(), total);
+    return model.fitsBeside(work, _ -> true);
   }
 
   /** Only work that does not fit keeps room idle, and without preemption not from a higher rank. */
@@ -164,10 +148,8 @@ final class StartOrder {
             && other.cores() <= first.cores()
             && (other.share().equals(first.share())
                 || !model.settings.ceilings.containsKey(other.share()));
-    boolean isOfOnePolicy =
-        first.kind() == other.kind() && (started.is(Kind.WISH) || started.is(Kind.SUBMISSION));
     if (!couldUseTheRoom
-        || isOfOnePolicy
+        || started.sharesPolicyWith(passed)
         || (hadSuspension && started.hasCustomScheduler)
         || model.settings.preempts
         || replacingUntil.containsKey(started)

@@ -27,6 +27,12 @@ public final class Work {
   /** Whether a custom scheduler decides when it starts, and may suspend it. */
   public boolean hasCustomScheduler;
 
+  /** That scheduler, unless it is one that sends random plans. */
+  public @Nullable JobOrder policy;
+
+  /** Whether its only attempt cannot be reported as stopped, because its machine is frozen. */
+  public boolean isStuck;
+
   public int desiredCount;
   public @Nullable Cron schedule;
 
@@ -75,6 +81,13 @@ public final class Work {
 
   public boolean is(Kind kind) {
     return terms.kind() == kind;
+  }
+
+  /** Returns whether one policy orders both, as it likes. */
+  boolean sharesPolicyWith(Work other) {
+    return policy != null
+        ? policy == other.policy
+        : other.is(terms.kind()) && (is(Kind.WISH) || is(Kind.SUBMISSION));
   }
 
   public void dependOn(Work other, boolean byIndex) {
