@@ -16,6 +16,7 @@ import dev.ordinal.replay.report.ReportJson;
 import dev.ordinal.replay.report.ReportPage;
 import dev.ordinal.replay.report.ReportText;
 import dev.ordinal.replay.source.RecordedSpan;
+import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
@@ -206,8 +207,10 @@ public final class ReplayMain extends Verb {
     programs.forEach(each -> own.add(PolicyProcess.contender(each, timeout)));
     List<RunHistory> runs = new ArrayList<>();
     Trace trace;
+    SharingSettings settings = SharingSettings.NONE;
     if (givenOption("span").isPresent()) {
-      RecordedSpan recorded = span.read(progress);
+      RecordedSpan recorded = span.read(restartCost, progress);
+      settings = recorded.sharing();
       trace = recorded.trace();
       runs.add(recorded.actual());
     } else {
@@ -221,7 +224,11 @@ public final class ReplayMain extends Verb {
     Player player =
         new Player(
             trace,
-            new Conditions(sharing.settings(trace, cpu), restartCost, faults),
+            new Conditions(
+                sharing.settings(
+                    trace, cpu, settings, command.commandLine().getParseResult()::hasMatchedOption),
+                restartCost,
+                faults),
             seed,
             progress);
     // The user's schedulers run first, so that a mistake in them shows at once.

@@ -4,7 +4,8 @@ import com.google.common.base.Splitter;
 import dev.ordinal.common.Amount;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.share.Quota;
-import dev.ordinal.replay.play.SharingSettings;
+import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import picocli.CommandLine.Option;
 
 /** Quotas and preemption: a picocli mixin. */
@@ -43,15 +45,18 @@ final class SharingOptions {
       paramLabel = "SECONDS",
       converter = Grammar.LongSeconds.class,
       description = "The age at which waiting work reserves room (default: ${DEFAULT-VALUE}).")
-  private long patienceSeconds = SharingSettings.NONE.patienceSeconds();
+  private long patienceSeconds = SharingSettings.NONE.queue().patienceSeconds();
 
   /**
    * Throws {@link IllegalArgumentException} for an option that would have no effect on the trace.
    *
    * @param cpu the unit of CPU in the trace
+   * @param recorded holds unless an option {@code isGiven}
    */
-  SharingSettings settings(Trace trace, Amount cpu) {
-    if (!guarantees.isEmpty() && !preempts) {
+  SharingSettings settings(
+      Trace trace, Amount cpu, SharingSettings recorded, Predicate<String> isGiven) {
+    boolean isOn = isGiven.test("--preemption") ? preempts : recorded.policy().preemption();
+    if (!guarantees.isEmpty() && !isOn) {
       throw new IllegalArgumentException(
           "--guarantee has no effect without --preemption; add that");
     }
@@ -59,7 +64,7 @@ final class SharingOptions {
     trace
         .scheduled()
         .forEach(task -> Optional.ofNullable(task.terms().share()).ifPresent(shares::add));
-    SortedMap<String, Quota> quotas = new TreeMap<>();
+    SortedMap<String, Quota> quotas = new TreeMap<>(recorded.policy().quotas());
     for (String text : ceilings) {
       String share = share(text, shares);
       quotas.put(
@@ -70,7 +75,11 @@ final class SharingOptions {
       quotas.put(
           share, quotas.getOrDefault(share, Quota.NONE).changed(amounts(text, cpu), Map.of()));
     }
-    return new SharingSettings(quotas, preempts, patienceSeconds);
+    return new SharingSettings(
+        new SharingPolicy(isOn, new TreeSet<>(), quotas, recorded.policy().minRunSeconds()),
+        isGiven.test("--patience")
+            ? recorded.queue().withPatienceSeconds(patienceSeconds)
+            : recorded.queue());
   }
 
   private static String share(String text, Set<String> known) {

@@ -9,6 +9,7 @@ import dev.ordinal.replay.source.JournalSource;
 import dev.ordinal.replay.source.RecordedSpan;
 import dev.ordinal.replay.source.SpanReader;
 import dev.ordinal.terminal.MomentArgument;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -40,11 +41,11 @@ final class SpanOptions {
   @Mixin private ClusterOptions store = new ClusterOptions();
   @Mixin private ArchiveOptions archive = new ArchiveOptions();
 
-  RecordedSpan read(Consumer<String> progress) {
+  RecordedSpan read(@Nullable Duration restartCost, Consumer<String> progress) {
     if (since == null) {
       throw new IllegalArgumentException("say where the span begins, such as --since '1d ago'");
     }
-    SpanReader reader = new SpanReader(store.cluster(), since, until);
+    SpanReader reader = new SpanReader(store.cluster(), since, until, restartCost);
     if (backup != null) {
       try (Archive opened = archive.open(backup);
           BackupSpan span = BackupSpan.open(opened, since, until, progress)) {

@@ -28,8 +28,8 @@ class TeamsIT {
             """
             name,cpu_milli,memory_mib,num_gpu,gpu_milli,count,share,\
             creation_time,deletion_time,owner
-            borrow,1000,64,8,1000,2,nlp,0,1000,ann
-            train,1000,64,4,1000,2,vision,100,150,bob
+            borrow,1000,64,8,1000,2,nlp,0,1000,lab (east)
+            train,1000,64,4,1000,2,vision,100,150,west
             """);
     return ReplayCommand.run(
         Stream.concat(Stream.of("--nodes", nodes, "--pods", pods), Stream.of(more)));
@@ -61,7 +61,7 @@ class TeamsIT {
     assertThat(replay("--ceiling", "nlp:gpu=8").out())
         .containsPattern("(?m)^nlp +1 +1 ")
         .containsPattern("(?m)^vision +1 +0 +0.0 s")
-        .contains("A replay does not use these columns: owner.");
+        .contains("These columns cannot be tags, and are left out: owner.");
   }
 
   @Test

@@ -28,7 +28,7 @@ public final class WorkloadReader {
   /** The most CPU or memory that the records of ECS hold. */
   static final long AMOUNT_MAX = Integer.MAX_VALUE;
 
-  private static final List<String> NODE_COLUMNS =
+  public static final List<String> NODE_COLUMNS =
       List.of("sn", "cpu_milli", "memory_mib", "gpu", "model");
   private static final List<String> TASK_COLUMNS =
       List.of("name", "cpu_milli", "memory_mib", "num_gpu", "gpu_milli");

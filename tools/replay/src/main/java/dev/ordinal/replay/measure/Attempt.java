@@ -1,7 +1,6 @@
 package dev.ordinal.replay.measure;
 
 import dev.ordinal.replay.trace.Period;
-import dev.ordinal.replay.trace.Trace;
 import java.util.List;
 
 /**
@@ -24,22 +23,6 @@ public record Attempt(List<String> instances, Period held, End end, long lost) {
 
   public Attempt {
     instances = List.copyOf(instances);
-  }
-
-  /** Of a single task without checkpoints. */
-  public Attempt(String instance, Period held, boolean preempted) {
-    this(
-        List.of(instance),
-        held,
-        endOf(held, preempted),
-        preempted ? held.until() - held.from() : 0);
-  }
-
-  private static End endOf(Period held, boolean preempted) {
-    if (preempted) {
-      return End.INTERRUPTED;
-    }
-    return held.until() == Trace.NEVER ? End.NONE : End.COMPLETED;
   }
 
   public boolean preempted() {

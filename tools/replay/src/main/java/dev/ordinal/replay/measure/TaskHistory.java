@@ -47,6 +47,10 @@ public record TaskHistory(TraceTask task, String scheduler, List<Attempt> attemp
   double slowdown(long end) {
     double own = task.duration() == Trace.NEVER ? end - task.arrival() : task.duration();
     double inCluster = own + waited(end) + (double) lost() / task.terms().count();
+    if (hasEnded(Attempt.End.COMPLETED) || hasTimedOut()) {
+      own = hasTimedOut() ? (double) task.terms().limitMillis() : own;
+      inCluster = (double) (attempts.getLast().held().until() - task.arrival());
+    }
     return Math.max(1, inCluster / Math.max(own, SLOWDOWN_MILLIS_MIN));
   }
 
@@ -57,6 +61,11 @@ public record TaskHistory(TraceTask task, String scheduler, List<Attempt> attemp
 
   public boolean isGivenUp() {
     return hasEnded(Attempt.End.GIVEN_UP);
+  }
+
+  /** Whether its last attempt was stopped at its time limit. */
+  public boolean hasTimedOut() {
+    return isGivenUp() && attempts.getLast().held().length() >= task.terms().limitMillis();
   }
 
   /** The time from its arrival to its end, if it has completed. */

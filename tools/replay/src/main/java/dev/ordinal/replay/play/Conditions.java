@@ -1,5 +1,6 @@
 package dev.ordinal.replay.play;
 
+import dev.ordinal.replay.trace.SharingSettings;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

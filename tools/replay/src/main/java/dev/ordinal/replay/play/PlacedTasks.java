@@ -14,6 +14,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ final class PlacedTasks {
   }
 
   /** Takes the changed tasks of one task or gang of the trace. They may be new, or told to stop. */
-  void observe(PlayedTask played, List<Task> tasks, Function<Task, String> instanceOf) {
+  void observe(PlayedTask played, List<Task> tasks, Function<Task, TraceInstance> instanceOf) {
     List<Task> fresh =
         tasks.stream()
             .filter(task -> !live.containsKey(task.id()) && !task.progress().isStopped())
@@ -165,13 +166,16 @@ final class PlacedTasks {
   private void end(Draft draft, String id) {
     Task task = draft.task(cluster.name(), id).orElseThrow().value();
     Placement placement = Objects.requireNonNull(live.get(id));
-    boolean isCutShort = task.progress().isToStop() || clock.now() < placement.end();
+    boolean isEarly = clock.now() < placement.end();
+    boolean timesOut = !isEarly && !task.progress().isToStop() && placement.played().overruns();
+    boolean isCutShort = task.progress().isToStop() || isEarly || timesOut;
     Moment now = new Moment(cluster.now().toEpochMilli());
+    Task.Progress last =
+        timesOut ? Overruns.timedOut(task.with(running(task)), now) : running(task);
     Task.Progress stopped =
         isCutShort && lost.contains(id)
-            ? Overruns.lost(task.with(running(task)), Task.DEREGISTERED, now)
-            : running(task)
-                .after(report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0), now);
+            ? Overruns.lost(task.with(last), Task.DEREGISTERED, now)
+            : last.after(report(task, TaskStatus.STOPPED, isCutShort ? TERMINATED : 0), now);
     Task ended = task.with(stopped);
     ending.put(id, AttemptEnd.of(ended));
     draft.update(task, stopped);

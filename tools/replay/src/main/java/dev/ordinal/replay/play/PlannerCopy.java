@@ -1,6 +1,8 @@
 package dev.ordinal.replay.play;
 
 import com.google.common.collect.Comparators;
+import com.google.common.math.LongMath;
+import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.protocol.SchedulerSession;
 import dev.ordinal.proto.scheduler.v1.Item;
 import dev.ordinal.proto.scheduler.v1.Plan;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class PlannerCopy implements SchedulerCopy {
   private static final int PLANS_AT_ONE_TIME_MAX = 20_000;
 
-  /** The limits on suspensions recover from one plan, and from one task, in these times. */
+  /** A cluster takes one plan with suspensions, and one task of it, in these times. */
   private static final Duration REST_A_PLAN = Duration.ofMillis(500);
 
   private static final Duration REST_A_TASK = Duration.ofMillis(10);
@@ -110,8 +113,22 @@ final class PlannerCopy implements SchedulerCopy {
     note(result.getRefusalsList());
     wakeAt =
         Math.min(retryAt(result), plan.hasWakeAt() ? times.wakeUp(plan.getWakeAt()) : Trace.NEVER);
+    wakeAt = Math.min(wakeAt, nextOverdue(plan));
     restAfter(plan);
     return true;
+  }
+
+  /** Returns when a job in the queue may first reserve. On a cluster, a poll finds that out. */
+  private long nextOverdue(Plan plan) {
+    Set<String> refused = refusals.stream().map(Refusal::getJob).collect(Collectors.toSet());
+    long seconds = Queue.of(cluster.store().latest(), cluster.name()).patienceSeconds();
+    return plan.getItemsList().stream()
+        .filter(item -> item.getQueues() && !refused.contains(item.getJob()))
+        .mapToLong(item -> times.byName().apply(item.getJob()).task().arrival() + TraceClock.SECOND)
+        .map(since -> LongMath.saturatedAdd(since, TimeUnit.SECONDS.toMillis(seconds)))
+        .filter(time -> time > clock.now())
+        .min()
+        .orElse(Trace.NEVER);
   }
 
   private long retryAt(PlanResult result) {
@@ -123,7 +140,7 @@ final class PlannerCopy implements SchedulerCopy {
     return clock.now() + (isDue ? 0 : TraceClock.SECOND);
   }
 
-  /** The session's rate limits do not recover in skipped time. */
+  /** The leases of handovers do not end in skipped time, and the store limits them. */
   private void restAfter(Plan plan) {
     Set<String> refused = refusals.stream().map(Refusal::getJob).collect(Collectors.toSet());
     long tasks =

@@ -247,7 +247,7 @@ final class Playback implements AutoCloseable {
     Catalog seen = store.catalog();
     seen.tasks(cluster.name(), ids.stream())
         .collect(Collectors.groupingBy(submitter::find, LinkedHashMap::new, Collectors.toList()))
-        .forEach((played, tasks) -> placed.observe(played, tasks, instances::nameOf));
+        .forEach((played, tasks) -> placed.observe(played, tasks, instances::of));
     progress.accept(placed.started() + " of " + trace.tasks().size() + " tasks started");
   }
 

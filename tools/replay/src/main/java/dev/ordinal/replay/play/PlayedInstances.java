@@ -104,8 +104,8 @@ final class PlayedInstances {
     };
   }
 
-  String nameOf(Task task) {
-    return Objects.requireNonNull(byId.get(task.instanceId())).name();
+  TraceInstance of(Task task) {
+    return Objects.requireNonNull(byId.get(task.instanceId()));
   }
 
   /** Starts each task on the instance that its tag names. */

@@ -8,7 +8,9 @@ import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Period;
+import dev.ordinal.replay.trace.Speeds;
 import dev.ordinal.replay.trace.Trace;
+import dev.ordinal.replay.trace.TraceInstance;
 import dev.ordinal.replay.trace.TraceTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +35,13 @@ final class PlayedTask {
   private Attempts counted = Attempts.NONE;
 
   /** The part of its duration that its checkpoint holds. */
-  private long saved;
+  private double saved;
+
+  /** The speed of its last attempt. */
+  private double speed = 1;
+
+  /** Whether its last attempt needs longer than its time limit. */
+  private boolean overruns;
 
   private long attained;
   private int futileAttempts;
@@ -73,8 +81,8 @@ final class PlayedTask {
     return attained;
   }
 
-  /** Begins an attempt, and returns when that ends by itself. */
-  long start(List<String> instances, long now) {
+  /** Begins an attempt, and returns when that ends by itself or at its time limit. */
+  long start(List<TraceInstance> instances, long now) {
     if (futileAttempts == FUTILE_ATTEMPTS_MAX) {
       throw new IllegalArgumentException(
           "task %s was stopped %d times without progress; let it run longer%s"
@@ -83,8 +91,24 @@ final class PlayedTask {
                   FUTILE_ATTEMPTS_MAX,
                   restartCost == null ? ", or keep its progress with --checkpoint" : ""));
     }
-    attempts.add(new Attempt(instances, new Period(now, Trace.NEVER), Attempt.End.NONE, 0));
-    return isEndless() ? Trace.NEVER : now + overhead() + task.duration() - saved;
+    attempts.add(
+        new Attempt(
+            instances.stream().map(TraceInstance::name).toList(),
+            new Period(now, Trace.NEVER),
+            Attempt.End.NONE,
+            0));
+    speed = Speeds.of(task.terms(), instances);
+    long needed =
+        isEndless()
+            ? Trace.NEVER
+            : overhead() + Math.round(Math.max(0, (double) task.duration() - saved) / speed);
+    long held = Math.min(needed, task.terms().limitMillis());
+    overruns = held < needed;
+    return held == Trace.NEVER ? held : now + held;
+  }
+
+  boolean overruns() {
+    return overruns;
   }
 
   /** Ends its attempt, and returns what its scheduler will make of that. */
@@ -104,7 +128,7 @@ final class PlayedTask {
         end == Attempt.End.COMPLETED || (restartCost != null && how.cause() == EndCause.PREEMPTION);
     long held = now - lastStart();
     long gained = keepsProgress ? Math.max(0, held - overhead()) : 0;
-    saved += gained;
+    saved += (double) gained * speed;
     attained += held;
     futileAttempts = (isEndless() ? held : gained) > 0 ? 0 : futileAttempts + 1;
     Attempt last = attempts.removeLast();

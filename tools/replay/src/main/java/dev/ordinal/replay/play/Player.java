@@ -1,6 +1,10 @@
 package dev.ordinal.replay.play;
 
 import com.google.common.base.Throwables;
+import dev.ordinal.batch.Jobs;
+import dev.ordinal.batch.model.Queue;
+import dev.ordinal.kit.SharingControl;
+import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.replay.measure.RunHistory;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.testkit.SimulatedCluster;
@@ -43,7 +47,7 @@ public record Player(Trace trace, Conditions conditions, long seed, Consumer<Str
         SimulatedCluster.builder().seed(seed).shippedSchedulers(false).audit(false).start()) {
       // The test kit's own audit would miss the containers, which a replay does not run.
       RunAudit audit = conditions.hasFaults() ? new RunAudit(cluster) : null;
-      conditions.sharing().applyTo(cluster);
+      share(cluster, conditions.sharing().policy(), conditions.sharing().queue());
       try (Playback playback =
           new Playback(cluster, trace, conditions, line -> progress.accept(name + ": " + line))) {
         RunHistory run = playback.play(name, contenders);
@@ -51,6 +55,26 @@ public record Player(Trace trace, Conditions conditions, long seed, Consumer<Str
       }
     } catch (AssertionError failure) {
       throw misconduct(failure, contenders).orElseThrow(() -> failure);
+    }
+  }
+
+  /** The options of the replay choose its schedulers, so none is paused or gets a share's jobs. */
+  private static void share(SimulatedCluster cluster, SharingPolicy policy, Queue queue) {
+    SharingControl control = new SharingControl(cluster.store(), cluster.name());
+    if (!queue.equals(Queue.USUAL)) {
+      var _ =
+          new Jobs(cluster.store(), cluster::now)
+              .change(
+                  cluster.name(),
+                  _ ->
+                      new Queue(queue.backfill(), queue.patienceSeconds(), false, queue.weights()));
+    }
+    policy.quotas().forEach(control::setQuota);
+    if (policy.preemption()) {
+      control.setPreemption(true);
+    }
+    if (policy.minRunSeconds() > 0) {
+      control.setMinRunSeconds(policy.minRunSeconds());
     }
   }
 

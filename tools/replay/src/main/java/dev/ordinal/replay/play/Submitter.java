@@ -12,6 +12,7 @@ import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.replay.trace.Terms;
@@ -129,13 +130,18 @@ final class Submitter {
   private static List<Tag> tags(TraceTask task) {
     Tag taskClass = new Tag(TraceTask.CLASS_TAG, tagValue(task.taskClass()));
     String seconds = BigDecimal.valueOf(task.duration(), 3).stripTrailingZeros().toPlainString();
-    return task.duration() == Trace.NEVER
-        ? List.of(taskClass)
-        : List.of(taskClass, new Tag("duration", seconds));
+    return Tags.merged(
+        task.duration() == Trace.NEVER || !task.terms().showsDuration()
+            ? List.of(taskClass)
+            : List.of(taskClass, new Tag("duration", seconds)),
+        task.terms().tags());
   }
 
   private static TaskSpec on(Terms terms, TaskSpec plain) {
     TaskSpec spec = terms.share() == null ? plain : plain.withShare(terms.share());
+    for (Tag tag : terms.tags()) {
+      spec = spec.withTag(tag.key(), tag.value());
+    }
     spec = terms.precedence() == null ? spec : spec.withPrecedence(terms.precedence());
     return terms.limitSeconds() == null
         ? spec

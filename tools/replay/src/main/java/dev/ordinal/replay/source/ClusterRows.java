@@ -2,6 +2,7 @@ package dev.ordinal.replay.source;
 
 import dev.ordinal.batch.RowTranslation;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Key;
@@ -18,10 +19,13 @@ import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.ContainerInstance;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.SchedulerFigures;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.share.SharingPolicy;
+import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import dev.ordinal.workload.EnvironmentWorkloads;
@@ -41,6 +45,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,6 +74,7 @@ final class ClusterRows {
   private final Map<String, Long> conflictsOfCopies = new HashMap<>();
   private final SortedMap<String, Long> conflicts = new TreeMap<>();
   private final SortedSet<String> unreadable = new TreeSet<>();
+  private SharingSettings sharing = SharingSettings.NONE;
   private boolean hasGangs;
   private boolean isInitial = true;
   private long now;
@@ -103,6 +109,36 @@ final class ClusterRows {
             (name, row) -> attempts.put(name, SubmittedRows.attempt(row)), attempts::remove));
     readers.put(SubmittedRows.prefix(cluster), new RowReader(this::submit, this::withdraw));
     read(Keys.SCHEDULERS.under(), SchedulerFigures.class, this::figures);
+    readSetting(
+        Keys.SHARING.key(cluster),
+        SharingPolicy.class,
+        SharingPolicy.DEFAULT,
+        row -> sharing = new SharingSettings(row, sharing.queue()));
+    readSetting(
+        Queue.SHELF.key(cluster),
+        Queue.class,
+        Queue.USUAL,
+        row -> sharing = new SharingSettings(sharing.policy(), row));
+  }
+
+  /** The key is also a prefix of those of clusters with longer names. */
+  private <T> void readSetting(Key key, Class<T> type, T usual, Consumer<T> reader) {
+    BiConsumer<String, Supplier<T>> ifOwn =
+        (rest, row) -> {
+          if (rest.isEmpty()) {
+            reader.accept(row.get());
+          }
+        };
+    readers.put(
+        key,
+        new RowReader(
+            (rest, value) -> ifOwn.accept(rest, () -> parse(value, type)),
+            rest -> ifOwn.accept(rest, () -> usual)));
+  }
+
+  /** The last settings of the cluster. */
+  SharingSettings sharing() {
+    return sharing;
   }
 
   List<Key> prefixes() {
@@ -154,7 +190,7 @@ final class ClusterRows {
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (hasGangs) {
-      notes.add("The span has gangs. The replay starts their tasks one by one.");
+      notes.add("The span has gangs in rows. Unless they became jobs, they start one by one.");
     }
     if (!unreadable.isEmpty()) {
       notes.add(
@@ -194,11 +230,7 @@ final class ClusterRows {
     if (!isStopped && !tasks.isRunning(task)) {
       start(task);
     } else if (isStopped && tasks.isRunning(task)) {
-      if (jobs.wasPreempted(task)) {
-        tasks.preempt(task, JobArrivals.placeOf(task), now);
-      } else {
-        tasks.end(task, now);
-      }
+      tasks.stop(task, jobs.endOf(task), jobs.placeOf(task), now);
     }
     services.task(task, now);
   }
@@ -207,7 +239,8 @@ final class ClusterRows {
     String group = task.group();
     String scheduler =
         group.startsWith(KIT_GROUP) ? group.substring(KIT_GROUP.length()) : "RunTask";
-    TaskLog.Request plain = new TaskLog.Request(scheduler, group, 0, demands.of(task, List.of()));
+    TaskLog.Request plain =
+        new TaskLog.Request(scheduler, group, 0, demands.of(task, List.of()), task.entitlement());
     Optional<Service> service = services.serviceOf(task);
     Optional<TaskLog.Request> ofJob = jobs.requestOf(task);
     if (isInitial || group.startsWith(EnvironmentWorkloads.GROUP)) {
@@ -215,7 +248,7 @@ final class ClusterRows {
     } else if (service.isPresent()) {
       services.start(task, service.get(), now);
     } else if (ofJob.isPresent()) {
-      tasks.start(task, JobArrivals.placeOf(task), ofJob.get(), now);
+      tasks.start(task, jobs.placeOf(task), ofJob.get(), now);
     } else {
       tasks.start(task, new TaskLog.Place(group, task.id()), plain, now);
     }
@@ -223,7 +256,6 @@ final class ClusterRows {
 
   private void job(Job job) {
     if (job.request().cluster().equals(cluster)) {
-      hasGangs |= job.request().gang() && !job.isOver();
       jobs.job(job, now);
     }
   }
@@ -247,7 +279,8 @@ final class ClusterRows {
             owner.name(),
             submission.spec().tags().getOrDefault(TraceTask.CLASS_TAG, owner.group()),
             submission.priority(),
-            Demands.of(SubmittedRows.need(submission, definition), definition, List.of()));
+            Demands.of(SubmittedRows.need(submission, definition), definition, List.of()),
+            Entitlement.ofGroup(owner.group()));
     List<TaskLog.Place> places =
         IntStream.range(0, submission.count())
             .mapToObj(index ->

@@ -6,9 +6,12 @@ import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.workload.CsvRow;
+import dev.ordinal.demo.workload.CsvTable;
 import dev.ordinal.demo.workload.MalformedCsvException;
 import dev.ordinal.demo.workload.WorkloadReader;
+import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Precedence;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Resources;
 import dev.ordinal.replay.trace.Terms;
@@ -19,11 +22,14 @@ import dev.ordinal.scheduler.chain.GpuNeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the demo's two CSV files, with the columns for times, class, priority and terms. */
@@ -72,36 +78,39 @@ public final class CsvTrace {
 
   /** Throws an {@link IOException} that names the place if a file is malformed. */
   public static Trace read(Path nodes, Path pods) throws IOException {
-    CsvTrace reader = new CsvTrace(new TraceBuilder(readInstances(nodes)));
-    List<List<String>> headers =
-        WorkloadReader.readTasks(
-            pods,
-            (task, row) -> {
-              reader.trace.add(reader.task(task, row));
-              return row.header();
-            });
-    reader.trace.noteUnused(unused(headers.getFirst(), USED));
+    CsvTrace reader = new CsvTrace(onNodes(nodes));
+    Map<CsvRow, TraceTask> tasks = new LinkedHashMap<>();
+    WorkloadReader.readTasks(pods, (task, row) -> Map.entry(row, reader.task(task, row)))
+        .forEach(each -> tasks.put(each.getKey(), each.getValue()));
+    reader.trace.addRows(tasks, USED);
     return reader.trace.build(
         String.valueOf(pods.getFileName()), String.valueOf(nodes.getFileName()));
   }
 
-  static List<TraceInstance> readInstances(Path nodes) throws IOException {
-    return WorkloadReader.readNodes(nodes).nodes().stream().map(CsvTrace::instance).toList();
+  /** Begins a trace with the instances of a file. */
+  static TraceBuilder onNodes(Path file) throws IOException {
+    List<Node> nodes = WorkloadReader.readNodes(file).nodes();
+    List<CsvRow> rows = CsvTable.read(file, WorkloadReader.NODE_COLUMNS, row -> row);
+    FurtherColumns further = FurtherColumns.ofNodes(rows, Set.copyOf(WorkloadReader.NODE_COLUMNS));
+    List<TraceInstance> instances = new ArrayList<>();
+    for (Node node : nodes) {
+      instances.add(instance(node, further.of(rows.get(instances.size()))));
+    }
+    TraceBuilder trace = new TraceBuilder(instances);
+    further.noteDropped("attributes", trace);
+    return trace;
   }
 
-  static List<String> unused(List<String> header, Set<String> used) {
-    return header.stream()
-        .filter(title -> !title.isEmpty() && !used.contains(CsvRow.columnOf(title)))
-        .toList();
-  }
-
-  private static TraceInstance instance(Node node) {
+  private static TraceInstance instance(Node node, List<Tag> further) {
     NodeShape shape = node.shape();
 
     return new TraceInstance(
         node.name(),
         new Resources(shape.cpuMilli(), shape.memoryMib(), shape.gpuMilli()),
-        EcsRecords.attributes(shape));
+        Stream.concat(
+                EcsRecords.attributes(shape).stream(),
+                further.stream().map(each -> Attribute.of(each.key(), each.value())))
+            .toList());
   }
 
   private TraceTask task(PendingTask task, CsvRow row) throws MalformedCsvException {

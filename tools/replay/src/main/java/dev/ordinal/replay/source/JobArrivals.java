@@ -1,14 +1,18 @@
 package dev.ordinal.replay.source;
 
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.placement.Needs;
+import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.trace.Demand;
+import dev.ordinal.replay.trace.Terms;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +20,9 @@ import java.util.Optional;
 
 /** The tasks of a job arrive when it is submitted. A retry arrives as a new task. */
 final class JobArrivals {
+  /** A gang waits under the number of its first task. */
+  private static final String GANG = "0";
+
   private final TaskLog log;
   private final Demands demands;
 
@@ -44,7 +51,11 @@ final class JobArrivals {
       open.put(
           job.name(),
           new TaskLog.Request(
-              Job.SCHEDULER, "share:" + wish.share(), wish.entitlement().priority(), demand));
+              job.scheduler(),
+              "share:" + wish.share(),
+              wish.entitlement().priority(),
+              demand,
+              terms(job)));
       for (int index = 0; index < job.sliceCount(); index++) {
         List<JobTask> begun = earlySlices.remove(job.name() + "." + index);
         arrive(job.name(), index, begun == null ? Slice.of(job, index).parts() : begun, now);
@@ -52,11 +63,25 @@ final class JobArrivals {
     }
   }
 
-  /** Makes the tasks that wait at these places those of a job that is about to arrive. */
+  /**
+   * A custom scheduler gets the tags that it had, so it learns no duration that it did not know.
+   */
+  private static Terms terms(Job job) {
+    JobRequest wish = job.request();
+    return new Terms(
+        wish.gang() ? wish.count() : 1,
+        wish.share(),
+        job.entitlement().precedence(),
+        Optional.ofNullable(wish.limits()).map(TaskLimits::runSeconds).orElse(null),
+        wish.optionsOrNone().tags().stream()
+            .filter(tag -> !tag.key().startsWith(JobOptions.OWN_TAGS))
+            .toList(),
+        job.customScheduler() == null);
+  }
+
+  /** Makes the tasks that wait at these places the gang of a job that is about to arrive. */
   void adopt(String job, List<TaskLog.Place> places) {
-    for (int number = 0; number < places.size(); number++) {
-      log.move(places.get(number), new TaskLog.Place(Job.GROUP + job, String.valueOf(number)));
-    }
+    places.forEach(place -> log.move(place, new TaskLog.Place(Job.GROUP + job, GANG)));
   }
 
   void earlySlice(String row, Slice.Stored slice) {
@@ -83,21 +108,37 @@ final class JobArrivals {
     return Job.nameIn(task.group()).map(open::get);
   }
 
+  Attempt.End endOf(Task task) {
+    if (requestOf(task).isPresent()
+        && String.valueOf(task.progress().stoppedReason()).startsWith(Task.OVER_LIMIT)) {
+      return Attempt.End.GIVEN_UP;
+    }
+    return wasPreempted(task) ? Attempt.End.INTERRUPTED : Attempt.End.COMPLETED;
+  }
+
   /** Whether the task has stopped because a scheduler told it to, while its job goes on. */
-  boolean wasPreempted(Task task) {
+  private boolean wasPreempted(Task task) {
     return requestOf(task).isPresent()
         && (task.progress().wasPreempted()
             || String.valueOf(task.progress().stoppedReason())
                 .startsWith(Job.STOPPED_BY_SCHEDULER));
   }
 
-  static TaskLog.Place placeOf(Task task) {
+  TaskLog.Place placeOf(Task task) {
+    boolean isOfGang = requestOf(task).filter(each -> each.terms().count() > 1).isPresent();
     return new TaskLog.Place(
-        task.group(), TaskSettings.numberOf(task).map(String::valueOf).orElse(task.id()));
+        task.group(),
+        isOfGang ? GANG : TaskSettings.numberOf(task).map(String::valueOf).orElse(task.id()));
   }
 
   private void arrive(String job, int slice, List<JobTask> parts, long now) {
     TaskLog.Request request = open.get(job);
+    if (request != null && request.terms().count() > 1) {
+      if (parts.stream().allMatch(part -> part.is(JobTask.State.WAITING))) {
+        log.arrive(new TaskLog.Place(Job.GROUP + job, GANG), request, now);
+      }
+      return;
+    }
     for (int index = 0; request != null && index < parts.size(); index++) {
       if (parts.get(index).is(JobTask.State.WAITING)) {
         log.arrive(

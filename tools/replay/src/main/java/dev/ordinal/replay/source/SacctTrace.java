@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +41,7 @@ public final class SacctTrace {
       "--format=JobID,Submit,Elapsed,Timelimit,AllocTRES,Account,QOS";
 
   private final TraceBuilder trace;
+  private final Map<CsvRow, TraceTask> jobs = new LinkedHashMap<>();
   private final Set<String> names = new HashSet<>();
 
   /** The columns that have given a value. */
@@ -67,17 +69,17 @@ public final class SacctTrace {
 
   /** Reads the jobs of {@code file}. {@code nodes} has the instances, as for {@link CsvTrace}. */
   public static Trace read(Path file, Path nodes) throws IOException {
-    TraceBuilder trace = new TraceBuilder(CsvTrace.readInstances(nodes));
+    TraceBuilder trace = CsvTrace.onNodes(nodes);
     List<CsvRow> rows = CsvTable.read(file, List.of(SUBMIT), row -> row);
     SacctTrace reader = new SacctTrace(trace, rows);
     reader.checkColumns();
     for (CsvRow row : rows) {
       // A row whose ID has a dot is a step of a job, and no further work.
       if (!row.text(reader.column(ID)).contains(".")) {
-        reader.job(row).ifPresentOrElse(trace::add, trace::skip);
+        reader.job(row).ifPresentOrElse(job -> reader.jobs.put(row, job), trace::skip);
       }
     }
-    trace.noteUnused(CsvTrace.unused(rows.getFirst().header(), reader.used));
+    trace.addRows(reader.jobs, reader.used);
     return trace.build(String.valueOf(file.getFileName()), String.valueOf(nodes.getFileName()));
   }
 
@@ -122,7 +124,7 @@ public final class SacctTrace {
             count, name(row, SHARE).map(Terms::shareOf).orElse(null), null, limitSeconds(row));
     return Optional.of(
         new TraceTask(
-            names.add(name) ? name : name + "-" + trace.size(),
+            names.add(name) ? name : name + "-" + jobs.size(),
             name(row, CLASS).orElse(CsvTrace.NO_CLASS),
             0,
             TraceBuilder.part(total, count),

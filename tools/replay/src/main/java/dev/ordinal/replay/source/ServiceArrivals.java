@@ -1,5 +1,6 @@
 package dev.ordinal.replay.source;
 
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
@@ -49,7 +50,8 @@ final class ServiceArrivals {
 
   /** A new task ends the longest wait of its service. */
   void start(Task task, Service service, long now) {
-    TaskLog.Request request = request(service, demands.of(task, service.placementConstraints()));
+    TaskLog.Request request =
+        request(service, demands.of(task, service.placementConstraints()), task.entitlement());
     if (isDaemon(service)) {
       log.startPinned(task, request, now);
     } else {
@@ -69,12 +71,15 @@ final class ServiceArrivals {
     while (waiting.size() < missing) {
       TaskDefinition definition = demands.definition(service.taskDefinition());
       Demand demand = Demands.of(Needs.of(definition), definition, service.placementConstraints());
-      log.arrive(new TaskLog.Place(group, String.valueOf(keys++)), request(service, demand), now);
+      log.arrive(
+          new TaskLog.Place(group, String.valueOf(keys++)),
+          request(service, demand, Entitlement.of(service)),
+          now);
     }
   }
 
-  private static TaskLog.Request request(Service service, Demand demand) {
-    return new TaskLog.Request(Service.SCHEDULER, service.group(), 0, demand);
+  private static TaskLog.Request request(Service service, Demand demand, Entitlement who) {
+    return new TaskLog.Request(Service.SCHEDULER, service.group(), 0, demand, who);
   }
 
   private static boolean isDaemon(Service service) {

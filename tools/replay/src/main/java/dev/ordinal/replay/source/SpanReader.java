@@ -20,6 +20,7 @@ public final class SpanReader {
   private final MomentArgument until;
   private final InstanceLog instances = new InstanceLog();
   private final TaskLog tasks = new TaskLog();
+  private final @Nullable Duration restartCost;
   private final ClusterRows rows;
 
   /** Null until the first transaction, if the span begins before the store. */
@@ -27,7 +28,10 @@ public final class SpanReader {
 
   private long now;
 
-  public SpanReader(String cluster, MomentArgument since, MomentArgument until) {
+  /** With a {@code restartCost}, the tasks of the span count as having had checkpoints. */
+  public SpanReader(
+      String cluster, MomentArgument since, MomentArgument until, @Nullable Duration restartCost) {
+    this.restartCost = restartCost;
     this.cluster = cluster;
     this.since = since;
     this.until = until;
@@ -63,7 +67,7 @@ public final class SpanReader {
                   + 100 * (moment.order().value() - first) / (last - first)
                   + " %");
         });
-    List<TaskHistory> histories = tasks.histories();
+    List<TaskHistory> histories = tasks.histories(instances.all(), restartCost);
     if (instances.all().isEmpty() || histories.stream().allMatch(each -> each.task().isPinned())) {
       throw new IllegalArgumentException(
           "the cluster '%s' %s from order ID %d to %d; check --cluster, --since and --until"
@@ -90,7 +94,9 @@ public final class SpanReader {
             now,
             Stream.concat(tasks.notes().stream(), rows.notes().stream()).toList());
     return new RecordedSpan(
-        trace, new RunHistory(RecordedSpan.ACTUAL, histories, rows.conflicts(), now, List.of()));
+        trace,
+        new RunHistory(RecordedSpan.ACTUAL, histories, rows.conflicts(), now, List.of()),
+        rows.sharing());
   }
 
   /** A clock that was set back does not turn the trace's time back. */

@@ -117,12 +117,12 @@ public final class SwfTrace {
     }
     long processors = reader.processors();
     TraceBuilder trace =
-        new TraceBuilder(
-            nodes == null
-                ? List.of(
+        nodes == null
+            ? new TraceBuilder(
+                List.of(
                     new TraceInstance(
-                        "all", new Resources(processors * CsvTrace.CORE, 0, 0), List.of()))
-                : CsvTrace.readInstances(nodes));
+                        "all", new Resources(processors * CsvTrace.CORE, 0, 0), List.of())))
+            : CsvTrace.onNodes(nodes);
     reader.addJobs(trace, nodes != null);
     return trace.build(
         String.valueOf(file.getFileName()),

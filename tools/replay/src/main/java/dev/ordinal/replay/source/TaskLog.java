@@ -1,13 +1,14 @@
 package dev.ordinal.replay.source;
 
+import com.google.common.collect.Maps;
+import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Demand;
-import dev.ordinal.replay.trace.Period;
 import dev.ordinal.replay.trace.Terms;
-import dev.ordinal.replay.trace.Trace;
-import dev.ordinal.replay.trace.TraceTask;
+import dev.ordinal.replay.trace.TraceInstance;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,55 +22,47 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows tasks from their arrival to their end. Until it starts, a task waits in a named queue
  * under a key.
  */
 final class TaskLog {
-  private final Set<Life> lives = new LinkedHashSet<>();
-  private final Map<String, SequencedMap<String, Life>> queues = new HashMap<>();
-  private final Map<String, Life> running = new HashMap<>();
+  private final Set<RecordedTask> lives = new LinkedHashSet<>();
+  private final Map<String, SequencedMap<String, RecordedTask>> queues = new HashMap<>();
+  private final Map<String, RecordedTask> running = new HashMap<>();
+
+  /** Holds the gangs that run, by their group. */
+  private final Map<String, RecordedTask> gangs = new HashMap<>();
+
   private int withdrawn;
 
   /** What is known of a task before it starts. */
-  record Request(String scheduler, String taskClass, int priority, Demand demand) {}
+  record Request(String scheduler, String taskClass, int priority, Demand demand, Terms terms) {
+    Request(String scheduler, String taskClass, int priority, Demand demand, Entitlement who) {
+      this(
+          scheduler,
+          taskClass,
+          priority,
+          demand,
+          new Terms(1, who.share(), who.precedence(), null));
+    }
+
+    /** Returns it with the size and the terms that are known later. */
+    Request updated(Request later) {
+      return new Request(scheduler, taskClass, priority, later.demand, later.terms);
+    }
+  }
 
   /** Where a task waits. */
   record Place(String queue, String key) {}
 
-  private static final class Life {
-    private final Request request;
-    private final long arrival;
-    private final List<Attempt> attempts = new ArrayList<>();
-    private Demand demand;
-    private boolean isPinned;
-
-    Life(Request request, long arrival) {
-      this.request = request;
-      this.arrival = arrival;
-      this.demand = request.demand();
-    }
-
-    void endAttempt(long until, boolean preempted) {
-      Attempt last = attempts.removeLast();
-      attempts.add(
-          new Attempt(
-              last.instances().getFirst(), new Period(last.held().from(), until), preempted));
-    }
-
-    long duration() {
-      if (attempts.isEmpty() || attempts.getLast().preempted()) {
-        return Trace.NEVER;
-      }
-      Period held = attempts.getLast().held();
-      return held.until() == Trace.NEVER ? Trace.NEVER : held.until() - held.from();
-    }
-  }
-
-  /** Does nothing if a task waits there already. */
+  /** A task that waits there already keeps its arrival, class and priority. */
   void arrive(Place place, Request request, long time) {
-    queue(place.queue()).computeIfAbsent(place.key(), _ -> create(request, time));
+    RecordedTask life =
+        queue(place.queue()).computeIfAbsent(place.key(), _ -> create(request, time));
+    life.request = life.request.updated(request);
   }
 
   /** The keys in a queue, the oldest first. It is a view. */
@@ -79,7 +72,7 @@ final class TaskLog {
 
   /** The task that waits there, if any, is no longer wanted. */
   void withdraw(Place place) {
-    Life life = queue(place.queue()).remove(place.key());
+    RecordedTask life = queue(place.queue()).remove(place.key());
     if (life != null && life.attempts.isEmpty()) {
       lives.remove(life);
       withdrawn++;
@@ -89,11 +82,11 @@ final class TaskLog {
     }
   }
 
-  /** The task that waits at one place, if any, goes on waiting at another. */
+  /** The task that waits at one place, if any, replaces that at another. */
   void move(Place from, Place to) {
-    Life life = queue(from.queue()).remove(from.key());
+    RecordedTask life = queue(from.queue()).remove(from.key());
     if (life != null) {
-      queue(to.queue()).put(to.key(), life);
+      Optional.ofNullable(queue(to.queue()).put(to.key(), life)).ifPresent(lives::remove);
     }
   }
 
@@ -104,15 +97,19 @@ final class TaskLog {
 
   /** Starts the task that waits at {@code place}. If none does, it arrives now. */
   void start(Task task, Place place, Request request, long now) {
-    Life waited = queue(place.queue()).remove(place.key());
-    Life life = waited == null ? create(request, now) : waited;
-    life.demand = request.demand();
+    RecordedTask waited =
+        gangs.getOrDefault(place.queue(), queue(place.queue()).remove(place.key()));
+    RecordedTask life = waited == null ? create(request, now) : waited;
+    life.request = life.request.updated(request);
+    if (request.terms().count() > 1) {
+      gangs.put(place.queue(), life);
+    }
     run(task, life, now);
   }
 
   /** Starts a task whose instance a replay must not choose anew. */
   void startPinned(Task task, Request request, long now) {
-    Life life = create(request, now);
+    RecordedTask life = create(request, now);
     life.isPinned = true;
     run(task, life, now);
   }
@@ -125,33 +122,22 @@ final class TaskLog {
     return running.containsKey(task.id());
   }
 
-  void end(Task task, long now) {
-    Objects.requireNonNull(running.remove(task.id())).endAttempt(now, false);
-  }
-
-  /** The task waits again. A pinned one does so as a new task. */
-  void preempt(Task task, Place place, long now) {
-    Life life = Objects.requireNonNull(running.remove(task.id()));
-    life.endAttempt(now, !life.isPinned);
-    queue(place.queue()).put(place.key(), life.isPinned ? create(life.request, now) : life);
-  }
-
-  List<TaskHistory> histories() {
-    List<TaskHistory> histories = new ArrayList<>();
-    for (Life life : lives) {
-      Request request = life.request;
-      TraceTask task =
-          new TraceTask(
-              "task-" + histories.size(),
-              request.taskClass(),
-              request.priority(),
-              life.demand,
-              life.arrival,
-              life.duration(),
-              life.isPinned ? life.attempts.getFirst().instances().getFirst() : null,
-              Terms.PLAIN);
-      histories.add(new TaskHistory(task, request.scheduler(), life.attempts));
+  /** After an interruption, the task waits at {@code place}. A pinned one arrives anew instead. */
+  void stop(Task task, Attempt.End how, Place place, long now) {
+    RecordedTask life = Objects.requireNonNull(running.remove(task.id()));
+    if (life.stop(life.isPinned ? Attempt.End.COMPLETED : how, now)) {
+      gangs.remove(place.queue(), life);
+      if (!life.hasEnded()) {
+        queue(place.queue()).put(place.key(), life);
+      }
     }
+  }
+
+  List<TaskHistory> histories(List<TraceInstance> instances, @Nullable Duration restartCost) {
+    Map<String, TraceInstance> byId = Maps.uniqueIndex(instances, TraceInstance::name);
+    List<TaskHistory> histories = new ArrayList<>();
+    lives.forEach(
+        life -> histories.add(life.history("task-" + histories.size(), byId, restartCost)));
     return histories;
   }
 
@@ -162,9 +148,7 @@ final class TaskLog {
                 lives.stream().filter(life -> life.isPinned).count()),
             note(
                 "Tasks that had not finished by the end, and so never end in the replay",
-                lives.stream()
-                    .filter(life -> !life.isPinned && life.duration() == Trace.NEVER)
-                    .count()),
+                lives.stream().filter(life -> !life.isPinned && !life.hasEnded()).count()),
             note("Tasks that were withdrawn before they started, and are left out", withdrawn))
         .flatMap(Optional::stream)
         .toList();
@@ -176,19 +160,19 @@ final class TaskLog {
         : Optional.of(String.format(Locale.ROOT, "%s: %,d.", which, count));
   }
 
-  private void run(Task task, Life life, long now) {
-    life.attempts.add(new Attempt(task.instanceId(), new Period(now, Trace.NEVER), false));
+  private void run(Task task, RecordedTask life, long now) {
+    life.start(task.instanceId(), now);
     running.put(task.id(), life);
   }
 
-  private Life create(Request request, long arrival) {
+  private RecordedTask create(Request request, long arrival) {
 
-    Life life = new Life(request, arrival);
+    RecordedTask life = new RecordedTask(request, arrival);
     lives.add(life);
     return life;
   }
 
-  private SequencedMap<String, Life> queue(String name) {
+  private SequencedMap<String, RecordedTask> queue(String name) {
     return queues.computeIfAbsent(name, _ -> new LinkedHashMap<>());
   }
 }

@@ -10,7 +10,9 @@ import dev.ordinal.scheduler.chain.Gpu;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** Reads training jobs in the columns of Tiresias's simulator. They need only GPUs. */
@@ -22,8 +24,9 @@ public final class TiresiasTrace {
 
   /** Reads the jobs of {@code file}. {@code nodes} has the instances, as for {@link CsvTrace}. */
   public static Trace read(Path file, Path nodes) throws IOException {
-    TraceBuilder trace = new TraceBuilder(CsvTrace.readInstances(nodes));
+    TraceBuilder trace = CsvTrace.onNodes(nodes);
     List<CsvRow> rows = CsvTable.read(file, COLUMNS, row -> row);
+    Map<CsvRow, TraceTask> jobs = new LinkedHashMap<>();
     Set<String> names = new HashSet<>();
     for (CsvRow row : rows) {
       String name = "job-" + row.text("job_id").replace('/', '_');
@@ -32,7 +35,8 @@ public final class TiresiasTrace {
       }
       Resources total = new Resources(0, 0, row.integer("num_gpu", 1, Trace.TASKS_MAX) * Gpu.WHOLE);
       int count = trace.tasksFor(total);
-      trace.add(
+      jobs.put(
+          row,
           new TraceTask(
               name,
               CsvTrace.NO_CLASS,
@@ -43,7 +47,7 @@ public final class TiresiasTrace {
               null,
               new Terms(count, null, null, null)));
     }
-    trace.noteUnused(CsvTrace.unused(rows.getFirst().header(), Set.copyOf(COLUMNS)));
+    trace.addRows(jobs, Set.copyOf(COLUMNS));
     return trace.build(String.valueOf(file.getFileName()), String.valueOf(nodes.getFileName()));
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordinal.replay.source;
 
 import dev.ordinal.batch.model.JobRequest;
+import dev.ordinal.demo.workload.CsvRow;
+import dev.ordinal.demo.workload.MalformedCsvException;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Resources;
 import dev.ordinal.replay.trace.Trace;
@@ -34,17 +36,10 @@ final class TraceBuilder {
   private final List<TraceTask> tooLarge = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private long rowsWithoutWork;
-  private long cutShort;
 
   private record Kind(Resources capacity, String gpuModel) {
     static Kind of(TraceInstance instance) {
-      return new Kind(
-          instance.capacity(),
-          instance.attributes().stream()
-              .filter(each -> each.name().equals(Gpu.MODEL))
-              .map(each -> String.valueOf(each.value()))
-              .findFirst()
-              .orElse(""));
+      return new Kind(instance.capacity(), instance.gpuModel());
     }
 
     /** Returns how many such tasks fit on an empty instance. */
@@ -95,9 +90,21 @@ final class TraceBuilder {
 
   void add(TraceTask task) {
     Trace.requireTasksWithinLimit(size() + 1L);
-    TraceTask limited = task.limitedTo(task.terms().limitSeconds());
-    cutShort += limited.duration() < task.duration() ? 1 : 0;
-    (fits(limited) ? kept : tooLarge).add(limited);
+    (fits(task) ? kept : tooLarge).add(task);
+  }
+
+  /** Adds the task of each row. Its columns become tags, unless they are {@code used}. */
+  void addRows(Map<CsvRow, TraceTask> tasks, Set<String> used) throws MalformedCsvException {
+    if (!tasks.isEmpty()) {
+      FurtherColumns further = FurtherColumns.ofTasks(List.copyOf(tasks.keySet()), used, this);
+      for (Map.Entry<CsvRow, TraceTask> each : tasks.entrySet()) {
+        add(further.tag(each.getValue(), each.getKey()));
+      }
+    }
+  }
+
+  Stream<String> gpuModels() {
+    return instances.stream().map(TraceInstance::gpuModel).distinct();
   }
 
   private boolean fits(TraceTask task) {
@@ -167,11 +174,6 @@ final class TraceBuilder {
               rowsWithoutWork,
               rowsWithoutWork + size()));
     }
-    if (cutShort > 0) {
-      note(
-          String.format(
-              Locale.ROOT, "Tasks that would outlast their time limit end at it: %,d.", cutShort));
-    }
     return new Trace(tasks + " on " + nodes, instances, kept, Trace.NEVER, List.copyOf(notes));
   }
 
@@ -193,7 +195,7 @@ final class TraceBuilder {
         task ->
             (double) resource.applyAsLong(task.demand().resources())
                 * task.terms().count()
-                * (isTimed ? task.duration() : 1);
+                * (isTimed ? Math.min(task.duration(), task.terms().limitMillis()) : 1);
     double whole = all.stream().mapToDouble(work).sum();
     return String.format(
         Locale.ROOT,

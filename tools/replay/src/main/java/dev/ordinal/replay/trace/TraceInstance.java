@@ -29,4 +29,13 @@ public record TraceInstance(
   public int gpus() {
     return (int) (capacity.gpuMilli() / Gpu.WHOLE);
   }
+
+  /** Returns the model of its GPUs; empty if it names none. */
+  public String gpuModel() {
+    return attributes.stream()
+        .filter(each -> each.name().equals(Gpu.MODEL))
+        .map(each -> String.valueOf(each.value()))
+        .findFirst()
+        .orElse("");
+  }
 }

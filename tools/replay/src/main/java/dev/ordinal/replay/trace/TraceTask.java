@@ -1,13 +1,13 @@
 package dev.ordinal.replay.trace;
 
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A task of a trace, or a gang of equal ones.
  *
  * @param taskClass the class for which its wait is reported
- * @param duration how long it holds its room, or {@link Trace#NEVER}
+ * @param duration how long it holds its room at the {@linkplain Speeds speed} 1, or {@link
+ *     Trace#NEVER}
  * @param pinnedTo the name of its instance, if no scheduler has a choice. Such a task takes room,
  *     and counts in no other figure
  */
@@ -39,11 +39,12 @@ public record TraceTask(
     return new TraceTask(name, taskClass, priority, demand, arrival, millis, pinnedTo, terms);
   }
 
-  /** Returns the task with this time limit, or with none. It runs no longer than that. */
+  /** Returns the task with this time limit, or with none. */
   public TraceTask limitedTo(@Nullable Long seconds) {
-    long millis =
-        seconds == null ? duration : Math.min(duration, Duration.ofSeconds(seconds).toMillis());
-    return new TraceTask(
-        name, taskClass, priority, demand, arrival, millis, pinnedTo, terms.limitedTo(seconds));
+    return on(terms.limitedTo(seconds));
+  }
+
+  public TraceTask on(Terms other) {
+    return new TraceTask(name, taskClass, priority, demand, arrival, duration, pinnedTo, other);
   }
 }

@@ -39,7 +39,8 @@ class MeasuresTest {
 
   @Test
   void aPreemptedTaskWaitsAgainAndLosesItsRunTime() {
-    Attempt preempted = new Attempt("a", new Period(5_000, 20_000), true);
+    Attempt preempted =
+        new Attempt(List.of("a"), new Period(5_000, 20_000), Attempt.End.INTERRUPTED, 15_000);
 
     Report.Run run = measure(List.of(FIRST), task("BE", 0, preempted, ran(50, 90)));
 
@@ -77,7 +78,11 @@ class MeasuresTest {
   }
 
   private static Attempt ran(long fromSecond, long untilSecond) {
-    return new Attempt("a", new Period(fromSecond * 1_000, untilSecond * 1_000), false);
+    return new Attempt(
+        List.of("a"),
+        new Period(fromSecond * 1_000, untilSecond * 1_000),
+        Attempt.End.COMPLETED,
+        0);
   }
 
   private static TaskHistory task(String taskClass, long second, Attempt... attempts) {

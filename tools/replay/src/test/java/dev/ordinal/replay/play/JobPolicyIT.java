@@ -15,6 +15,7 @@ import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Period;
 import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;
@@ -84,6 +85,39 @@ class JobPolicyIT {
     Report.Tasks figures = Measures.of(trace, 1, List.of(run)).runs().getFirst().tasks();
     assertThat(figures.lostSeconds()).isEqualTo(4);
     assertThat(figures.completionSeconds().mean()).isEqualTo(32);
+  }
+
+  @Test
+  void eachAttemptHasTheWholeTimeLimitAndFailsAtIt() {
+    Trace trace = trace(1, List.of(job(1, 0, 25).limitedTo(15L), job(1, 0, 99).limitedTo(15L)));
+
+    RunHistory run = play(trace, Duration.ZERO, SLICES_OF_TEN);
+
+    assertThat(run.tasks())
+        .map(each -> each.attempts().getLast().held())
+        .containsExactly(new Period(40_000, 45_000), new Period(50_000, 65_000));
+    assertThat(run.tasks()).map(TaskHistory::isGivenUp).containsExactly(false, true);
+    for (String shipped : List.of("batch", "first-fit")) {
+      assertThat(
+              new Player(trace, Conditions.PLAIN, 1, _ -> {})
+                  .play(shipped, List.of(Contender.shipped(shipped, trace)))
+                  .notes())
+          .anyMatch(note -> note.contains("2 reached their time limit"));
+    }
+  }
+
+  @Test
+  void aJobInTheQueueReservesAfterThePatienceAlthoughNothingChanges() {
+    TraceTask large = job(2, 1, 10).on(new Terms(1, null, 900, null));
+    // The two schedulers get the tasks in turn.
+    Trace trace = trace(2, List.of(job(1, 0, 500), large, job(1, 100, 900)));
+    List<Contender> rivals =
+        List.of(
+            Contender.shipped("batch", trace), mine(state -> JobPlan.arrange(state, state.jobs())));
+
+    assertThat(new Player(trace, Conditions.PLAIN, 1, _ -> {}).play("both", rivals).tasks())
+        .map(each -> each.attempts().getFirst().held().from())
+        .containsExactly(0L, 500_000L, 510_000L);
   }
 
   @Test

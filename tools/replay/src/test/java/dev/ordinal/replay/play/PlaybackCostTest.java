@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.client.JournalRecord;
 import dev.ordinal.replay.measure.RunHistory;
 import dev.ordinal.replay.source.SwfTrace;
+import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,6 +11,7 @@ import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Period;
 import dev.ordinal.replay.trace.Resources;
+import dev.ordinal.replay.trace.SharingSettings;
 import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceInstance;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.replay.trace.TraceTask;
 import java.io.IOException;
@@ -58,6 +60,28 @@ class CsvTraceTest {
     assertThat(read(HEADER + ",qos\na,1,1,0,0,LS\nb,1,1,0,0,ls\nc,1,1,0,0,ＬＳ\n").tasks())
         .extracting(TraceTask::taskClass)
         .containsOnly("LS");
+  }
+
+  @Test
+  void furtherColumnsBecomeTagsAndAttributesOrAreNamed() throws IOException {
+    Trace trace =
+        CsvTrace.read(
+            Files.writeString(
+                folder.resolve("nodes.csv"),
+                "sn,cpu_milli,memory_mib,gpu,model,rack,ecs.os-type\nn,9,9,1,T4,r1,x"),
+            Files.writeString(
+                folder.resolve("pods.csv"),
+                HEADER
+                    + ",Net,Speed t4,speed_K80,note,ordinal:share\n"
+                    + "a,1,1,0,0,vgg,\"0,5\",,why?,x"));
+
+    assertThat(trace.instances().getFirst().attributes()).contains(Attribute.of("rack", "r1"));
+    assertThat(trace.tasks().getFirst().terms().tags())
+        .containsExactly(new Tag("Net", "vgg"), new Tag("speed_T4", "0.5"));
+    assertThat(String.join(" ", trace.notes()))
+        .contains("out: ecs.os-type.", "out: note, ordinal:share.", "speed_K80 names no model");
+    assertThatThrownBy(() -> read(HEADER + ",speed_T4\na,1,1,0,0,0\n"))
+        .hasMessageContainingAll("line 2", "from 0.001");
   }
 
   private Trace read(String pods) throws IOException {

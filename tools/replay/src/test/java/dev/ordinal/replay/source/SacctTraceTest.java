@@ -3,6 +3,7 @@ package dev.ordinal.replay.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.manager.model.Tag;
 import dev.ordinal.replay.trace.Demand;
 import dev.ordinal.replay.trace.Terms;
 import dev.ordinal.replay.trace.Trace;
@@ -52,7 +53,8 @@ class SacctTraceTest {
                 first,
                 90_000_000,
                 null,
-                new Terms(2, "deep_vision", null, 172_800L)),
+                new Terms(2, "deep_vision", null, 172_800L)
+                    .tagged(List.of(new Tag("JobName", "train")))),
             new TraceTask(
                 "job-8_1",
                 "normal",
@@ -61,10 +63,9 @@ class SacctTraceTest {
                 first + 60_000,
                 30_000,
                 null,
-                new Terms(1, "nlp", null, null)));
+                new Terms(1, "nlp", null, null).tagged(List.of(new Tag("JobName", "sweep")))));
     assertThat(trace.notes())
         .containsExactly(
-            "A replay does not use these columns: JobName.",
             "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.");
   }
 

@@ -6,6 +6,7 @@ import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Queue;
 import dev.ordinal.batch.policy.JobPlan;
+import dev.ordinal.batch.policy.JobPolicy;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
@@ -21,16 +22,20 @@ import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.proto.scheduler.v1.Job.Phase;
 import dev.ordinal.replay.measure.Attempt;
 import dev.ordinal.replay.measure.RunHistory;
+import dev.ordinal.replay.measure.TaskHistory;
 import dev.ordinal.replay.play.Conditions;
 import dev.ordinal.replay.play.Contender;
+import dev.ordinal.replay.play.Planner;
 import dev.ordinal.replay.play.Player;
 import dev.ordinal.replay.trace.Trace;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.terminal.MomentArgument;
 import dev.ordinal.testkit.InstanceSpec;
+import dev.ordinal.testkit.JobSpec;
 import dev.ordinal.testkit.SimulatedCluster;
 import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +44,7 @@ import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -178,6 +184,53 @@ class SpanReaderIT {
     assertThat(span.trace().notes()).singleElement().asString().contains("ecs/jobs/bad");
   }
 
+  @Test
+  void aPolicyRepeatsItsOwnPastWithItsTagsGangsLimitsAndCheckpoints() {
+    JobPolicy byEstimate =
+        state ->
+            JobPlan.arrange(
+                state,
+                state.jobs().stream()
+                    .sorted(
+                        Comparator.comparingDouble(
+                            job -> Double.parseDouble(job.getTagsOrDefault("duration", "3600"))))
+                    .toList());
+    var _ = cluster.define("half", 500, 100);
+    var _ = cluster.jobs().schedule("mine", byEstimate);
+    cluster.shares().setMinRunTime(Duration.ofSeconds(8));
+    JobSpec job = JobSpec.of("work", 1).withScheduler("mine");
+    RecordedSpan span =
+        record(
+            Duration.ZERO,
+            () -> {
+              cluster
+                  .jobs()
+                  .submit("gang", JobSpec.gang("half", 2).withScheduler("mine").withShare("gang"));
+              pass(5);
+              cluster
+                  .jobs()
+                  .submit(
+                      "limited",
+                      job.withTag("duration", "200").withTimeLimit(Duration.ofSeconds(10)));
+              cluster.jobs().submit("first", job.withTag("duration", "100"));
+              pass(70);
+            });
+
+    RunHistory again =
+        new Player(span.trace(), new Conditions(span.sharing(), Duration.ZERO, false), 1, _ -> {})
+            .play("mine", List.of(new Contender.OfPlanner("mine", () -> Planner.of(byEstimate))));
+
+    assertThat(span.actual().tasks()).map(each -> each.attempts().size()).containsExactly(2, 1, 1);
+    assertThat(span.actual().tasks())
+        .map(TaskHistory::hasTimedOut)
+        .containsExactly(false, true, false);
+    // Only the real run has latencies.
+    assertThat(again.tasks())
+        .usingRecursiveComparison()
+        .withEqualsForType((one, other) -> Math.abs(one - other) < 2_500, Long.class)
+        .isEqualTo(span.actual().tasks());
+  }
+
   private void submit(String name, int count, int priority) {
     var _ =
         jobs.submit(
@@ -190,6 +243,10 @@ class SpanReaderIT {
   }
 
   private RecordedSpan record(Runnable events) {
+    return record(null, events);
+  }
+
+  private RecordedSpan record(@Nullable Duration restartCost, Runnable events) {
     Snapshot before = cluster.client().snapshot();
     SequencedMap<StoreMoment, List<Change>> journal = new LinkedHashMap<>();
     JournalSource source =
@@ -200,7 +257,8 @@ class SpanReaderIT {
     return new SpanReader(
             cluster.name(),
             new MomentArgument.AtOrder(before.order().value()),
-            new MomentArgument.AtTime(cluster.now()))
+            new MomentArgument.AtTime(cluster.now()),
+            restartCost)
         .read(source, _ -> {});
   }
 

@@ -60,14 +60,13 @@ class SwfTraceTest {
                 0,
                 new Demand(4_000, 0, GpuNeed.NONE),
                 160_000,
-                50_000,
+                90_000,
                 null,
                 new Terms(1, "user-8", null, 50L)));
     assertThat(trace.notes())
         .containsExactly(
             "A replay does not use these columns: wait time, status, user.",
-            "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.",
-            "Tasks that would outlast their time limit end at it: 1.");
+            "Jobs that never ran, or have no known size or run time, are left out: 1 of 3.");
   }
 
   @Test
