@@ -7,6 +7,13 @@
   <property name="name" value="ordinal-${package.version}"/>
   <property name="product" location="${out}/product"/>
 
+  <!-- An archive has the runtime of the system that builds it, so it needs that system's RocksDB. -->
+  <condition property="on.mac"><os family="mac"/></condition>
+  <condition property="mac.processor" value="arm64" else="x86_64"><os arch="aarch64"/></condition>
+  <condition property="rocksdb.library" value="librocksdbjni-osx-${mac.processor}.jnilib" else="${native.library}">
+    <isset property="on.mac"/>
+  </condition>
+
   <macrodef name="publish">
     <attribute name="module"/>
     <attribute name="folder" default="@{module}"/>
@@ -43,7 +50,7 @@
       </restrict>
     </pathconvert>
     <unzip src="${rocksdb}" dest="${product}/native">
-      <patternset includes="${native.library}"/>
+      <patternset includes="${rocksdb.library}"/>
     </unzip>
     <zip destfile="${product}/lib/rocksdbjni.jar">
       <zipfileset src="${rocksdb}" excludes="*.so,*.jnilib,*.dll"/>
@@ -128,7 +135,7 @@
   </target>
 
   <!-- An older version sorts before a newer one, and a snapshot before its release. -->
-  <target name="debian">
+  <target name="debian" unless="on.mac">
     <loadresource property="debian.version">
       <string value="${package.version}"/>
       <filterchain>
