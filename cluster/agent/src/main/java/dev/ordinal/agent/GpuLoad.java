@@ -15,9 +15,11 @@ import java.util.regex.Pattern;
 final class GpuLoad {
   private static final String FIELDS = "index,uuid,utilization.gpu,memory.used";
 
-  /** A GPU that does not report its use has words instead of the numbers. */
+  /**
+   * Words replace a number that a GPU does not report, as the memory that it shares with the CPU.
+   */
   private static final Pattern LINE =
-      Pattern.compile("(?m)^\\s*\\d+,\\s*(\\S+),\\s*(\\d{1,3}) %,\\s*(\\d{1,9}) MiB");
+      Pattern.compile("(?m)^\\s*\\d+,\\s*(\\S+),\\s*(\\d{1,3}) %,\\s*(?:(\\d{1,9}) MiB)?");
 
   private static final long MILLI_A_PERCENT = 10;
 
@@ -52,7 +54,7 @@ final class GpuLoad {
                 line.group(1),
                 new TaskUsage.OfGpus(
                     Long.parseLong(line.group(2)) * MILLI_A_PERCENT,
-                    Long.parseLong(line.group(3)))));
+                    line.group(3) == null ? 0 : Long.parseLong(line.group(3)))));
     GpuInventory inventory = GpuInventory.parse(answer);
     Map<String, TaskUsage.OfGpus> found = new HashMap<>();
     for (String id : taken.elementSet()) {

@@ -153,6 +153,6 @@ final class UseTally {
         memory.mean(),
         peak == 0 || isPeakMissed || (isAdopted && kernelPeakBytes == 0) ? null : peak,
         gpuMilli.mean(),
-        isAdopted || gpuMemory.nanos == 0 ? null : gpuMemory.peak);
+        isAdopted || gpuMemory.peak == 0 ? null : gpuMemory.peak);
   }
 }

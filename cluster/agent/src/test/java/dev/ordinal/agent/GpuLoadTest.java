@@ -26,4 +26,12 @@ class GpuLoadTest {
     assertThat(load.of(List.of("3"))).isEmpty();
     assertThat(load.of(List.of())).isEmpty();
   }
+
+  @Test
+  void aGpuWithoutMemoryOfItsOwnHasALoad() {
+    GpuLoad load = new GpuLoad();
+    load.take(List.of("0", "1"));
+    load.note("0, GPU-a, 75 %, [N/A]\n1, GPU-b, 5 %, 7 MiB\n");
+    assertThat(load.of(List.of("0", "1"))).contains(new TaskUsage.OfGpus(800, 7));
+  }
 }
