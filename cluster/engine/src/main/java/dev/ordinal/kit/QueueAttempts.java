@@ -126,13 +126,20 @@ final class QueueAttempts {
         .anyMatch(end -> end.cause() == EndCause.PERSON && !end.description().equals(RESTARTING))) {
       return Optional.of(forgetting(name));
     } else if (tasks.stream().allMatch(task -> task.progress().isStopped())) {
-      return Optional.of(
-          afterEnd(name, row, ends.isEmpty() ? AttemptEnd.UNKNOWN : AttemptEnd.ofGang(ends)));
+      return Optional.of(afterEnd(name, row, outcome(ends)));
     }
     return ends.stream().anyMatch(AttemptEnd::isInterruption) && !running.isEmpty()
         ? Optional.of(
             draft -> running.forEach(task -> draft.stop(self.cluster(), task.id(), RESTARTING)))
         : Optional.empty();
+  }
+
+  /** The tasks may have been stopped for a victim that had already succeeded. */
+  private static AttemptEnd outcome(List<AttemptEnd> ends) {
+    AttemptEnd end = ends.isEmpty() ? AttemptEnd.UNKNOWN : AttemptEnd.ofGang(ends);
+    return end.description().equals(RESTARTING)
+        ? new AttemptEnd(EndCause.PREEMPTION, false, false, RESTARTING)
+        : end;
   }
 
   private Consumer<Draft> afterEnd(String name, AttemptRow row, AttemptEnd end) {

@@ -215,7 +215,8 @@ public final class TaskUpdates {
                     ? task.containerInstanceArn()
                     : null;
             int plain = writes.operations();
-            if (update.mayKeepRoom && !update.wasRefused) {
+            // The room of a victim is promised, even if it turns out to have ended by itself.
+            if (update.mayKeepRoom && !update.wasRefused && !task.progress().wasPreempted()) {
               EngineForwards.ENGINE.reserveForReplacement(seen, draft, task, next);
             }
             update.keepsRoom = writes.operations() > plain;

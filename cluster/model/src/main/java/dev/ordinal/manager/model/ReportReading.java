@@ -17,6 +17,12 @@ public record ReportReading(TaskDefinition definition) {
   /** The reason of a task whose containers its restarted agent did not find. */
   @Internal public static final String LOST = "Task was lost by its agent";
 
+  /**
+   * The reason of a task that has stopped with its machine or its agent. It begins like that of a
+   * lost task, so that earlier releases do not blame the task either.
+   */
+  @Internal public static final String SHUT_DOWN = Task.CUT_OFF + " by a shutdown";
+
   /** Returns the progress of a task after {@code report}. */
   public Task.Progress after(Task.Progress before, TaskReport report, Moment now) {
     if (before.isStopped()) {
@@ -24,7 +30,17 @@ public record ReportReading(TaskDefinition definition) {
     }
     Task.Progress after = before.after(withMarks(report), now);
     after = after.with(health(after));
-    return after.isStopped() && !before.isToStop() ? explained(before, after, report) : after;
+    return after.isStopped() && (!before.isToStop() || precedesStop(report))
+        ? explained(before, after, report)
+        : after;
+  }
+
+  /**
+   * A stop that finds its program ended has no effect, whoever has asked for it. An agent gives
+   * this reason only if it knows that no signal came first. Those up to 0.6.0 never do.
+   */
+  private static boolean precedesStop(TaskReport report) {
+    return Task.CONTAINER_EXITED.equals(report.reason());
   }
 
   /** A task that was told to stop keeps that reason, so its containers tell that it was cut off. */

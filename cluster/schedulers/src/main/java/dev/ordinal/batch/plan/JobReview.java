@@ -126,7 +126,9 @@ public record JobReview(
     } else if (first.cancellation() != null
         || (!state.job().isOpen() && ends.stream().noneMatch(JobReview::isOwnFailure))) {
       return new Reviewed(gang.stream().map(part -> part.in(State.FAILED)));
-    } else if (ends.isEmpty() || first.attempts().total() >= first.starts()) {
+    } else if (ends.stream().noneMatch(JobReview::isOwnFailure)
+        || first.attempts().total() >= first.starts()) {
+      // The gang may have been stopped for a victim that had already succeeded.
       // Release 0.4.0 has counted a failure before it stopped the others.
       return new Reviewed(gang.stream().map(part -> part.waiting(first.attempts(), null)));
     }
