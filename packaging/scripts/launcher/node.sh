@@ -67,7 +67,7 @@ supervise_node() {
   trap 'stopping=0; kill "$programs" 2>/dev/null' TERM INT HUP
   # The keeper of the replica sends this when it gives up.
   trap 'stopping=$needs_person; kill "$programs" 2>/dev/null' USR1
-  rm -f run/*.{pid,ready,problem,retrying,failed}
+  rm -f run/*.{pid,ready,problem,defects,stopping,retrying,failed}
   echo $$ >run/supervisor.pid
   if [ -f replica.conf ]; then
     keep_logged replica server --config "$PWD/replica.conf" &
@@ -114,6 +114,7 @@ watch_agent() {
 keep_logged() {
   trap '' HUP
   exec > >(write_log "$1") 2>&1
+  local stopping_file=run/$1.stopping
   keep "restarts_$1" become "$@"
 }
 
@@ -131,7 +132,7 @@ become() {
 
 # restarts_programs CODE DELAY: they end with 0 only if the machine was removed.
 restarts_programs() {
-  rm -f run/programs.{ready,problem}
+  rm -f run/programs.{ready,problem,defects,stopping}
   case $1 in
     0) return 1 ;;
     "$needs_person") give_up programs "$1"; return 1 ;;

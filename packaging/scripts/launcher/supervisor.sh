@@ -31,17 +31,19 @@ keep() {
   done
 }
 
-# Asks the last child to end, kills it after 30 s, and exits with its code.
+# Asks the last child to end, kills it after 30 s, and exits with its code. A child that has created `stopping_file` gets 200 s,
+# because it stops its tasks first.
 stop_keeping() {
-  local child=${!:-} tenths
+  local child=${!:-} tenths limit=300
   trap '' TERM INT
   is_job "$child" || exit 0
   kill "$child"
-  for ((tenths = 0; tenths < 300; tenths++)); do
+  for ((tenths = 0; tenths < limit; tenths++)); do
     sleep 0.1
     kill -0 "$child" || break
+    if [ -e "${stopping_file:-}" ]; then limit=2000; fi
   done
-  if ((tenths == 300)); then kill -KILL "$child"; fi
+  if ((tenths == limit)); then kill -KILL "$child"; fi
   wait "$child"
   exit $?
 } 2>/dev/null

@@ -5,6 +5,7 @@ import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.output.OutputService;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.HostCheck;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.channel.ChannelService;
@@ -42,8 +43,6 @@ public final class Agent implements AutoCloseable {
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
   private static final Duration READY_PAUSE = Duration.ofMillis(50);
   private static final Duration MENDING_PAUSE = Duration.ofSeconds(5);
-  private static final Duration TIDY_PAUSE = Duration.ofMinutes(1);
-  private static final int ROUNDS_A_SWEEP = 10;
 
   private final Host host;
   private final ManagerClient manager;
@@ -60,6 +59,8 @@ public final class Agent implements AutoCloseable {
   private final ReportSender reports;
   private final UsageReports usage;
   private final EndedTasks ended;
+  private final UnsentEnds unsent;
+  private final OrderlyStop orderlyStop;
   private final Readiness readiness = new Readiness();
 
   /** Completes when it is known whether this agent has the instance of the last one. */
@@ -106,6 +107,8 @@ public final class Agent implements AutoCloseable {
         new ReportSender(host, machine.cluster(), this::insist, this::spawn, usage::totals);
     this.leftovers = new Leftovers(runtime, this::knows);
     this.status = new StatusReports(host, runtime, tasks, leftovers);
+    this.unsent = new UnsentEnds(identity);
+    this.orderlyStop = new OrderlyStop(host, runtime, tasks, status);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
     services.put(TaskUsage.KIND, usage);
@@ -145,13 +148,15 @@ public final class Agent implements AutoCloseable {
 
   /** Starts the agent, which works on its own threads. */
   public void start() {
+    runtime.offer(machine.cpu());
     fencing.resume();
     runtime.directory().ifPresent(directory -> directory.start(identity::read));
+    runtime.hostCheck().ifPresent(check -> spawn(() -> check.run(metadata::portAt)));
     spawn(reports::run);
     if (runtime.hasGpus()) {
       spawn(() -> site.gpus().run(host));
     }
-    spawn(() -> ended.expire(arn -> spawn(() -> clean(() -> runtime.forget(arn)))));
+    spawn(() -> ended.expire(arn -> spawn(() -> Housekeeping.clean(() -> runtime.forget(arn)))));
     spawn(this::live);
   }
 
@@ -183,6 +188,11 @@ public final class Agent implements AutoCloseable {
   /** Why it gets no new tasks although it works: {@code draining} or {@code in quarantine}. */
   public Optional<String> exclusion() {
     return readiness.exclusion();
+  }
+
+  /** What tasks lack on this machine, each with its cure; empty until the first check has ended. */
+  public Optional<List<String>> defects() {
+    return runtime.hostCheck().map(HostCheck::allDefects).orElse(Optional.of(List.of()));
   }
 
   /**
@@ -240,7 +250,7 @@ public final class Agent implements AutoCloseable {
         registration.known(manager.call(InstanceRegistration.OPERATION, registration.request()));
     status.check();
     spawn(() -> status.run(() -> usage.push(connection)));
-    spawn(this::tidy);
+    spawn(new Housekeeping(manager, machine.cluster(), runtime, this::lookForLeftovers)::run);
     String incarnation = host.randomUuid().toString();
     // Jitter spreads the agents of a lost manager.
     Backoff backoff = new Backoff(RECONNECT_PAUSE, MENDING_PAUSE, host.random());
@@ -328,6 +338,7 @@ public final class Agent implements AutoCloseable {
 
   private void disownAll() throws InterruptedException {
     isSuccessor.complete(false);
+    unsent.drainTo((_, _) -> {});
     SortedMap<String, TaskRun> all = new TreeMap<>(tasks);
     all.values().forEach(TaskRun::disown);
     for (TaskRun task : all.values()) {
@@ -338,25 +349,9 @@ public final class Agent implements AutoCloseable {
   private void disown(String arn) {
     TaskRun task = tasks.get(arn);
     if (task == null) {
-      spawn(() -> clean(() -> leftovers.evict(arn)));
+      spawn(() -> Housekeeping.clean(() -> leftovers.evict(arn)));
     } else {
       task.disown();
-    }
-  }
-
-  /** The first sweep comes late, so that the tasks of an earlier agent are found before. */
-  private void tidy() throws InterruptedException {
-    OutputRetention retention =
-        new OutputRetention(
-            OutputRetention.Describer.of(manager, machine.cluster()), runtime.output());
-    for (long round = 1; ; round++) {
-      clean(this::lookForLeftovers);
-      host.sleep(TIDY_PAUSE);
-      clean(runtime::reclaimDisk);
-      if (round % ROUNDS_A_SWEEP == 0) {
-        clean(() -> runtime.sweep(host.clock().instant()));
-        clean(retention::sweep);
-      }
     }
   }
 
@@ -366,14 +361,6 @@ public final class Agent implements AutoCloseable {
     // A manager has sent by now what it still wants.
     if (isSuccessor.isDone()) {
       fencing.forget(arn -> !tasks.containsKey(arn) && !left.contains(arn));
-    }
-  }
-
-  private static void clean(Workers.Job job) throws InterruptedException {
-    try {
-      job.run();
-    } catch (RuntimeException fault) {
-      LOG.atWarn().setCause(fault).log("ended tasks cannot be cleaned up; trying again later");
     }
   }
 
@@ -387,6 +374,12 @@ public final class Agent implements AutoCloseable {
 
   private void confirm(long atNanos) {
     fencing.confirm(atNanos);
+    succeed();
+  }
+
+  /** Notes that this agent has the instance of the last one. */
+  private void succeed() {
+    unsent.drainTo(ended::add);
     isSuccessor.complete(true);
   }
 
@@ -406,7 +399,7 @@ public final class Agent implements AutoCloseable {
   }
 
   private void take(PayloadMessage payload) {
-    isSuccessor.complete(true);
+    succeed();
     for (PayloadMessage.OfTask task : payload.tasks()) {
       if (task.lastStatus() == null && !hasMetOldManager.getAndSet(true)) {
         LOG.atWarn()
@@ -431,7 +424,7 @@ public final class Agent implements AutoCloseable {
     TaskRun fresh = new TaskRun(site, task, runtime.sandbox(task), outbox);
     TaskRun known;
     synchronized (tasks) {
-      if (ended.lastReport(task.arn()).isPresent()) {
+      if (unsent.has(task.arn()) || ended.lastReport(task.arn()).isPresent()) {
         return Optional.empty();
       }
       known = tasks.putIfAbsent(task.arn(), fresh);
@@ -440,6 +433,7 @@ public final class Agent implements AutoCloseable {
       fencing.watch(task);
     }
     if (known == null) {
+      orderlyStop.inform(fresh);
       threads.execute(() -> run(task.arn(), fresh, outbox));
     }
     return Optional.ofNullable(known);
@@ -463,7 +457,20 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** Stops the agent, and the tasks that cannot run without it. */
+  /**
+   * Prepares the end of this process, within three minutes. If the tasks cannot run on, as when the
+   * machine shuts down, it stops them with their timeouts. Call {@link #close} afterwards.
+   */
+  public void finish() {
+    try {
+      orderlyStop.run();
+      unsent.save(tasks);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Stops the agent, and kills the tasks that cannot run without it. */
   @Override
   public void close() {
     commands.close();

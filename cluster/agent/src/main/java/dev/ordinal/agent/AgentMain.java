@@ -101,7 +101,13 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
     ManagerClient manager =
         new ManagerClient(aws.http(managers), managers, aws.signer(accessKey, region));
     Agent agent = machine.agent(manager, cluster, folder, Map.of());
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(agent::close));
+    Runnable stop =
+        () -> {
+          try (agent) {
+            agent.finish();
+          }
+        };
+    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(stop));
     agent.start();
     if (!agent.awaitReady(READY_PATIENCE)) {
       System.err.printf("not connected to %s yet; the agent keeps trying%n", managers);

@@ -11,6 +11,7 @@ import dev.ordinal.agent.runtime.TaskKiller;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.Attribute;
+import dev.ordinal.manager.network.Listed;
 import dev.ordinal.scheduler.chain.Gpu;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Grammar;
@@ -222,6 +223,14 @@ public final class AgentOptions {
   /** Whether the agent of this folder has work without a manager: to stop tasks, or serve names. */
   public static boolean isNeededAlone(Path folder) {
     return hasTasksToFence(folder) || new DirectoryFile(folder).exists();
+  }
+
+  /** Whether the agent of this folder answers for the names of running services. */
+  public static boolean servesNames(Path folder) {
+    return new DirectoryFile(folder)
+        .read()
+        .flatMap(each -> each.all(Listed.Endpoint.class).findAny())
+        .isPresent();
   }
 
   private static Identity identity(Path folder) {

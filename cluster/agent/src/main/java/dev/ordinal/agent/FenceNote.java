@@ -1,11 +1,11 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.runtime.Boot;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.protocol.PayloadMessage.OfContainer;
 import dev.ordinal.manager.protocol.PayloadMessage.OfTask;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,10 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param confirmedMillis the same by the wall clock, for an agent after another start
  */
 record FenceNote(String boot, long confirmedNanos, long confirmedMillis, List<Entry> tasks) {
-  /** Empty on a system that does not tell. */
-  private static final String BOOT =
-      Identity.text(Path.of("/proc/sys/kernel/random/boot_id")).orElse("");
-
   /** Returns the note of an agent, or throws {@link JacksonException} if it is damaged. */
   static Optional<FenceNote> read(Identity identity) {
     return identity.readNote().map(text -> JsonMapper.shared().readValue(text, FenceNote.class));
@@ -32,7 +28,7 @@ record FenceNote(String boot, long confirmedNanos, long confirmedMillis, List<En
 
   static FenceNote of(Host host, long confirmedNanos, List<Entry> tasks) {
     long ageMillis = Duration.ofNanos(host.nanoTime() - confirmedNanos).toMillis();
-    return new FenceNote(BOOT, confirmedNanos, host.clock().millis() - ageMillis, tasks);
+    return new FenceNote(Boot.ID, confirmedNanos, host.clock().millis() - ageMillis, tasks);
   }
 
   /**
@@ -50,7 +46,7 @@ record FenceNote(String boot, long confirmedNanos, long confirmedMillis, List<En
   /** The time since the last confirmation. */
   Duration age(Host host) {
     Duration monotonic = Duration.ofNanos(host.nanoTime() - confirmedNanos);
-    return boot.equals(BOOT) && !monotonic.isNegative()
+    return boot.equals(Boot.ID) && !monotonic.isNegative()
         ? monotonic
         : Duration.ofMillis(Math.max(0, host.clock().millis() - confirmedMillis));
   }

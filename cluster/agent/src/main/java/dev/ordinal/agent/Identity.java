@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers which container instance an agent is: in a file, so that it survives a restart. */
@@ -16,6 +18,7 @@ public final class Identity {
 
   private static final String MACHINE = "machine";
   private static final String NOTE = "fence";
+  private static final String ENDS = "ends";
   private static final String GPUS = "gpus";
 
   private final Optional<Path> file;
@@ -24,8 +27,8 @@ public final class Identity {
   /** The ARN, if there is no file. */
   private volatile @Nullable String known;
 
-  /** See {@link #readNote}; null also if there is a file. */
-  private volatile @Nullable String note;
+  /** What is left for the next agent if there is no file, by the extension that it would have. */
+  private final Map<String, String> notes = new ConcurrentHashMap<>();
 
   /**
    * @param file empty: it is kept in memory
@@ -96,17 +99,36 @@ public final class Identity {
 
   /** What the last agent has left for this one; empty: nothing. */
   Optional<String> readNote() {
-    return file.isEmpty() ? Optional.ofNullable(note) : sibling(NOTE).flatMap(Identity::text);
+    return load(NOTE);
   }
 
   /** Replaces the note for the next agent; empty: deletes it. */
   void writeNote(Optional<String> text) throws IOException {
+    save(NOTE, text);
+  }
+
+  /** See {@link UnsentEnds}. */
+  Optional<String> readEnds() {
+    return load(ENDS);
+  }
+
+  void writeEnds(Optional<String> text) throws IOException {
+    save(ENDS, text);
+  }
+
+  private Optional<String> load(String extension) {
+    return file.isEmpty()
+        ? Optional.ofNullable(notes.get(extension))
+        : sibling(extension).flatMap(Identity::text);
+  }
+
+  private void save(String extension, Optional<String> text) throws IOException {
     if (file.isEmpty()) {
-      note = text.orElse(null);
+      notes.compute(extension, (_, _) -> text.orElse(null));
     } else if (text.isEmpty()) {
-      Files.deleteIfExists(sibling(NOTE).orElseThrow());
+      Files.deleteIfExists(sibling(extension).orElseThrow());
     } else {
-      replace(sibling(NOTE).orElseThrow(), text.get());
+      replace(sibling(extension).orElseThrow(), text.get());
     }
   }
 

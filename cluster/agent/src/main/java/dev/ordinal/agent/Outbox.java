@@ -95,9 +95,15 @@ final class Outbox {
     return Objects.requireNonNull(newest);
   }
 
-  /** Waits until {@link #deliver} has finished. */
-  void awaitLast() throws InterruptedException {
-    host.await(delivered);
+  /** The report of the task's end, while no manager has acknowledged it. */
+  synchronized Optional<TaskReport> unsentEnd() {
+    return Optional.ofNullable(newest)
+        .filter(last -> last.status() == TaskStatus.STOPPED && !isMuted && !delivered.isDone());
+  }
+
+  /** Completes when {@link #deliver} has finished. */
+  CompletableFuture<Boolean> delivered() {
+    return delivered;
   }
 
   private synchronized CompletableFuture<Boolean> whenFilled() {

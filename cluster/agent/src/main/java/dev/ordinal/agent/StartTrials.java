@@ -1,6 +1,7 @@
 package dev.ordinal.agent;
 
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.HostCheck;
 import dev.ordinal.agent.runtime.TimeLimit;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.model.MachineFault;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -68,6 +70,26 @@ final class StartTrials {
     return broken.isEmpty() ? null : MachineFault.ofGpus(broken);
   }
 
+  /** The same with a last trial that needs of the machine what the failed container has needed. */
+  @Nullable MachineFault blame(List<String> gpus, Optional<Callable<Optional<String>>> alike)
+      throws InterruptedException {
+    MachineFault fault = blame(gpus);
+    if (fault != null || alike.isEmpty()) {
+      return fault;
+    }
+    Optional<String> failure = inTime(alike.get());
+    failure.ifPresent(cause ->
+        LOG.atWarn()
+            .addKeyValue("cause", cause)
+            .log("this instance fails to start a trivial container with the needs of a task"));
+    return failure.isPresent() ? MachineFault.MISMATCH : null;
+  }
+
+  /** Has the machine checked for defects soon, because a start has failed. */
+  void checkHost() {
+    runtime.hostCheck().ifPresent(HostCheck::request);
+  }
+
   private synchronized long begun() {
     return begun;
   }
@@ -108,14 +130,15 @@ final class StartTrials {
   }
 
   private Optional<String> failure(Optional<String> gpu) throws InterruptedException {
+    return inTime(() -> {
+      Optional<String> impairment = gpu.isEmpty() ? runtime.impairment() : Optional.empty();
+      return impairment.isPresent() ? impairment : runtime.tryStart(gpu);
+    });
+  }
+
+  private Optional<String> inTime(Callable<Optional<String>> trial) throws InterruptedException {
     try {
-      return TimeLimit.call(
-          host,
-          TRIAL_MAX,
-          () -> {
-            Optional<String> impairment = gpu.isEmpty() ? runtime.impairment() : Optional.empty();
-            return impairment.isPresent() ? impairment : runtime.tryStart(gpu);
-          });
+      return TimeLimit.call(host, TRIAL_MAX, trial);
     } catch (TimeoutException hung) {
       return Optional.of(String.valueOf(hung.getMessage()));
     } catch (ExecutionException unforeseen) {

@@ -1,6 +1,7 @@
 package dev.ordinal.agent;
 
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.HostCheck;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.protocol.AgentStatus;
 import java.time.Duration;
@@ -26,6 +27,7 @@ final class StatusReports {
   private final Map<String, TaskRun> tasks;
   private final Leftovers leftovers;
   private @Nullable String impairment;
+  private boolean isShuttingDown;
 
   /** One failed check does not impair a machine, unless it is the first check. */
   private boolean hasPassedLast;
@@ -66,7 +68,8 @@ final class StatusReports {
       LOG.atInfo().log("this instance can run tasks again");
     }
     hasPassedLast = failure.isEmpty();
-    if (!Objects.equals(impairment, sent.impairment())
+    if (!Objects.equals(impairment().orElse(null), sent.impairment())
+        || !defects().equals(sent.defects())
         || !leftovers.list().equals(sent.leftovers())
         || host.nanoTime() - sentNanos >= REPEAT.toNanos()) {
       send();
@@ -75,7 +78,17 @@ final class StatusReports {
 
   /** Why the machine cannot run tasks. */
   synchronized Optional<String> impairment() {
-    return Optional.ofNullable(impairment);
+    return Optional.ofNullable(isShuttingDown ? AgentStatus.SHUTTING_DOWN : impairment);
+  }
+
+  /** Tells the managers that this instance takes no more tasks, and stops those that it has. */
+  synchronized void announceShutdown() {
+    isShuttingDown = true;
+    send();
+  }
+
+  private List<String> defects() {
+    return runtime.hostCheck().flatMap(HostCheck::defects).orElse(List.of());
   }
 
   /** Reports to a new connection, now and from now on. */
@@ -91,7 +104,7 @@ final class StatusReports {
             .map(Map.Entry::getKey)
             .sorted()
             .toList();
-    sent = new AgentStatus(impairment, running, leftovers.list());
+    sent = new AgentStatus(impairment().orElse(null), running, leftovers.list(), defects());
     sentNanos = host.nanoTime();
     manager.accept(sent);
   }

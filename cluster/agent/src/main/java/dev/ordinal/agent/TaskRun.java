@@ -99,6 +99,24 @@ final class TaskRun {
     return ended;
   }
 
+  /** Completes when a manager has acknowledged that. */
+  CompletableFuture<Boolean> reported() {
+    return outbox.delivered();
+  }
+
+  /** See {@link Outbox#unsentEnd}. */
+  Optional<TaskReport> unsentEnd() {
+    return outbox.unsentEnd();
+  }
+
+  /** Takes a stage of a shutdown. Only the task of a service has names to leave. */
+  void shutDown(LifeEvent.Shutdown stage) {
+    boolean isOfService =
+        task.ordinalLaunch() != null && task.ordinalLaunch().serviceName() != null;
+    events.offer(
+        stage == LifeEvent.Shutdown.DRAINING && !isOfService ? LifeEvent.Shutdown.STOPPING : stage);
+  }
+
   /** Takes a further payload, and returns the report of the task's end if the store lacks it. */
   Optional<TaskReport> sentAgain(PayloadMessage.OfTask stored) {
     // After a restore, a scheduler may give this ID to a task of another definition.
@@ -174,7 +192,7 @@ final class TaskRun {
           sandbox.release(); // Before the last report, which frees the task's ports for others.
           ended.complete(true);
           actions.forEach(this::perform);
-          outbox.awaitLast();
+          host.await(reported());
           return;
         }
         actions.forEach(this::perform);
@@ -299,7 +317,10 @@ final class TaskRun {
             ? known
             : new StartFailed("CannotStartContainerError: " + failed.getCause());
     MachineFault fault =
-        failure.fault() == null ? trials.blame(task.gpuIds(name)) : failure.fault();
+        failure.fault() == null
+            ? trials.blame(task.gpuIds(name), sandbox.trial(container(name)))
+            : failure.fault();
+    trials.checkHost();
     return new LifeEvent.Failed(name, String.valueOf(failure.getMessage()), fault);
   }
 

@@ -42,7 +42,11 @@ final class Machines {
     this.cluster = cluster;
     this.managers = managers;
     this.judge = judge;
-    cluster.loop().stayAwakeWhile(() -> !measured.isEmpty());
+    cluster
+        .loop()
+        .stayAwakeWhile(() ->
+            !measured.isEmpty()
+                || all.stream().anyMatch(each -> each.isOn() && each.engine().isShuttingDown()));
   }
 
   List<SimulatedInstance> all() {

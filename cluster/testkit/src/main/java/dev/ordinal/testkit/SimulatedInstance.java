@@ -29,7 +29,9 @@ public final class SimulatedInstance {
   private final SimulatedEngine engine;
   private final Uplink uplink;
   private SimulatedProcess agent;
+  private Runnable finishAgent = () -> {};
   private boolean isOn = true;
+  private boolean hasLostPower;
 
   SimulatedInstance(EventLoop loop, Managers managers, SimulatedEngine engine) {
     this.loop = loop;
@@ -46,6 +48,7 @@ public final class SimulatedInstance {
     var _ =
         started.refusal().thenAccept(why -> loop.fail(own.name(), new IllegalStateException(why)));
     started.start();
+    finishAgent = started::finish;
     loop.markActive();
     return own;
   }
@@ -93,7 +96,8 @@ public final class SimulatedInstance {
     return agent.isAlive();
   }
 
-  boolean isOn() {
+  /** Whether the machine has power. */
+  public boolean isOn() {
     return isOn;
   }
 
@@ -217,6 +221,7 @@ public final class SimulatedInstance {
   public void powerOff() {
     if (isOn) {
       isOn = false;
+      hasLostPower = true;
       loop.announce(name() + " loses power");
       loop.fault(AgentLink.SILENCE_MAX, () -> {});
       uplink.cut();
@@ -225,11 +230,47 @@ public final class SimulatedInstance {
     }
   }
 
-  /** Starts it again as the same instance. Its agent reports that the tasks exited with 255. */
+  /**
+   * Shuts the machine down in order, which takes up to three minutes. Its agent stops the tasks. If
+   * that has crashed, the machine signals them itself.
+   */
+  public void shutDown() {
+    if (!isOn || engine.isShuttingDown()) {
+      return;
+    }
+    loop.announce(name() + " shuts down");
+    loop.markActive();
+    engine.setShuttingDown(true);
+    if (isRunning()) {
+      var _ =
+          agent.start(
+              "shutdown",
+              Thread.ofVirtual().factory(),
+              () -> {
+                finishAgent.run();
+                loop.world().execute(this::halt);
+              });
+    } else {
+      halt();
+    }
+  }
+
+  private void halt() {
+    agent.kill();
+    engine.running().forEach(SimulatedContainer::endWithMachine);
+    isOn = false;
+    loop.announce(name() + " is off");
+  }
+
+  /** Starts it again as the same instance. Tasks that lost power have exited with 255. */
   public void powerOn() {
     if (!isOn) {
       isOn = true;
-      uplink.restore();
+      engine.setShuttingDown(false);
+      if (hasLostPower) {
+        uplink.restore();
+        hasLostPower = false;
+      }
       restartAgent();
     }
   }

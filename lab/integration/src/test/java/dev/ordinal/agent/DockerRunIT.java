@@ -9,6 +9,7 @@ import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.ImagePull;
+import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.testing.SamplePayloads;
 import dev.ordinal.agent.testing.TestEngine;
 import dev.ordinal.agent.testing.TestRegistry;
@@ -19,6 +20,7 @@ import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container.NetworkBinding;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -218,7 +221,7 @@ class DockerRunIT {
 
     docker(
         how.equals("stop")
-            ? new String[] {"stop", id}
+            ? new String[] {"stop", "-t", "60", id}
             : new String[] {"exec", "-d", id, "touch", "/end"});
     docker("wait", id);
 
@@ -341,6 +344,45 @@ class DockerRunIT {
     outputOf(volumes, mounts, "ln -s /etc /part/link");
     Run misled = run(volumes.replace("/a/b", "/a/b/link"), container(mounts, "true")).ended();
     assertThat(misled.last("main").reason()).contains("symbolic link");
+  }
+
+  @Test
+  void aVolumeWithOtherOptionsFailsItsTaskAndKeepsItsData(@TempDir Path data) throws Exception {
+    String volumes =
+        "{'volumes': [{'name': '%s', 'dockerVolumeConfiguration': {'scope': 'shared'%s}}]}";
+    String bound =
+        ", 'autoprovision': true, 'driverOpts': {'type': 'none', 'o': 'bind', 'device': '%s'}";
+    String mount =
+        "{'mountPoints': [{'sourceVolume': '%s', 'containerPath': '/d'}]}".formatted(engine.name());
+    outputOf(volumes.formatted(engine.name(), bound.formatted(data)), mount, "echo kept >/d/file");
+    for (String other :
+        List.of(bound.formatted("/hidden"), ", 'autoprovision': true", ", 'driver': 'other'")) {
+      Run run = run(volumes.formatted(engine.name(), other), container(mount, "true")).ended();
+      assertThat(run.last("main").reason())
+          .contains("exists on this instance with")
+          .doesNotContain("hidden");
+    }
+    for (String same : List.of(bound.formatted(data), "")) {
+      assertThat(outputOf(volumes.formatted(engine.name(), same), mount, "cat /d/file"))
+          .containsExactly("kept");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theNextAgentKnowsWhetherAStopHadReachedTheProgram(boolean hasReached) throws Exception {
+    String id = UUID.randomUUID().toString();
+    String fields = "{'family': '%s', 'desiredStatus': 'STOPPED'}".formatted(engine.name());
+    PayloadMessage.OfTask task =
+        SamplePayloads.task(id, fields, container("{}", hasReached ? "sleep 600" : "true"));
+    RunningContainer first = runtime.sandbox(task).start(task.containers().getFirst());
+    if (!hasReached) {
+      docker("wait", String.valueOf(first.start().observed().runtimeId()));
+    }
+    first.stop();
+    assertThat(first.awaitExit(_ -> {}).isOwn()).isEqualTo(!hasReached);
+    assertThat(new Run(task, runtime).ended().reports.getLast().reason())
+        .isEqualTo(hasReached ? null : Task.CONTAINER_EXITED);
   }
 
   @Test

@@ -209,7 +209,7 @@ class DockerTaskIT {
         "{'containerInstance': '%s', 'force': true}".formatted(instance));
     startAgent();
     await().until(() -> engine.containers().isEmpty());
-    String cgroup = "ordinal-" + task.substring(task.lastIndexOf('/') + 1).replace("-", "");
+    String cgroup = "ordinal_tasks/" + task.substring(task.lastIndexOf('/') + 1).replace("-", "");
     await()
         .until(() ->
             !Files.exists(Path.of("/sys/fs/cgroup", cgroup))

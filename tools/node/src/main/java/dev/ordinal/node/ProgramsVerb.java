@@ -33,7 +33,8 @@ final class ProgramsVerb extends Verb {
     }
     RunFiles files = new RunFiles(dir.folder().dir());
     NodePrograms programs = new NodePrograms(dir.folder());
-    Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(programs::close));
+    Runtime.getRuntime()
+        .addShutdownHook(Thread.ofPlatform().unstarted(() -> stop(programs, files)));
     // A machine that was removed while it was down never gets through its start.
     var ended = programs.removal().thenAcceptAsync(this::end, Thread::startVirtualThread);
     AtomicBoolean isReadyDue = new AtomicBoolean();
@@ -47,12 +48,24 @@ final class ProgramsVerb extends Verb {
     return 0;
   }
 
+  private void stop(NodePrograms programs, RunFiles files) {
+    try (programs) {
+      try {
+        files.markStopping();
+      } catch (IOException e) {
+        out().println("tasks may get only 30 s to stop: " + e);
+      }
+      programs.finishTasks();
+    }
+  }
+
   /** The start ends when all programs serve, and nothing hinders them. */
   private Duration report(NodePrograms programs, AtomicBoolean isReadyDue, RunFiles files) {
     boolean hasStarted = isReadyDue.get();
     Optional<String> problem = programs.problem();
     try {
       files.saveExclusion(programs.exclusion());
+      files.saveDefects(programs.defects());
       files.saveProblem(problem);
       if (problem.isEmpty() && hasStarted) {
         files.markReady();

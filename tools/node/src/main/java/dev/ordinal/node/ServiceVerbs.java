@@ -148,6 +148,10 @@ final class ServiceVerbs {
     private static List<String> notes(NodeFolder folder) {
       List<String> notes = new ArrayList<>();
       LostAddress.of(folder.settings()).ifPresent(why -> notes.add("address: " + why));
+      new RunFiles(folder.dir())
+          .defects()
+          .orElse(List.of())
+          .forEach(each -> notes.add("host: " + each));
       BackupState.of(folder).ifPresent(backup -> notes.add(backup.text(Instant.now())));
       if (folder.bundle().saved().flatMap(KeyBundle::rotation).isPresent()) {
         notes.add("keys: a rotation is under way; 'ordinal node rotate' finishes it");

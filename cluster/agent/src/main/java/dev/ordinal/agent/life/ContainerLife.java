@@ -76,6 +76,20 @@ final class ContainerLife {
     return start == null && exit != null;
   }
 
+  /** Whether its program has ended before any signal, and would not have been restarted. */
+  boolean hasEndedByItself() {
+    return exit != null && exit.isOwn() && !restartsAfter(exit);
+  }
+
+  /** Whether it has run and exited, but perhaps not by itself. */
+  boolean mayHaveBeenStopped() {
+    return hasRun() && exit != null && !exit.isOwn();
+  }
+
+  private boolean restartsAfter(ContainerExit how) {
+    return plan.restart().filter(policy -> policy.appliesTo(how)).isPresent();
+  }
+
   void pulled() {
     if (phase == Phase.PULLING) { // The task may have stopped meanwhile.
       phase = Phase.WAITING;
@@ -98,8 +112,7 @@ final class ContainerLife {
   }
 
   void exited(ContainerExit how) {
-    boolean restarts = plan.restart().filter(policy -> policy.appliesTo(how)).isPresent();
-    phase = restarts && phase == Phase.RUNNING ? Phase.EXITED : Phase.ENDED;
+    phase = restartsAfter(how) && phase == Phase.RUNNING ? Phase.EXITED : Phase.ENDED;
     exit = how;
     health = health == HealthStatus.HEALTHY ? HealthStatus.UNKNOWN : health;
   }
@@ -108,7 +121,7 @@ final class ContainerLife {
   void failed(String reason, @Nullable MachineFault fault) {
     if (phase != Phase.ENDED) {
       phase = Phase.ENDED;
-      exit = new ContainerExit(exit == null ? null : exit.code(), reason, 0, fault);
+      exit = new ContainerExit(exit == null ? null : exit.code(), reason, 0, fault, false);
     }
   }
 

@@ -17,6 +17,15 @@ public sealed interface LifeEvent {
    */
   record CutOff(Duration lostAfter, Duration patience) implements LifeEvent {}
 
+  /** The stages in which an agent stops its tasks, because it or its machine shuts down. */
+  enum Shutdown implements LifeEvent {
+    /** A running task serves on while it leaves the names, even if it is told to stop. */
+    DRAINING,
+    STOPPING,
+    /** The time is over. */
+    KILLING
+  }
+
   /** The manager knows the task as running, so an earlier agent has dealt with every start. */
   record KnownAsRunning() implements LifeEvent {}
 

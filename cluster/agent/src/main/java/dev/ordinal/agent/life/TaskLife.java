@@ -3,6 +3,7 @@ package dev.ordinal.agent.life;
 import dev.ordinal.agent.life.ContainerLife.Phase;
 import dev.ordinal.agent.life.ContainerPlan.Need;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
@@ -37,6 +38,10 @@ public final class TaskLife {
   private TaskStatus status = TaskStatus.PENDING;
   private boolean isStopRequested;
   private LifeEvent.@Nullable CutOff cutOff;
+  private LifeEvent.@Nullable Shutdown shutdown;
+
+  /** The essential containers whose exit cannot follow from a signal to another container. */
+  private List<ContainerLife> firstToEnd = List.of();
 
   /** Why the agent has stopped the task on its own; null: it has not. */
   private @Nullable String reason;
@@ -59,6 +64,7 @@ public final class TaskLife {
     switch (event) {
       case LifeEvent.StopRequested _ -> isStopRequested = true;
       case LifeEvent.CutOff verdict -> fence(verdict);
+      case LifeEvent.Shutdown stage -> shutDown(stage);
       case LifeEvent.KnownAsRunning _ -> status = TaskStatus.RUNNING;
       case LifeEvent.Pulled(var name) -> container(name).pulled();
       case LifeEvent.Warned(var name, var warning) -> container(name).warned(warning);
@@ -72,13 +78,24 @@ public final class TaskLife {
 
   /** A task whose essential container has ended before keeps that outcome. */
   private void fence(LifeEvent.CutOff verdict) {
-    if (cutOff == null && !hasLostAnEssential()) {
+    if (reason == null && !hasLostAnEssential()) {
       reason =
           "%s for %d s, so its agent stopped the task"
               .formatted(Task.CUT_OFF, verdict.lostAfter().toSeconds());
       isStopRequested = true;
     }
     cutOff = verdict;
+  }
+
+  /** From now on the machine may end programs, so only an earlier end is their own. */
+  private void shutDown(LifeEvent.Shutdown stage) {
+    if (reason == null && !hasLostAnEssential()) {
+      reason = ReportReading.SHUT_DOWN;
+      isStopRequested = true;
+    }
+    if (shutdown == null || stage.compareTo(shutdown) > 0) {
+      shutdown = stage;
+    }
   }
 
   /**
@@ -90,8 +107,8 @@ public final class TaskLife {
     List<LifeAction> actions = new ArrayList<>();
     all().filter(container -> container.is(Phase.NEW)).forEach(this::giveUpIfPast);
     all().forEach(container -> giveUpIfBlocked(container, nowMillis));
-    if (cutOff != null) {
-      stopAtOnce(cutOff.patience(), actions);
+    if (cutOff != null || shutdown == LifeEvent.Shutdown.KILLING) {
+      stopAtOnce(cutOff == null ? Duration.ZERO : cutOff.patience(), actions);
       noteStop(new Moment(nowMillis));
     } else if (isStopping()) {
       stop(actions);
@@ -123,7 +140,11 @@ public final class TaskLife {
   }
 
   private boolean isStopping() {
-    return isStopRequested || hasLostAnEssential();
+    boolean servesOn =
+        shutdown == LifeEvent.Shutdown.DRAINING
+            && status == TaskStatus.RUNNING
+            && stoppingAt == null;
+    return (isStopRequested && !servesOn) || hasLostAnEssential();
   }
 
   private boolean hasLostAnEssential() {
@@ -230,6 +251,9 @@ public final class TaskLife {
   private void noteStop(Moment now) {
     if (stoppingAt == null) {
       stoppingAt = now;
+      if (all().noneMatch(ContainerLife::mayHaveBeenStopped)) {
+        firstToEnd = essentials().filter(each -> !each.is(Phase.RUNNING)).toList();
+      }
     }
     if (executionStoppedAt == null && hasLostAnEssential()) {
       executionStoppedAt = now;
@@ -248,8 +272,19 @@ public final class TaskLife {
     TaskTimes times = new TaskTimes(pullStartedAt, pullStoppedAt, stoppingAt, executionStoppedAt);
     status = next;
     reported = parts;
-    String why = reason == null && hasFailed ? FAILED_TO_START : reason;
+    String why = reason == null ? ownReason(hasFailed) : reason;
     actions.add(new LifeAction.Report(new TaskReport(status, isOver() ? why : null, parts, times)));
+  }
+
+  /** Tells the manager if the task has ended before any stop could reach it. */
+  private @Nullable String ownReason(boolean hasFailedToStart) {
+    if (hasFailedToStart) {
+      return FAILED_TO_START;
+    }
+    return essentials().allMatch(ContainerLife::hasRun)
+            && firstToEnd.stream().anyMatch(ContainerLife::hasEndedByItself)
+        ? Task.CONTAINER_EXITED
+        : null;
   }
 
   private boolean isMet(Need need) {

@@ -1,6 +1,7 @@
 package dev.ordinal.agent.metadata;
 
 import com.google.common.net.InetAddresses;
+import dev.ordinal.agent.network.plan.Firewall;
 import dev.ordinal.agent.runtime.TaskSandbox;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.http.HttpLimits;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -29,11 +31,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MetadataEndpoint implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MetadataEndpoint.class);
-
-  /** Above the ports that Linux gives to connections, so that it is free after a restart. */
-  private static final int PORT_MIN = 61_679;
-
-  private static final int PORTS = 100;
 
   /** For each address. Any container can connect, and must not use up the agent's files or heap. */
   static final int CONNECTIONS_MAX = 128;
@@ -77,11 +74,9 @@ public final class MetadataEndpoint implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      if (state == null) {
-        state = new EndpointState(file);
-      }
-      int port = listener(address, state).port();
-      String token = state.token(caller.task().arn(), caller.container().name());
+      int port = portAt(address);
+      String token =
+          Objects.requireNonNull(state).token(caller.task().arn(), caller.container().name());
       callers.put(token, caller);
       return Optional.of(
           "http://%s:%d%s%s"
@@ -95,6 +90,17 @@ public final class MetadataEndpoint implements AutoCloseable {
       }
       return Optional.empty();
     }
+  }
+
+  /** Listens at {@code address}, and returns the port. */
+  public synchronized int portAt(InetAddress address) throws IOException {
+    if (isClosed) {
+      throw new IOException("the agent has ended");
+    }
+    if (state == null) {
+      state = new EndpointState(file);
+    }
+    return listener(address, state).port();
   }
 
   void forget(TaskMetadata task) {
@@ -129,7 +135,7 @@ public final class MetadataEndpoint implements AutoCloseable {
     if (NetworkInterface.getByInetAddress(address) == null) {
       throw new IOException("the gateway of the tasks' network is not an address of the agent");
     }
-    IntStream ports = IntStream.range(PORT_MIN, PORT_MIN + PORTS);
+    IntStream ports = IntStream.rangeClosed(Firewall.METADATA_PORT_MIN, Firewall.METADATA_PORT_MAX);
     for (int port : IntStream.concat(preferred.stream(), ports).toArray()) {
       try {
         return HttpListener.startPlaintext(
@@ -140,7 +146,9 @@ public final class MetadataEndpoint implements AutoCloseable {
         LOG.atDebug().setCause(taken).log("trying the next port");
       }
     }
-    throw new IOException("the ports %d to %d are taken".formatted(PORT_MIN, PORT_MIN + PORTS - 1));
+    throw new IOException(
+        "the ports %d to %d are taken"
+            .formatted(Firewall.METADATA_PORT_MIN, Firewall.METADATA_PORT_MAX));
   }
 
   @Override

@@ -59,7 +59,7 @@ final class Kernel {
                 !isOwn(route)
                     && !List.of(Overlay.BRIDGE, Overlay.TUNNEL).contains(text(route, "dev")))
             .toList();
-    List<String> peers = new ArrayList<>(Upstream.configured());
+    List<String> peers = new ArrayList<>(host.nameServers().all());
     foreign.forEach(route -> peers.add(text(route, "gateway")));
     // Once the machine has joined, its connections may be those with tasks.
     if (foreign.size() == routes.size() && host.isInstalled("ss")) {

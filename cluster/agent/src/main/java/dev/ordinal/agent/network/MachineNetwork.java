@@ -113,6 +113,18 @@ public final class MachineNetwork implements AutoCloseable {
     return (problem == null || task.address() == null) && present != null && present.serves(task);
   }
 
+  /** Says what keeps the tasks of this machine from those of all others, and the cure. */
+  public Optional<String> defect() {
+    return Optional.ofNullable(problem)
+        .map(why -> "tasks lack the cluster's network: " + why)
+        .or(() -> Optional.ofNullable(membership).flatMap(Membership::isolation));
+  }
+
+  /** The address at which the agent answers the containers outside any namespace. */
+  public Optional<String> resolver() {
+    return Optional.ofNullable(membership).flatMap(Membership::resolver);
+  }
+
   /** Returns the machine's report, with what others know about its mounts. */
   public MachineReport report(List<String> mounts, SortedMap<String, String> failedMounts) {
     return new MachineReport(joined, problem, brokenPaths(), mounts, failedMounts);

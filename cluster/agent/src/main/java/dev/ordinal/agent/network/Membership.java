@@ -1,5 +1,6 @@
 package dev.ordinal.agent.network;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.agent.network.plan.Firewall;
 import dev.ordinal.agent.network.plan.Links;
 import dev.ordinal.agent.network.plan.NameIndex;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.xbill.DNS.SimpleResolver;
 
 /**
  * A machine's time in one network: it holds the lock, keeps the kernel and the engine as planned,
@@ -36,7 +38,7 @@ final class Membership implements AutoCloseable {
   private final Kernel kernel;
   private final Cidr subnet;
   private final Probes probes;
-  private final Resolvers resolvers = new Resolvers();
+  private final Resolvers resolvers;
   private final ScheduledExecutorService timers =
       Executors.newScheduledThreadPool(2, Thread.ofVirtual().name("network").factory());
 
@@ -52,9 +54,14 @@ final class Membership implements AutoCloseable {
   Membership(NetworkHost host, Overlay overlay) throws IOException {
     this.host = host;
     this.kernel = new Kernel(host);
+    this.resolvers =
+        new Resolvers(
+            new Upstream(
+                Suppliers.memoizeWithExpiration(host::nameServers, PAUSE),
+                SimpleResolver.DEFAULT_PORT));
     this.subnet = overlay.own().subnet();
     this.probes = new Probes(overlay.network().range());
-    repeat(last -> brokenPaths = probes.round(last.overlay(), last.links().mtu()));
+    repeat(this::probe);
     repeat(_ -> load(Firewall.CLAIM));
   }
 
@@ -65,6 +72,33 @@ final class Membership implements AutoCloseable {
             PAUSE.toMillis(),
             PAUSE.toMillis(),
             TimeUnit.MILLISECONDS);
+  }
+
+  private void probe(Applied last) {
+    boolean wasIsolated = isolation().isPresent();
+    brokenPaths = probes.round(last.overlay(), last.links().mtu());
+    isolation()
+        .filter(_ -> !wasIsolated)
+        .ifPresent(why -> LOG.atWarn().log("on this machine, " + why));
+  }
+
+  /** If the paths to all peers are broken, the cause is probably here. */
+  Optional<String> isolation() {
+    SortedMap<String, PathFault> broken = brokenPaths;
+    return Optional.ofNullable(applied)
+        .map(Applied::overlay)
+        .filter(overlay ->
+            !broken.isEmpty()
+                && overlay.peers().stream()
+                    .filter(Overlay.Site::hasJoined)
+                    .allMatch(peer -> broken.containsKey(peer.instance())))
+        .map(overlay ->
+            "the paths to all other machines are broken, or those are off: "
+                + broken.firstEntry().getValue().explain(overlay.network()));
+  }
+
+  Optional<String> resolver() {
+    return Optional.ofNullable(applied).map(last -> last.overlay().network().plainResolver());
   }
 
   Cidr subnet() {
@@ -91,7 +125,7 @@ final class Membership implements AutoCloseable {
     NameIndex names = new NameIndex(directory, overlay);
     resolvers.follow(names);
     Links links = Links.wanted(overlay, Kernel.mtuAt(overlay.own().address()));
-    Firewall firewall = new Firewall(overlay, bridges, Upstream.fallback());
+    Firewall firewall = new Firewall(overlay, bridges, host.nameServers().fallback());
     Applied last = audits ? null : applied;
     Applied next = new Applied(overlay, links, firewall.script());
     if (last == null || !last.script().equals(next.script())) {

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.network;
 
+import dev.ordinal.agent.network.plan.NameServers;
 import dev.ordinal.manager.network.Cidr;
 import java.io.IOException;
 import java.util.List;
@@ -11,6 +12,8 @@ public interface NetworkHost {
 
   /** Runs a program and returns its output, or throws with that output. */
   String run(List<String> command, String input) throws IOException, InterruptedException;
+
+  NameServers nameServers();
 
   /** Why the engine's containers can never be in the network; empty: they can. */
   Optional<String> obstacle() throws IOException, InterruptedException;

@@ -16,12 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /** The DNS servers of a machine's containers: one for each namespace, and one for all others. */
 final class Resolvers implements AutoCloseable {
-  private final Upstream upstream = Upstream.ofMachine();
+  private final Upstream upstream;
 
   /** By address. */
   private final Map<String, DnsListener> listeners = new ConcurrentHashMap<>();
 
   private volatile @Nullable NameIndex index;
+
+  Resolvers(Upstream upstream) {
+    this.upstream = upstream;
+  }
 
   /** Answers from this index from now on. */
   void follow(NameIndex newest) {

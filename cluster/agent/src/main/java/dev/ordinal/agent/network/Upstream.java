@@ -1,93 +1,43 @@
 package dev.ordinal.agent.network;
 
-import com.google.common.base.Suppliers;
 import com.google.common.net.InetAddresses;
-import dev.ordinal.manager.network.Cidr;
+import dev.ordinal.agent.network.plan.NameServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
 import org.xbill.DNS.OPTRecord;
 import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.json.JsonMapper;
+import org.xbill.DNS.TextParseException;
 
 /** Passes queries to the DNS servers that containers would have without the agent. Thread-safe. */
 final class Upstream {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
-  private static final Pattern NAMESERVER = Pattern.compile("(?m)^\\s*nameserver\\s+(\\S+)");
 
   /** Further queries fail, so that dead servers leave threads for the cluster's own names. */
   private static final int QUERIES_MAX = 128;
 
   private final Semaphore free = new Semaphore(QUERIES_MAX);
-  private final Supplier<List<InetSocketAddress>> servers;
+  private final Supplier<NameServers> settings;
+  private final int port;
 
   /** The server that answered last is asked first. */
   private volatile int preferred;
 
-  Upstream(Supplier<List<InetSocketAddress>> servers) {
-    this.servers = servers;
-  }
-
-  /** Follows the files of this machine. */
-  static Upstream ofMachine() {
-    return new Upstream(
-        Suppliers.memoizeWithExpiration(
-            () ->
-                configured().stream()
-                    .filter(InetAddresses::isInetAddress)
-                    .map(each ->
-                        new InetSocketAddress(
-                            InetAddresses.forString(each), SimpleResolver.DEFAULT_PORT))
-                    .toList(),
-            Duration.ofSeconds(5)));
-  }
-
-  /** Returns a server that containers reach without the agent. */
-  static Optional<String> fallback() {
-    return Stream.concat(
-            configured().stream(), nameservers("/run/systemd/resolve/resolv.conf").stream())
-        .filter(each -> Cidr.isAddress(each) && !Cidr.LOOPBACK.contains(each))
-        .findFirst();
-  }
-
-  static List<String> configured() {
-    List<String> ofDocker;
-    try {
-      ofDocker =
-          JsonMapper.shared()
-              .readTree(read("/etc/docker/daemon.json"))
-              .path("dns")
-              .valueStream()
-              .map(each -> each.asString(""))
-              .toList();
-    } catch (JacksonException malformed) {
-      ofDocker = List.of();
-    }
-    return ofDocker.isEmpty() ? nameservers("/etc/resolv.conf") : ofDocker;
-  }
-
-  private static List<String> nameservers(String file) {
-    return NAMESERVER.matcher(read(file)).results().map(each -> each.group(1)).toList();
-  }
-
-  private static String read(String file) {
-    try {
-      return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
-    } catch (IOException missing) {
-      return "";
-    }
+  Upstream(Supplier<NameServers> settings, int port) {
+    this.settings = settings;
+    this.port = port;
   }
 
   /** Returns the first answer that is no failure, if there is one. */
@@ -96,24 +46,99 @@ final class Upstream {
       return Optional.empty();
     }
     try {
-      List<InetSocketAddress> all = servers.get();
-      int first = preferred;
-      for (int step = 0; step < all.size(); step++) {
-        int index = (first + step) % all.size();
-        Optional<Message> answer = ask(all.get(index), query);
-        if (answer.isPresent()) {
-          preferred = index;
-          return answer;
-        }
-      }
-      return Optional.empty();
+      NameServers known = settings.get();
+      return search(query, known).or(() -> lookUp(query, known));
     } finally {
       free.release();
     }
   }
 
-  private static Optional<Message> ask(InetSocketAddress server, Message query) {
-    SimpleResolver resolver = new SimpleResolver(server);
+  /**
+   * Completes a short name. Containers ask for it as it is, and musl then tries no search domain.
+   */
+  private Optional<Message> search(Message query, NameServers known) {
+    Record asked = query.getQuestion();
+    for (String domain : isShort(asked.getName()) ? known.search() : List.<String>of()) {
+      Name full;
+      try {
+        full = Name.fromString(asked.getName().toString(true) + "." + domain, Name.root);
+      } catch (TextParseException tooLong) {
+        continue;
+      }
+      Optional<Message> answer = lookUp(Message.newQuery(asked.withName(full)), known);
+      if (answer.isEmpty() || isFound(answer.get())) {
+        return answer.map(found -> asAlias(query, full, found));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Message asAlias(Message query, Name full, Message found) {
+    Record asked = query.getQuestion();
+    Message answer = found.clone();
+    answer.getHeader().setID(query.getHeader().getID());
+    answer.removeAllRecords(Section.QUESTION);
+    answer.removeAllRecords(Section.ANSWER);
+    answer.addRecord(asked, Section.QUESTION);
+    answer.addRecord(new CNAMERecord(asked.getName(), asked.getDClass(), 0, full), Section.ANSWER);
+    found.getSection(Section.ANSWER).forEach(each -> answer.addRecord(each, Section.ANSWER));
+    return answer;
+  }
+
+  /**
+   * A local server would look for a short name or one in .local by multicast, which takes seconds.
+   */
+  private Optional<Message> lookUp(Message query, NameServers known) {
+    Optional<Message> answer = askInTurn(known.servers(), query);
+    Name name = query.getQuestion().getName();
+    if (answer.filter(Upstream::isFound).isPresent()
+        || isShort(name)
+        || name.toString().endsWith(".local.")) {
+      return answer;
+    }
+    return known.local().stream()
+        .flatMap(server -> ask(server, query).stream())
+        .filter(local ->
+            isFound(local)
+                && local.getSection(Section.ANSWER).stream().noneMatch(Upstream::isLoopback))
+        .findFirst()
+        .or(() -> answer);
+  }
+
+  /** The root counts as a label. */
+  private static boolean isShort(Name name) {
+    return name.labels() == 2;
+  }
+
+  private static boolean isFound(Message answer) {
+    return answer.getRcode() == Rcode.NOERROR;
+  }
+
+  /** Such an address means the machine, but would lead a container to itself. */
+  private static boolean isLoopback(Record record) {
+    return (record instanceof ARecord four && four.getAddress().isLoopbackAddress())
+        || (record instanceof AAAARecord six && six.getAddress().isLoopbackAddress());
+  }
+
+  private Optional<Message> askInTurn(List<String> servers, Message query) {
+    int first = preferred;
+    for (int step = 0; step < servers.size(); step++) {
+      int index = (first + step) % servers.size();
+      Optional<Message> answer = ask(servers.get(index), query);
+      if (answer.isPresent()) {
+        preferred = index;
+        return answer;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Message> ask(String server, Message query) {
+    if (!InetAddresses.isInetAddress(server)) {
+      return Optional.empty();
+    }
+    SimpleResolver resolver =
+        new SimpleResolver(new InetSocketAddress(InetAddresses.forString(server), port));
     resolver.setTimeout(PATIENCE);
     resolver.setEDNS((OPTRecord) null);
     try {

@@ -17,7 +17,7 @@ sealed interface CgroupCounters {
 
   UseCounters read() throws IOException;
 
-  /** Empty if the cgroup is gone, or lacks a controller. */
+  /** Empty if the cgroup is gone. */
   default Optional<UseCounters> tryRead() {
     try {
       return Optional.of(read());
@@ -70,6 +70,9 @@ sealed interface CgroupCounters {
 
     @Override
     public UseCounters read() throws IOException {
+      if (!Files.exists(folder.resolve("memory.current"))) {
+        return new UseCounters(cpuNanos(), 0, 0);
+      }
       long all = KernelFile.read(folder.resolve("memory.current")).number();
       long cache = KernelFile.read(folder.resolve("memory.stat")).number("inactive_file ");
       Path peak = folder.resolve("memory.peak"); // Older kernels lack it.

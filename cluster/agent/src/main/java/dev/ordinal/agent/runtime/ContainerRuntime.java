@@ -33,6 +33,24 @@ public interface ContainerRuntime extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** What finds the defects of the machine; empty: tasks need nothing of it. */
+  default Optional<HostCheck> hostCheck() {
+    return Optional.empty();
+  }
+
+  /** Takes the CPU units that the instance offers. Call it before the first task. */
+  default void offer(int cpu) {}
+
+  /** Whether its containers keep running without an agent. */
+  default boolean outlivesAgent() {
+    return false;
+  }
+
+  /** Whether the machine of its containers is shutting down. */
+  default boolean isShuttingDown() throws InterruptedException {
+    return false;
+  }
+
   /** Whether its tasks may get real GPUs. */
   default boolean hasGpus() {
     return false;

@@ -110,6 +110,9 @@ record ContainerShape(
     // An empty list would override the image's.
     settings.entryPoint().forEach(word -> request.withArrayProperty("Entrypoint").add(word));
     settings.command().forEach(word -> request.withArrayProperty("Cmd").add(word));
+    // Docker uses it when it stops the container for its own shutdown.
+    Optional.ofNullable(container.stopTimeout())
+        .ifPresent(time -> request.put("StopTimeout", time));
     ObjectNode host = settings.hostConfig();
     request.set("HostConfig", host);
     connect(settings, request);
@@ -164,7 +167,7 @@ record ContainerShape(
     }
   }
 
-  private static void publish(List<NetworkBinding> ports, ObjectNode request) {
+  static void publish(List<NetworkBinding> ports, ObjectNode request) {
     for (NetworkBinding port : ports) {
       request.withObjectProperty("ExposedPorts").putObject(key(port));
       request
@@ -245,7 +248,7 @@ record ContainerShape(
     giveAddress(owner);
   }
 
-  private void giveAddress(ObjectNode owner) {
+  void giveAddress(ObjectNode owner) {
     String address = task.provisions().address();
     if (address != null) {
       owner.put("Hostname", NameIndex.hostName(address));

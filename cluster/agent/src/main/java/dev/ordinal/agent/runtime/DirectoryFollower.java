@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.agent.network.DirectoryFile;
+import dev.ordinal.agent.network.HostsFiles;
 import dev.ordinal.agent.network.MachineNetwork;
 import dev.ordinal.common.Host;
 import dev.ordinal.common.Mailbox;
@@ -38,6 +39,8 @@ public final class DirectoryFollower implements AutoCloseable {
   private final Path folder;
   private final MachineNetwork network;
   private final MountChecks mounts;
+  private final HostsFiles hostsFiles = new HostsFiles();
+  private final CountDownLatch networkSetUp = new CountDownLatch(1);
   private final AuditedNetworks checked = new AuditedNetworks();
 
   /** Starts of tasks, which wait for the end of the next audit. */
@@ -89,6 +92,8 @@ public final class DirectoryFollower implements AutoCloseable {
           mounts.advance(known.settings().features().fileSystems());
           network.keep(known, instance.get().map(ContainerSettings::id).orElse(""), audits);
           checked.applied(known);
+          hostsFiles.follow(known);
+          noteSetUp(known);
         }
         note(network.report(mounts.passed(), mounts.failed()));
         waiting.forEach(CountDownLatch::countDown);
@@ -98,6 +103,33 @@ public final class DirectoryFollower implements AutoCloseable {
     } catch (InterruptedException closed) {
       // The agent ends.
     }
+  }
+
+  private void noteSetUp(Directory known) {
+    if (known.settings().features().network() == null
+        || resolver().isPresent()
+        || networkDefect().isPresent()) {
+      networkSetUp.countDown();
+    }
+  }
+
+  /** Waits a while until the machine has joined its network, has failed to, or needs none. */
+  void awaitNetworkSetUp() throws InterruptedException {
+    boolean _ = networkSetUp.await(START_PATIENCE.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  /** See {@link MachineNetwork#resolver}. */
+  Optional<String> resolver() {
+    return network.resolver();
+  }
+
+  /** See {@link MachineNetwork#defect}. */
+  Optional<String> networkDefect() {
+    return network.defect();
+  }
+
+  HostsFiles hostsFiles() {
+    return hostsFiles;
   }
 
   private synchronized void note(MachineReport newest) {

@@ -55,7 +55,12 @@ final class DockerContainer implements RunningContainer {
     this.patience = settings.stopTimeout(runtime.patience());
     this.id = described.path("Id").asString();
     this.first = described.path("State");
-    this.ending = new DockerEnding(runtime, id, time(first, "StartedAt"));
+    this.ending =
+        new DockerEnding(
+            runtime,
+            id,
+            time(first, "StartedAt"),
+            described.at("/Config/Labels").path(Boot.LABEL).asString(""));
     DockerOutput output = new DockerOutput(engine, described);
     this.copier = () -> output.start(runtime.output(), settings);
     boolean isShared = ContainerShape.sharesNetwork(settings.task());
@@ -154,8 +159,7 @@ final class DockerContainer implements RunningContainer {
   private ContainerExit follow(BufferedReader events, Consumer<HealthStatus> health)
       throws IOException, InterruptedException {
     while (true) {
-      Optional<JsonNode> state =
-          engine.inspect("/containers/" + id + "/json").map(each -> each.path("State"));
+      Optional<JsonNode> state = state();
       if (state.isEmpty()) {
         return ContainerExit.vanished(KILLED, "it was removed from Docker", 0);
       }
@@ -173,6 +177,10 @@ final class DockerContainer implements RunningContainer {
       }
       ending.read(event);
     }
+  }
+
+  private Optional<JsonNode> state() throws InterruptedException {
+    return engine.inspect("/containers/" + id + "/json").map(each -> each.path("State"));
   }
 
   /** Whether the pause container has ended since this one joined it. */
@@ -204,9 +212,8 @@ final class DockerContainer implements RunningContainer {
     }
     // Docker also sets OOMKilled of a container that has survived a shortage in its task.
     return ending
-        .interruption(code, finished, settings.task().desiredStatus() == TaskStatus.STOPPED)
-        .map(how -> ContainerExit.interrupted(code, how, ranMillis))
-        .orElseGet(() -> new ContainerExit(code, isOutOfMemory ? OUT_OF_MEMORY : null, ranMillis));
+        .facts(code, finished, settings.task().desiredStatus() == TaskStatus.STOPPED)
+        .judge(code, isOutOfMemory ? OUT_OF_MEMORY : null, ranMillis);
   }
 
   private static boolean isRunning(JsonNode state) {
@@ -229,6 +236,9 @@ final class DockerContainer implements RunningContainer {
 
   @Override
   public void stop(Duration timeout) throws InterruptedException {
+    if (state().filter(DockerContainer::isRunning).isEmpty()) {
+      return; // It has ended before any signal.
+    }
     isStopped = true;
     while (true) {
       try {

@@ -1,13 +1,13 @@
 package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request;
+import dev.ordinal.agent.life.ExitFacts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,11 +32,19 @@ final class DockerEnding {
   private final DockerRuntime runtime;
   private final String id;
   private final Instant started;
+
+  /** The ID of the boot in which it was created; empty for a container of 0.6.0 or older. */
+  private final String boot;
+
   private Instant signaled = Instant.EPOCH;
   private boolean wasToldToEnd;
   private boolean hasDied;
 
-  DockerEnding(DockerRuntime runtime, String id, Instant started) {
+  /** Whether the events reach back to its start, so that they lack no signal. */
+  private boolean hasStartEvent;
+
+  DockerEnding(DockerRuntime runtime, String id, Instant started, String boot) {
+    this.boot = boot;
     this.runtime = runtime;
     this.id = id;
     this.started = started;
@@ -55,26 +63,45 @@ final class DockerEnding {
       wasToldToEnd |= ENDING_SIGNALS.contains(event.at("/Actor/Attributes/signal").asString(""));
     }
     hasDied |= action.equals("die");
+    hasStartEvent |= action.equals("start");
   }
 
   /**
-   * How the machine has ended the container; empty: it has not.
+   * Returns the facts about an exit that this agent has not caused.
    *
    * @param maySignal whether a signal may have come from an earlier agent
    */
-  Optional<String> interruption(int code, Instant finished, boolean maySignal)
-      throws InterruptedException {
-    if (!hasDied && !wasToldToEnd) {
-      int _ = readPast(Map.of("container", List.of(id), "event", List.of("kill", "die")));
+  ExitFacts facts(int code, Instant finished, boolean maySignal) throws InterruptedException {
+    if (maySignal || (!hasDied && !wasToldToEnd)) {
+      int _ = readPast(Map.of("container", List.of(id), "event", List.of("start", "kill", "die")));
     }
     boolean hasAllEvents = hasDied || wasToldToEnd || readPast(Map.of()) < EVENTS_KEPT;
+    return new ExitFacts(signal(finished, maySignal), machine(code, hasAllEvents));
+  }
+
+  private ExitFacts.Signal signal(Instant finished, boolean maySignal) {
     if (wasToldToEnd || signaled.plus(ANSWER_MAX).isAfter(finished)) {
-      return Optional.of("it was stopped through Docker, and not by its agent")
-          .filter(_ -> !maySignal);
+      return maySignal ? ExitFacts.Signal.AGENT : ExitFacts.Signal.OUTSIDER;
     }
-    return hasDied || !hasEndedWithEngine(code, hasAllEvents)
-        ? Optional.empty()
-        : Optional.of("Docker or the machine has restarted");
+    // An image may have a stop signal of its own.
+    return maySignal && (!hasStartEvent || signaled.isAfter(Instant.EPOCH))
+        ? ExitFacts.Signal.UNKNOWN
+        : ExitFacts.Signal.NOBODY;
+  }
+
+  private ExitFacts.Machine machine(int code, boolean hasAllEvents) throws InterruptedException {
+    if (hasBootedSince() || (!hasDied && hasEndedWithEngine(code, hasAllEvents))) {
+      return ExitFacts.Machine.RESTARTED;
+    }
+    return runtime.isShuttingDown() ? ExitFacts.Machine.SHUTTING_DOWN : ExitFacts.Machine.UP;
+  }
+
+  /** A restarted container keeps its label, but the engine has then seen it end. */
+  private boolean hasBootedSince() throws InterruptedException {
+    if (!runtime.isHere() || boot.equals(Boot.ID)) {
+      return false;
+    }
+    return (!hasDied && !boot.isEmpty()) || Boot.isAfter(started);
   }
 
   /** Judges an end of which the engine has no event. */

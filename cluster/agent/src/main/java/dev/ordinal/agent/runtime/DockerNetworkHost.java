@@ -4,6 +4,7 @@ import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import com.google.common.base.Throwables;
 import dev.ordinal.agent.network.NetworkHost;
 import dev.ordinal.agent.network.plan.BridgeOptions;
+import dev.ordinal.agent.network.plan.NameServers;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.network.Cidr;
 import java.io.IOException;
@@ -36,6 +37,11 @@ record DockerNetworkHost(DockerRuntime runtime) implements NetworkHost {
   @Override
   public String run(List<String> command, String input) throws IOException, InterruptedException {
     return HostPrograms.run(command, input, PATIENCE);
+  }
+
+  @Override
+  public NameServers nameServers() {
+    return EngineSettings.read().nameServers();
   }
 
   @Override

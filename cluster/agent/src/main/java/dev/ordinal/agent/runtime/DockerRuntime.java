@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
 import dev.ordinal.manager.model.Capabilities;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,15 @@ public final class DockerRuntime implements ContainerRuntime {
   private final OutputStore output;
   private final Path folder;
   private final boolean hasGpus;
+  private final HostCheck check = new HostCheck(this);
+
+  /** The names of the containers of trials that are under way. */
+  private final Set<String> trials = ConcurrentHashMap.newKeySet();
+
+  private final Supplier<String> cgroupParent =
+      Suppliers.memoize(() -> EngineSettings.read().all("cgroup-parent").findFirst().orElse(""));
+  private volatile int offeredCpu = Integer.MAX_VALUE;
+  private boolean hasCommonCgroup;
 
   /** The paths of all that an ended task has left, by its ARN, until it is forgotten. */
   private final Map<String, List<String>> remains = new ConcurrentHashMap<>();
@@ -97,6 +108,26 @@ public final class DockerRuntime implements ContainerRuntime {
   }
 
   @Override
+  public Optional<HostCheck> hostCheck() {
+    return Optional.of(check);
+  }
+
+  @Override
+  public void offer(int cpu) {
+    offeredCpu = cpu;
+  }
+
+  @Override
+  public boolean outlivesAgent() {
+    return true;
+  }
+
+  @Override
+  public boolean isShuttingDown() throws InterruptedException {
+    return engine.isLocal() && Boot.isEnding();
+  }
+
+  @Override
   public List<Attribute> capabilities() throws InterruptedException {
     List<Attribute> capabilities = new ArrayList<>(Capabilities.ofDocker());
     capabilities.add(Attribute.of(Capabilities.DIRECTORY, null));
@@ -151,7 +182,7 @@ public final class DockerRuntime implements ContainerRuntime {
   }
 
   /** Definitions name a plugin without its tag. */
-  private static String driver(String plugin) {
+  static String driver(String plugin) {
     return plugin.split(":", 2)[0];
   }
 
@@ -194,8 +225,9 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public void evict(String task) throws InterruptedException {
     forget(task);
-    removeCgroup(task, cgroups());
-    removeCgroup(task, cgroups().map(TaskCgroups::nested));
+    for (TaskCgroups each : cgroups().stream().flatMap(TaskCgroups::withEarlier).toList()) {
+      removeCgroup(task, Optional.of(each));
+    }
   }
 
   /** Removes the task's cgroup, if it has one. Its containers must have ended. */
@@ -270,8 +302,23 @@ public final class DockerRuntime implements ContainerRuntime {
   /** Empty: the agent cannot limit a task as a whole. */
   Optional<TaskCgroups> cgroups() throws InterruptedException {
     boolean isHere = isHere();
-    return TaskCgroups.of(info().path("CgroupDriver").asString(""), CgroupCounters.ROOT)
+    return TaskCgroups.of(
+            info().path("CgroupDriver").asString(""), cgroupParent.get(), CgroupCounters.ROOT)
         .filter(_ -> isHere);
+  }
+
+  /** Makes the cgroup of all tasks, once. */
+  synchronized void prepareCgroups() throws IOException, InterruptedException {
+    if (!hasCommonCgroup) {
+      cgroups()
+          .orElseThrow()
+          .prepare(Math.min(offeredCpu, info().path("NCPU").asLong(1) * TaskCgroups.UNITS_A_CORE));
+      hasCommonCgroup = true;
+    }
+  }
+
+  Set<String> trials() {
+    return trials;
   }
 
   /** Whether the engine runs on the agent's machine, and not in a virtual or remote one. */
@@ -300,6 +347,7 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public void close() {
     follower.close();
+    new DockerTrial(this).removeUnfinished();
     output.close();
     engine.close();
   }

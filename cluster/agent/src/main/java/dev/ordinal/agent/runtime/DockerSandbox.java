@@ -6,9 +6,11 @@ import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,12 +24,16 @@ final class DockerSandbox implements TaskSandbox {
   private volatile boolean hasNetwork;
 
   private boolean hasPort;
+  private boolean hasCgroup;
   private volatile boolean hasPause;
 
   /** Whether this agent has started a container, so that it knows the whole task. */
   private volatile boolean hasStarted;
 
   private volatile Optional<CgroupCounters> cgroup = Optional.empty();
+
+  /** Where its containers were found, which may be the place of an earlier release. */
+  private volatile Optional<TaskCgroups> foundIn = Optional.empty();
 
   /** Whether a container is outside the task's cgroup, as older agents have left some. */
   private volatile boolean hasStrayContainer;
@@ -76,18 +82,42 @@ final class DockerSandbox implements TaskSandbox {
       hasPause = true;
     }
     String parent = found.get().at("/HostConfig/CgroupParent").asString("");
-    cgroups()
+    runtime.cgroups().stream()
+        .flatMap(TaskCgroups::withEarlier)
         .filter(each -> each.parent(id).equals(parent))
+        .findFirst()
         .ifPresentOrElse(
-            each -> cgroup = Optional.of(each.counters(id)), () -> hasStrayContainer = true);
+            each -> {
+              foundIn = Optional.of(each);
+              cgroup = Optional.of(each.counters(id));
+            },
+            () -> hasStrayContainer = true);
+    listAliases(container, found.get());
     return Optional.of(
         new DockerContainer(new ContainerSettings(task, container), found.get(), runtime));
   }
 
+  /** A container with its own {@code dnsServers} has no aliases. */
+  private void listAliases(PayloadMessage.OfContainer container, JsonNode described)
+      throws InterruptedException {
+    String resolver = task.provisions().resolver();
+    Path file = Path.of(described.path("HostsPath").asString("")).normalize();
+    // A task may mount any file in the place of the engine's.
+    boolean isOfEngine =
+        file.startsWith(Path.of(runtime.info().path("DockerRootDir").asString("/"), "containers"));
+    List<ContainerSettings> users =
+        ContainerShape.sharesNetwork(task)
+            ? ContainerSettings.of(task)
+            : List.of(new ContainerSettings(task, container));
+    if (resolver != null
+        && isOfEngine
+        && users.stream().allMatch(each -> each.hostConfig().path("Dns").isEmpty())) {
+      runtime.directory().orElseThrow().hostsFiles().add(task.arn(), file, resolver);
+    }
+  }
+
   private Optional<TaskCgroups> cgroups() throws InterruptedException {
-    return ContainerShape.size(task).isLimited()
-        ? runtime.cgroups()
-        : runtime.cgroups().filter(_ -> !TaskCgroups.hasEngineOwnParent()).map(TaskCgroups::nested);
+    return foundIn.isPresent() ? foundIn : runtime.cgroups();
   }
 
   @Override
@@ -116,6 +146,30 @@ final class DockerSandbox implements TaskSandbox {
     return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
   }
 
+  @Override
+  public Optional<Callable<Optional<String>>> trial(PayloadMessage.OfContainer container) {
+    return Optional.of(() -> tryLike(container));
+  }
+
+  /** Holds the lock, because the trial may borrow the task's address. */
+  private synchronized Optional<String> tryLike(PayloadMessage.OfContainer container)
+      throws StartFailed, InterruptedException {
+    boolean isPauseUp =
+        engine
+            .inspect(path(task, ContainerShape.PAUSE) + "/json")
+            .filter(each -> each.at("/State/Running").asBoolean(false))
+            .isPresent();
+    Optional<String> parent =
+        runtime.cgroups().filter(_ -> hasCgroup).map(TaskCgroups::commonParent);
+    TrialNeeds needs =
+        new TrialNeeds(
+            new ContainerSettings(task, container),
+            runtime.networks().provide(task),
+            parent,
+            isPauseUp);
+    return new DockerTrial(runtime).start(needs::addTo);
+  }
+
   /** If this fails too, the container is removed with its task. */
   @Override
   public void cancelStart(PayloadMessage.OfContainer container) throws InterruptedException {
@@ -129,7 +183,9 @@ final class DockerSandbox implements TaskSandbox {
     Optional<TaskCgroups> cgroups = cgroups();
     try {
       if (cgroups.isPresent()) {
+        runtime.prepareCgroups();
         cgroups.get().limit(id, ContainerShape.size(task));
+        hasCgroup = true;
       }
     } catch (IOException e) {
       if (ContainerShape.size(task).isLimited()) {
@@ -172,7 +228,10 @@ final class DockerSandbox implements TaskSandbox {
   private void run(String container, ObjectNode request) throws StartFailed, InterruptedException {
     String name = Engine.escape(ContainerShape.name(task, container));
     try {
-      request.withObjectProperty("Labels").put(DockerRuntime.OWNER, runtime.owner());
+      request
+          .withObjectProperty("Labels")
+          .put(DockerRuntime.OWNER, runtime.owner())
+          .put(Boot.LABEL, Boot.ID);
       JsonNode _ = engine.post("/containers/create?name=" + name, request);
     } catch (Engine.Refused refused) {
       // The engine may find another fault before it notices that the container exists.
@@ -259,6 +318,7 @@ final class DockerSandbox implements TaskSandbox {
     }
     DockerRuntime.removeCgroup(task.arn(), cgroups());
     runtime.images().release(task.arn());
+    runtime.directory().orElseThrow().hostsFiles().remove(task.arn());
     if (hasStarted && !hasPause && task.volumes().isEmpty()) {
       runtime.leaves(
           task.arn(), task.containers().stream().map(each -> path(task, each.name())).toList());

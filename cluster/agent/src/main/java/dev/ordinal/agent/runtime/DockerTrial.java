@@ -32,7 +32,17 @@ record DockerTrial(DockerRuntime runtime) {
             .add(volume + ":/volume:ro"));
   }
 
-  private Optional<String> start(Consumer<ObjectNode> addition) throws InterruptedException {
+  /** Examines the running container of a trial, which is at this path of the engine's API. */
+  interface Visit {
+    void to(String path) throws InterruptedException;
+  }
+
+  /** Returns why a container with this addition to its request does not start; empty: it does. */
+  Optional<String> start(Consumer<ObjectNode> addition) throws InterruptedException {
+    return start(addition, _ -> {});
+  }
+
+  Optional<String> start(Consumer<ObjectNode> addition, Visit visit) throws InterruptedException {
     Optional<PauseImage> image = PauseImage.of(runtime.architecture());
     if (image.isEmpty() || !runtime.info().path("OSType").asString("linux").equals("linux")) {
       return Optional.empty();
@@ -41,13 +51,35 @@ record DockerTrial(DockerRuntime runtime) {
     String name = "ordinal-trial-" + UUID.randomUUID();
     try {
       runtime.images().provide(image.get());
+      runtime.trials().add(name);
       create(name, addition);
       JsonNode _ = engine.call(Method.POST, "/containers/" + name + "/start");
+      visit.to("/containers/" + name);
       return Optional.empty();
     } catch (Engine.Refused refused) {
       return Optional.of(String.valueOf(refused.getMessage())).filter(_ -> !refused.isOfPolicy());
     } finally {
-      Optional<String> _ = engine.attempt(Method.DELETE, "/containers/" + name + "?force=true");
+      remove(name);
+    }
+  }
+
+  private void remove(String name) throws InterruptedException {
+    try {
+      Optional<String> _ =
+          runtime.engine().attempt(Method.DELETE, "/containers/" + name + "?force=true&v=true");
+    } finally {
+      runtime.trials().remove(name);
+    }
+  }
+
+  /** Removes the containers of the trials that the agent's end has interrupted. */
+  void removeUnfinished() {
+    try {
+      for (String name : runtime.trials()) {
+        remove(name);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -73,7 +105,9 @@ record DockerTrial(DockerRuntime runtime) {
   void sweep(Instant now) throws InterruptedException {
     for (JsonNode container : runtime.containers(LABEL)) {
       if (container.path("Created").asLong(0) < now.minus(AGE_MAX).getEpochSecond()) {
-        runtime.engine().delete("/containers/" + container.path("Id").asString() + "?force=true");
+        runtime
+            .engine()
+            .delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
       }
     }
   }

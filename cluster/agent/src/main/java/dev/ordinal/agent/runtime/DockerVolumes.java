@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.model.ContainerDefinition.MountPoint;
 import dev.ordinal.manager.model.ContainerDefinition.VolumeFrom;
@@ -14,7 +15,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -29,7 +34,11 @@ record DockerVolumes(PayloadMessage.OfTask task) {
   /** Any user of a task may write to a new folder of a file system. */
   private static final int FOLDER_MODE = 0b100_000_111_111_111;
 
+  private static final String LOCAL = "local";
   private static final String IN_PAUSE = "/volumes/";
+
+  /** The label of a volume that an agent has created from a definition. */
+  private static final String PROVISIONED = "ordinal.provisioned";
 
   /**
    * Adds the container's mounts to its {@code HostConfig}.
@@ -153,7 +162,9 @@ record DockerVolumes(PayloadMessage.OfTask task) {
 
   private static void create(String name, DockerVolume settings, Engine engine)
       throws StartFailed, Engine.Refused, InterruptedException {
-    if (engine.inspect("/volumes/" + Engine.escape(name)).isPresent()) {
+    Optional<JsonNode> present = engine.inspect("/volumes/" + Engine.escape(name));
+    if (present.isPresent()) {
+      requireSame(present.get(), settings);
       return;
     }
     if (settings.isShared() && !Boolean.TRUE.equals(settings.autoprovision())) {
@@ -163,8 +174,43 @@ record DockerVolumes(PayloadMessage.OfTask task) {
     }
     ObjectNode request = JsonMapper.shared().createObjectNode();
     request.put("Name", name).put("Driver", settings.driver());
-    request.putPOJO("DriverOpts", settings.driverOpts()).putPOJO("Labels", settings.labels());
-    JsonNode _ = engine.post("/volumes/create", request);
+    request.putPOJO("DriverOpts", settings.driverOpts());
+    ObjectNode labels = request.putObject("Labels").put(PROVISIONED, "");
+    Optional.ofNullable(settings.labels()).ifPresent(own -> own.forEach(labels::put));
+    requireSame(engine.post("/volumes/create", request), settings); // Another task may be faster.
+  }
+
+  /**
+   * Docker cannot change a volume. The values of options may be secret, so only their names show.
+   */
+  private static void requireSame(JsonNode volume, DockerVolume settings) throws StartFailed {
+    Map<String, String> wanted = Objects.requireNonNullElse(settings.driverOpts(), Map.of());
+    Map<String, String> options = new TreeMap<>();
+    volume.path("Options").forEachEntry((key, value) -> options.put(key, value.asString("")));
+    String driver = volume.path("Driver").asString("");
+    // A definition may only name a volume that another has set up.
+    boolean onlyNames =
+        wanted.isEmpty()
+            && !(volume.path("Labels").has(PROVISIONED)
+                && Boolean.TRUE.equals(settings.autoprovision()));
+    // The engine does not know the options of a plugin's volume that another machine has created.
+    boolean areHidden = options.isEmpty() && !driver.equals(LOCAL);
+    SortedSet<String> differing = new TreeSet<>(Sets.union(wanted.keySet(), options.keySet()));
+    differing.removeIf(
+        key -> onlyNames || areHidden || Objects.equals(wanted.get(key), options.get(key)));
+    if (!DockerRuntime.driver(driver).equals(DockerRuntime.driver(settings.driver()))
+        && !(onlyNames && settings.driver().equals(LOCAL))) {
+      throw differs(volume, "the driver %s, not %s".formatted(driver, settings.driver()));
+    } else if (!differing.isEmpty()) {
+      throw differs(volume, "other driverOpts (%s)".formatted(String.join(", ", differing)));
+    }
+  }
+
+  private static StartFailed differs(JsonNode volume, String how) {
+    return StartFailed.here(
+        ("the volume %s exists on this instance with %s;"
+                + " give the new one another name, or save the data and run 'docker volume rm'")
+            .formatted(volume.path("Name").asString(), how));
   }
 
   /** Refuses a symbolic link, which another task may have made: it could lead out of the volume. */

@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.life.ExitFacts;
 import dev.ordinal.agent.life.HealthTally;
 import dev.ordinal.agent.runtime.ContainerSettings.Probe;
 import dev.ordinal.agent.runtime.ProcessLauncher.Launched;
@@ -9,6 +10,7 @@ import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.protocol.ExecRequest;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -123,11 +125,14 @@ final class ProcessContainer implements RunningContainer {
     main.family().kill();
     commands.forEach(ProcessFamily::kill);
     output.awaitEnd();
+    ExitFacts facts =
+        new ExitFacts(
+            isStopped ? ExitFacts.Signal.AGENT : ExitFacts.Signal.NOBODY, ExitFacts.Machine.UP);
     return heldPort
         .filter(_ -> code != 0 && !isStopped)
         .map(port ->
             ContainerExit.interrupted(code, "another program holds its port " + port, ranMillis))
-        .orElseGet(() -> new ContainerExit(code, null, ranMillis));
+        .orElseGet(() -> facts.judge(code, null, ranMillis));
   }
 
   private void check(Probe check, Consumer<HealthStatus> health) throws InterruptedException {
@@ -162,6 +167,17 @@ final class ProcessContainer implements RunningContainer {
     }
   }
 
+  /** The kernel knows of an exit before the JVM does. */
+  private boolean isAlive() {
+    try {
+      KernelFile status = KernelFile.read(Path.of("/proc/" + main.process().pid(), "status"));
+      return !hasExited()
+          && (!status.text().contains("\nState:\tZ") || status.number("Threads:") > 1);
+    } catch (IOException goneOrNotLinux) {
+      return !hasExited() && main.family().parent().isAlive();
+    }
+  }
+
   private long ranMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
   }
@@ -173,7 +189,9 @@ final class ProcessContainer implements RunningContainer {
 
   @Override
   public void stop(Duration timeout) throws InterruptedException {
-    isStopped = true;
+    if (isAlive()) {
+      isStopped = true;
+    }
     List<ProcessHandle> tree =
         main.family().connected(); // Without a tag, only now can they be found.
     boolean _ = main.family().parent().destroy();

@@ -83,6 +83,11 @@ public final class ProcessRuntime implements ContainerRuntime {
   }
 
   @Override
+  public boolean isShuttingDown() throws InterruptedException {
+    return Boot.isEnding();
+  }
+
+  @Override
   public List<Attribute> capabilities() {
     return Platform.withThisHost(Platform.ofThisMachine(Capabilities.ofProcesses()));
   }

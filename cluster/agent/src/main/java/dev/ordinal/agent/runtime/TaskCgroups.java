@@ -1,25 +1,26 @@
 package dev.ordinal.agent.runtime;
 
+import com.google.common.base.CharMatcher;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes one cgroup for each task. Docker puts the task's containers below it, so the kernel limits
- * their sum, and keeps their counters after they have ended.
+ * their sum, and keeps their counters after they have ended. They all have one parent, because a
+ * weight counts only among siblings.
  *
  * @param root where the cgroup file systems are mounted
- * @param isNested whether they lie where Docker puts containers, and not at the root
+ * @param prefix what stands before the ID of a task in the name of its cgroup
  */
-record TaskCgroups(Kind kind, Path root, boolean isNested) {
+record TaskCgroups(Kind kind, Path root, String prefix) {
   static final long PERIOD_MICROS = 100_000;
   static final long UNITS_A_CORE = 1_024;
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final String ALL_TASKS = "ordinal_tasks";
+  private static final String SLICE = ".slice";
 
   /** Who writes the limits, and in which format. */
   enum Kind {
@@ -58,9 +59,10 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
    * Finds out how cgroups are made on this machine.
    *
    * @param driver the engine's cgroup driver
+   * @param above the engine's {@code cgroup-parent}, or nothing
    * @return empty: this agent may not make cgroups that the engine would use
    */
-  static Optional<TaskCgroups> of(String driver, Path root) {
+  static Optional<TaskCgroups> of(String driver, String above, Path root) {
     boolean isV2 = Files.exists(root.resolve("cgroup.controllers"));
     boolean isWritable =
         isV2
@@ -72,46 +74,73 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
           case "systemd" -> HostPrograms.find("systemctl").map(_ -> Kind.SYSTEMD);
           default -> Optional.empty();
         };
-    return kind.filter(_ -> isWritable).map(known -> new TaskCgroups(known, root, false));
+    return kind.filter(_ -> isWritable)
+        .map(known -> new TaskCgroups(known, root, prefix(known, above)));
   }
 
-  /** Returns those for tasks without a size. At the root, their small weights would starve them. */
-  TaskCgroups nested() {
-    return new TaskCgroups(kind, root, true);
+  private static String prefix(Kind kind, String above) {
+    char separator = kind == Kind.SYSTEMD ? '-' : '/';
+    String stem =
+        CharMatcher.is(separator).trimFrom(kind == Kind.SYSTEMD ? above.replace(SLICE, "") : above);
+    return (stem.isEmpty() ? "" : stem + separator) + ALL_TASKS + separator;
   }
 
-  /** Returns whether the operator has told Docker where containers belong. */
-  static boolean hasEngineOwnParent() {
-    try {
-      return Files.readString(Path.of("/etc/docker/daemon.json")).contains("\"cgroup-parent\"");
-    } catch (IOException none) {
-      return false;
-    }
+  /** Returns these, and those of 0.6.0 for tasks with and without a size. */
+  Stream<TaskCgroups> withEarlier() {
+    return Stream.of(
+            prefix, "ordinal-", kind == Kind.SYSTEMD ? "system-ordinal_" : "docker/ordinal-")
+        .map(each -> new TaskCgroups(kind, root, each));
   }
 
   CgroupCounters counters(String taskId) {
     String name = name(taskId);
-    return CgroupCounters.at(
-        root,
-        kind == Kind.SYSTEMD
-            ? name.substring(0, name.indexOf('-')) + ".slice/" + parent(taskId)
-            : name);
+    if (kind != Kind.SYSTEMD) {
+      return CgroupCounters.at(root, name);
+    }
+    StringBuilder above = new StringBuilder();
+    for (int dash = name.indexOf('-'); dash > 0; dash = name.indexOf('-', dash + 1)) {
+      above.append(name, 0, dash).append(SLICE + "/");
+    }
+    return CgroupCounters.at(root, above + parent(taskId));
   }
 
   /** The task's cgroup, as Docker's {@code CgroupParent}. */
   String parent(String taskId) {
-    return kind == Kind.SYSTEMD ? name(taskId) + ".slice" : "/" + name(taskId);
+    return forDocker(name(taskId));
+  }
+
+  /** The cgroup of all tasks, likewise. */
+  String commonParent() {
+    return forDocker(commonName());
+  }
+
+  private String forDocker(String name) {
+    return kind == Kind.SYSTEMD ? name + SLICE : "/" + name;
+  }
+
+  private String commonName() {
+    return prefix.substring(0, prefix.length() - 1);
   }
 
   /** In the name of a slice, a dash would open another level. */
   private String name(String taskId) {
-    String nested = kind == Kind.SYSTEMD ? "system-ordinal_" : "docker/ordinal-";
-    return (isNested ? nested : "ordinal-") + taskId.replace("-", "");
+    return prefix + taskId.replace("-", "");
+  }
+
+  /** Makes the cgroup of all tasks, which weighs so many CPU units against other programs. */
+  void prepare(long shares) throws IOException, InterruptedException {
+    if (kind == Kind.SYSTEMD) {
+      Slices.OF_MACHINE.exemptFromShutdown(commonName());
+    }
+    make(commonName(), new Size(0, 0, shares));
   }
 
   /** Makes the cgroup if it is missing, and sets its limits. */
   void limit(String taskId, Size size) throws IOException, InterruptedException {
-    String name = name(taskId);
+    make(name(taskId), size);
+  }
+
+  private void make(String name, Size size) throws IOException, InterruptedException {
     switch (kind) {
       case V1 -> {
         set(root.resolve("memory").resolve(name), "memory.use_hierarchy", 1);
@@ -123,28 +152,22 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
       case V2 -> {
         Path above = root;
         for (Path level : Path.of(name)) {
-          Files.writeString(above.resolve("cgroup.subtree_control"), "+cpu +memory");
+          Files.writeString(above.resolve("cgroup.subtree_control"), controllers());
           above = Files.createDirectories(above.resolve(level));
         }
         set(root.resolve(name), "memory.max", size.memoryBytes());
         set(root.resolve(name), "cpu.weight", size.weight());
         set(root.resolve(name), "cpu.max", size.quotaMicros()); // The period is the default.
       }
-      case SYSTEMD -> HostPrograms.run(setProperties(taskId, size), "", PATIENCE);
+      case SYSTEMD -> Slices.OF_MACHINE.limit(forDocker(name), size);
     }
   }
 
-  List<String> setProperties(String taskId, Size size) {
-    List<String> command =
-        new ArrayList<>(List.of("systemctl", "set-property", "--runtime", parent(taskId)));
-    if (size.memoryBytes() > 0) {
-      command.add("MemoryMax=" + size.memoryBytes());
-    }
-    if (size.quotaMicros() > 0) {
-      command.add("CPUQuota=" + Math.ceilDiv(size.quotaMicros() * 100, PERIOD_MICROS) + "%");
-    }
-    command.add("CPUWeight=" + size.weight());
-    return command;
+  /** A machine without the memory controller can still share its CPU. */
+  private String controllers() throws IOException {
+    return Files.readString(root.resolve("cgroup.controllers")).contains("memory")
+        ? "+cpu +memory"
+        : "+cpu";
   }
 
   private static void set(Path group, String file, long value) throws IOException {
@@ -166,18 +189,7 @@ record TaskCgroups(Kind kind, Path root, boolean isNested) {
         }
       }
       case V2 -> Files.deleteIfExists(root.resolve(name(taskId)));
-      case SYSTEMD -> {
-        for (List<String> command : removal(taskId)) {
-          String _ = HostPrograms.run(command, "", PATIENCE);
-        }
-      }
+      case SYSTEMD -> Slices.OF_MACHINE.remove(parent(taskId));
     }
-  }
-
-  /** A reload of systemd would take their GPUs from running containers. */
-  List<List<String>> removal(String taskId) {
-    return List.of(
-        List.of("systemctl", "stop", parent(taskId)),
-        List.of("systemctl", "revert", "--no-reload", parent(taskId)));
   }
 }

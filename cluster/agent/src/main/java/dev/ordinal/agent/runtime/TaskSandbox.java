@@ -4,6 +4,7 @@ import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.net.InetAddress;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -23,6 +24,15 @@ public interface TaskSandbox {
   /** Starts the container, or restarts it after an exit, and returns when it runs. */
   RunningContainer start(PayloadMessage.OfContainer container)
       throws StartFailed, InterruptedException;
+
+  /**
+   * Returns an experiment that starts something trivial with what this container needs of the
+   * machine. Its result says why that has failed. Empty: {@link ContainerRuntime#tryStart} covers
+   * all needs.
+   */
+  default Optional<Callable<Optional<String>>> trial(PayloadMessage.OfContainer container) {
+    return Optional.empty();
+  }
 
   /** Tries to undo a start that was interrupted, as the engine may still carry it out. */
   default void cancelStart(PayloadMessage.OfContainer container) throws InterruptedException {}

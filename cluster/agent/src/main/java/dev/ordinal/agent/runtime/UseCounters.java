@@ -7,7 +7,8 @@ import tools.jackson.databind.JsonNode;
  * What the kernel has counted for a container or a task.
  *
  * @param cpuNanos the processor time since its start
- * @param memoryBytes its memory now, without the inactive page cache; 0: it has ended
+ * @param memoryBytes its memory now, without the inactive page cache; 0: it has ended, or the
+ *     kernel does not tell
  * @param peakBytes the most memory that it has had; 0: the kernel does not tell
  */
 public record UseCounters(long cpuNanos, long memoryBytes, long peakBytes) {

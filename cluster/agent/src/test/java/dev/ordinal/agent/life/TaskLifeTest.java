@@ -10,6 +10,7 @@ import dev.ordinal.agent.life.LifeAction.Stop;
 import dev.ordinal.manager.model.Container.Observed;
 import dev.ordinal.manager.model.HealthStatus;
 import dev.ordinal.manager.model.MachineFault;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Examples of the rules. {@link TaskLifePropertyTest} tries their combinations. */
 class TaskLifeTest {
@@ -176,5 +179,40 @@ class TaskLifeTest {
     assertThat(tally.pauseMillis(3)).isEqualTo(30_000);
     assertThat(List.of(tally.count(false, 4), tally.count(false, 5), tally.count(true, 6)))
         .containsExactly(HealthStatus.HEALTHY, HealthStatus.UNHEALTHY, HealthStatus.HEALTHY);
+  }
+
+  private static LifeEvent judged(String name, ExitFacts.Signal signal, ExitFacts.Machine machine) {
+    return new LifeEvent.Exited(name, new ExitFacts(signal, machine).judge(0, null, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NOBODY, UP, true, false",
+    "AGENT, UP, false, false",
+    "UNKNOWN, UP, false, false",
+    "OUTSIDER, UP, false, true",
+    "NOBODY, SHUTTING_DOWN, false, true",
+    "NOBODY, RESTARTED, false, true",
+    "UNKNOWN, RESTARTED, false, true"
+  })
+  void onlyAnEndBeforeAnySignalOvertakesAStop(
+      ExitFacts.Signal signal, ExitFacts.Machine machine, boolean isOwn, boolean isFault) {
+    begin(plan("app", true), plan("side", false));
+    after(started("app"), started("side"));
+    after(new LifeEvent.StopRequested());
+    after(exited("side", 143, 0), judged("app", signal, machine));
+    assertThat(reports.getLast().reason()).isEqualTo(isOwn ? Task.CONTAINER_EXITED : null);
+    assertThat(MachineFault.in(reported("app").reason()).isPresent()).isEqualTo(isFault);
+  }
+
+  @Test
+  void anEndThatMayFollowFromTheStopOfAnotherContainerOvertakesNothing() {
+    begin(plan("app", true), plan("feeder", false, new Need("app", Until.START)));
+    after(started("app"));
+    after(started("feeder"));
+    after(new LifeEvent.StopRequested());
+    after(judged("app", ExitFacts.Signal.NOBODY, ExitFacts.Machine.UP), exited("feeder", 0, 0));
+    assertThat(life.isOver()).isTrue();
+    assertThat(reports.getLast().reason()).isNull();
   }
 }

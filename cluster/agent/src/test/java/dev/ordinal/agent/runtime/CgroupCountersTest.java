@@ -33,17 +33,21 @@ class CgroupCountersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "V2, false, ordinal-ab",
-    "V2, true, docker/ordinal-ab",
-    "SYSTEMD, false, ordinal.slice/ordinal-ab.slice",
-    "SYSTEMD, true, system.slice/system-ordinal_ab.slice"
+    "V2, ordinal_tasks/, ordinal_tasks/ab",
+    "SYSTEMD, a-b-, a.slice/a-b.slice/a-b-ab.slice",
+    "V2, ordinal-, ordinal-ab",
+    "V2, docker/ordinal-, docker/ordinal-ab",
+    "SYSTEMD, ordinal-, ordinal.slice/ordinal-ab.slice",
+    "SYSTEMD, system-ordinal_, system.slice/system-ordinal_ab.slice"
   })
-  void versionTwoHasMicrosecondsAndMayLackThePeak(
-      TaskCgroups.Kind kind, boolean isNested, String path) throws IOException {
+  void versionTwoHasMicrosecondsAndMayLackThePeak(TaskCgroups.Kind kind, String prefix, String path)
+      throws IOException {
     write("cgroup.controllers", "cpu memory");
-    CgroupCounters counters = new TaskCgroups(kind, root, isNested).counters("a-b");
+    CgroupCounters counters = new TaskCgroups(kind, root, prefix).counters("a-b");
     write(path + "/cpu.stat", "usage_usec 5\nuser_usec 3\nsystem_usec 2");
-    assertThat(counters.tryRead()).as("without the controller of memory").isEmpty();
+    assertThat(counters.tryRead())
+        .as("without the controller of memory")
+        .contains(new UseCounters(5_000, 0, 0));
 
     write(path + "/memory.current", "100");
     write(path + "/memory.stat", "anon 50\nactive_file 20\ninactive_file 30");

@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The formats of all kinds of cgroups. {@code DockerTaskIT} tries the kind of this machine. */
 class TaskCgroupsTest {
@@ -17,41 +19,57 @@ class TaskCgroupsTest {
   void version1HasAHierarchyForEachLimit() throws Exception {
     Files.createDirectory(root.resolve("cpu"));
     Files.createDirectory(root.resolve("memory"));
-    TaskCgroups.of("cgroupfs", root).orElseThrow().limit("a-b", SIZE);
-    assertThat(root.resolve("cpu/ordinal-ab/cpu.cfs_quota_us")).hasContent("25000");
-    assertThat(root.resolve("cpu/ordinal-ab/cpu.shares")).hasContent("256");
-    assertThat(root.resolve("memory/ordinal-ab/memory.limit_in_bytes")).hasContent("1048576");
+    TaskCgroups.of("cgroupfs", "", root).orElseThrow().limit("a-b", SIZE);
+    assertThat(root.resolve("cpu/ordinal_tasks/ab/cpu.cfs_quota_us")).hasContent("25000");
+    assertThat(root.resolve("cpu/ordinal_tasks/ab/cpu.shares")).hasContent("256");
+    assertThat(root.resolve("memory/ordinal_tasks/ab/memory.limit_in_bytes")).hasContent("1048576");
   }
 
   @Test
   void version2HasOneHierarchyAndSetsOnlyTheGivenLimits() throws Exception {
     Files.createFile(root.resolve("cgroup.controllers"));
-    TaskCgroups.of("cgroupfs", root)
+    TaskCgroups.of("cgroupfs", "", root)
         .orElseThrow()
         .limit("ab", new TaskCgroups.Size(0, 4_096, 1_536));
-    assertThat(root.resolve("ordinal-ab/memory.max")).hasContent("4096");
-    assertThat(root.resolve("ordinal-ab/cpu.weight")).hasContent("150");
-    assertThat(root.resolve("ordinal-ab/cpu.max")).doesNotExist();
+    assertThat(root.resolve("ordinal_tasks/ab/memory.max")).hasContent("4096");
+    assertThat(root.resolve("ordinal_tasks/ab/cpu.weight")).hasContent("150");
+    assertThat(root.resolve("ordinal_tasks/ab/cpu.max")).doesNotExist();
   }
 
   @Test
   void systemdGetsOneSliceForATask() {
-    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root, false).setProperties("a-b", SIZE))
-        .endsWith("ordinal-ab.slice", "MemoryMax=1048576", "CPUQuota=25%", "CPUWeight=25");
+    String slice = new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root, "ordinal_tasks-").parent("a-b");
+    assertThat(Slices.setProperties(slice, SIZE))
+        .endsWith("ordinal_tasks-ab.slice", "MemoryMax=1048576", "CPUQuota=25%", "CPUWeight=25");
   }
 
-  @Test
-  void theEndOfATaskDoesNotReloadSystemd() {
-    assertThat(new TaskCgroups(TaskCgroups.Kind.SYSTEMD, root, false).removal("a-b"))
-        .filteredOn(command -> !command.contains("stop"))
-        .isNotEmpty()
-        .allMatch(command -> command.contains("--no-reload"));
+  @ParameterizedTest
+  @CsvSource({"'', ordinal_tasks", "/site/docker/, site/docker/ordinal_tasks"})
+  void tasksWithAndWithoutALimitShareOneParent(String ofEngine, String parent) throws Exception {
+    Files.writeString(root.resolve("cgroup.controllers"), "cpu memory");
+    TaskCgroups cgroups = TaskCgroups.of("cgroupfs", ofEngine, root).orElseThrow();
+    cgroups.prepare(4_096);
+    cgroups.limit("small", new TaskCgroups.Size(0, 4_096, 64));
+    cgroups.limit("large", new TaskCgroups.Size(0, 0, 640));
+    assertThat(root.resolve(parent, "cpu.weight")).hasContent("400");
+    assertThat(root.resolve(parent, "small/cpu.weight")).hasContent("6");
+    assertThat(root.resolve(parent, "large/cpu.weight")).hasContent("62");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "V2, /ordinal-ab, /docker/ordinal-ab",
+    "SYSTEMD, ordinal-ab.slice, system-ordinal_ab.slice"
+  })
+  void theCgroupsOfTheLastReleaseAreFound(TaskCgroups.Kind kind, String sized, String other) {
+    assertThat(new TaskCgroups(kind, root, "any").withEarlier().map(each -> each.parent("a-b")))
+        .contains(sized, other);
   }
 
   @Test
   void thereAreNoneWithoutTheControllersOrADriver() throws Exception {
-    assertThat(TaskCgroups.of("cgroupfs", root)).isEmpty();
+    assertThat(TaskCgroups.of("cgroupfs", "", root)).isEmpty();
     Files.createFile(root.resolve("cgroup.controllers"));
-    assertThat(TaskCgroups.of("none", root)).isEmpty();
+    assertThat(TaskCgroups.of("none", "", root)).isEmpty();
   }
 }

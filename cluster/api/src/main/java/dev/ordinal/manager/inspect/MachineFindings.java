@@ -16,16 +16,22 @@ import dev.ordinal.manager.network.MachineReport;
 import dev.ordinal.manager.network.PathFault;
 import dev.ordinal.manager.network.Provided;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Says what is wrong with the network and the file systems of a cluster's connected machines. */
+/**
+ * Says what is wrong with the hosts, the network and the file systems of a cluster's connected
+ * machines.
+ */
 public record MachineFindings(Catalog catalog, String cluster) {
   private static final int SENTENCES_MAX = 5;
+  private static final int DEFECTS_MAX = 10;
 
   /** A path between two instances, by their IDs. */
   public record BrokenPath(String from, String to, PathFault fault) {}
@@ -132,7 +138,30 @@ public record MachineFindings(Catalog catalog, String cluster) {
       sentences.subList(SENTENCES_MAX, sentences.size()).clear();
       sentences.add("'ordinal cluster network' and 'ordinal cluster file-system' show more.");
     }
+    sentences.addAll(aboutHosts(found.tasks()));
     return sentences.isEmpty() ? diagnosis : diagnosis.despite(sentences);
+  }
+
+  /** Names each defect of the machines of these tasks once, with the first machine that has it. */
+  private List<String> aboutHosts(List<Task> tasks) {
+    Map<String, List<String>> hostsByDefect = new LinkedHashMap<>();
+    for (String id :
+        tasks.stream().filter(Task::isPlaced).map(Task::instanceId).distinct().toList()) {
+      catalog.registered(cluster, id).stream()
+          .flatMap(each -> each.condition().defects().stream())
+          .forEach(defect -> hostsByDefect.computeIfAbsent(defect, _ -> new ArrayList<>()).add(id));
+    }
+    return hostsByDefect.entrySet().stream()
+        .limit(DEFECTS_MAX)
+        .map(each ->
+            "On instance %s%s, %s."
+                .formatted(
+                    name(each.getValue().getFirst()),
+                    each.getValue().size() > 1
+                        ? " and " + (each.getValue().size() - 1) + " more"
+                        : "",
+                    each.getKey()))
+        .toList();
   }
 
   private MachineReport report(InstanceState machine) {

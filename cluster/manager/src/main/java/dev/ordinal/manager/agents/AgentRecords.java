@@ -125,7 +125,8 @@ final class AgentRecords {
       Catalog seen, AgentStatus status, TaskInventory tasks) {
     return seen.registered(name.cluster(), name.instance())
         .flatMap(present -> {
-          InstanceCondition next = present.condition().after(status.impairment(), tasks.unknown());
+          InstanceCondition next =
+              present.condition().after(status.impairment(), tasks.unknown(), status.defects());
           return next.equals(present.condition())
               ? Optional.empty()
               : Optional.of(present.withCondition(next));

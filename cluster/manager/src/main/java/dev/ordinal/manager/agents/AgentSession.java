@@ -56,6 +56,7 @@ public final class AgentSession {
   private final Name name;
   private final AgentLink link;
   private final DirectorySession directory;
+  private final ShutdownSession shutdown;
   private final Duration heartbeat;
   private final Mailbox<Signal> signals;
 
@@ -97,6 +98,7 @@ public final class AgentSession {
     this.name = records.name();
     this.link = link;
     this.directory = new DirectorySession(store, directories, name);
+    this.shutdown = new ShutdownSession(store, name);
     this.heartbeat = heartbeat;
   }
 
@@ -220,6 +222,7 @@ public final class AgentSession {
       link.close();
       directory.end();
       records.withdraw();
+      shutdown.end();
     }
   }
 
@@ -237,6 +240,7 @@ public final class AgentSession {
       if (!disowned.isEmpty()) {
         admit(disowned);
       }
+      shutdown.advance(newest);
       if (!hasConfirmed && isConfirmed(store.latest())) {
         beat();
         retry();

@@ -12,29 +12,33 @@ import org.jspecify.annotations.Nullable;
  * @param unknownTasks the ARNs of tasks that are on the machine, but not in the store
  * @param toStop those of them that an operator has told to stop
  * @param quarantines of the instance and its GPUs, which its managers have found
+ * @param defects what tasks lack there although they run, each with its cure
  */
 @Internal
 public record InstanceCondition(
     @Nullable String impairment,
     List<String> unknownTasks,
     List<String> toStop,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Quarantine> quarantines) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Quarantine> quarantines,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> defects) {
   public static final InstanceCondition FINE =
-      new InstanceCondition(null, List.of(), List.of(), List.of());
+      new InstanceCondition(null, List.of(), List.of(), List.of(), List.of());
 
   /** Further unknown tasks are listed when these have ended. */
   private static final int UNKNOWN_MAX = 200;
 
   private static final int TEXT_MAX = 400;
+  private static final int DEFECTS_MAX = 10;
 
   public InstanceCondition {
     unknownTasks = Lists.copyOrEmpty(unknownTasks);
     toStop = Lists.copyOrEmpty(toStop);
     quarantines = Lists.copyOrEmpty(quarantines);
+    defects = Lists.copyOrEmpty(defects);
   }
 
   /** Returns the condition after a report of the agent. */
-  public InstanceCondition after(@Nullable String why, List<String> unknown) {
+  public InstanceCondition after(@Nullable String why, List<String> unknown, List<String> found) {
     List<String> listed =
         unknown.stream()
             .filter(arn -> arn.length() <= TEXT_MAX)
@@ -42,10 +46,20 @@ public record InstanceCondition(
             .limit(UNKNOWN_MAX)
             .toList();
     return new InstanceCondition(
-        why == null ? null : why.substring(0, Math.min(why.length(), TEXT_MAX)),
+        why == null ? null : cut(why),
         listed,
         toStop.stream().filter(listed::contains).toList(),
-        quarantines);
+        quarantines,
+        found.stream().limit(DEFECTS_MAX).map(InstanceCondition::cut).toList());
+  }
+
+  private static String cut(String text) {
+    return text.substring(0, Math.min(text.length(), TEXT_MAX));
+  }
+
+  /** Returns the condition without its impairment. */
+  public InstanceCondition unimpaired() {
+    return after(null, unknownTasks, defects);
   }
 
   /** Returns the condition in which these unknown tasks are told to stop too. */
@@ -54,10 +68,11 @@ public record InstanceCondition(
         impairment,
         unknownTasks,
         unknownTasks.stream().filter(arn -> tasks.contains(arn) || toStop.contains(arn)).toList(),
-        quarantines);
+        quarantines,
+        defects);
   }
 
   public InstanceCondition with(List<Quarantine> others) {
-    return new InstanceCondition(impairment, unknownTasks, toStop, others);
+    return new InstanceCondition(impairment, unknownTasks, toStop, others, defects);
   }
 }

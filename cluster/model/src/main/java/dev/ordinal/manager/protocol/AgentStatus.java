@@ -10,16 +10,24 @@ import org.jspecify.annotations.Nullable;
  * @param impairment why the machine cannot run tasks; null: it can
  * @param running the ARNs of the tasks that this agent runs
  * @param leftovers the ARNs of other tasks in the engine, which several agents may share
+ * @param defects what tasks lack on this machine although they run, each with its cure
  */
 public record AgentStatus(
-    @Nullable String impairment, List<String> running, List<String> leftovers) {
+    @Nullable String impairment,
+    List<String> running,
+    List<String> leftovers,
+    List<String> defects) {
   public static final String TYPE = "OrdinalAgentStatus";
 
   /** Is assumed of agents that send none. */
-  public static final AgentStatus PLAIN = new AgentStatus(null, List.of(), List.of());
+  public static final AgentStatus PLAIN = new AgentStatus(null, List.of(), List.of(), List.of());
+
+  /** The impairment of an agent that stops its tasks, because it or its machine shuts down. */
+  public static final String SHUTTING_DOWN = "it is shutting down";
 
   public AgentStatus {
     running = List.copyOf(running);
     leftovers = List.copyOf(leftovers);
+    defects = defects == null ? List.of() : List.copyOf(defects);
   }
 }

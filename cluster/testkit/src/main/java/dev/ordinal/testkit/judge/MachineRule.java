@@ -72,8 +72,8 @@ enum MachineRule {
   },
 
   /**
-   * An agent stops a container only if the store says so, if an essential one does not run, or if
-   * the task has a time after which it is lost.
+   * An agent stops a container only if the store says so, if an essential one does not run, if its
+   * machine shuts down, or if the task has a time after which it is lost.
    */
   ASKED {
     @Override
@@ -90,7 +90,9 @@ enum MachineRule {
                   seen.runs(container.taskId(), each.name()).stream()
                       .anyMatch(run -> !run.hasExited()));
       return unless(
-          !isWanted || !isWhole, "%s is told to stop, but nobody asked for that", container);
+          !isWanted || !isWhole || container.engine().isShuttingDown(),
+          "%s is told to stop, but nobody asked for that",
+          container);
     }
   },
 

@@ -2,6 +2,7 @@ package dev.ordinal.testkit.machine;
 
 import dev.ordinal.agent.life.ContainerExit;
 import dev.ordinal.agent.life.ContainerStart;
+import dev.ordinal.agent.life.ExitFacts;
 import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.runtime.SimulatedStarts;
 import dev.ordinal.agent.runtime.UseCounters;
@@ -35,6 +36,8 @@ public final class SimulatedContainer implements RunningContainer {
   private final List<Timer> timers = new ArrayList<>();
   private Optional<HealthStatus> health;
   private @Nullable ContainerExit exit;
+  private ExitFacts.Signal signal = ExitFacts.Signal.NOBODY;
+  private ExitFacts.Machine machine = ExitFacts.Machine.UP;
   private UseCounters counted = new UseCounters(0, 0, 0);
   private long countedMillis;
 
@@ -78,30 +81,45 @@ public final class SimulatedContainer implements RunningContainer {
 
   /** Ends it now, unless it has ended. */
   public void exit(int code) {
-    end(new ContainerExit(code, null, ranMillis()));
+    end(code, ExitFacts.Machine.UP);
   }
 
   /** Lets its machine end it now, unless it has ended. */
   public void interrupt(int code) {
-    end(ContainerExit.interrupted(code, "the engine or the machine has stopped", ranMillis()));
+    end(code, ExitFacts.Machine.RESTARTED);
+  }
+
+  /** Whether its machine has ended it. */
+  public boolean wasInterrupted() {
+    return machine != ExitFacts.Machine.UP;
   }
 
   private long ranMillis() {
     return engine.host().clock().millis() - start.atMillis();
   }
 
-  private void end(ContainerExit how) {
+  private void end(int code, ExitFacts.Machine state) {
     if (exit == null) {
       load().ifPresent(this::count);
-      exit = how;
+      machine = state;
+      // A restart erases what the engine knew of signals.
+      exit =
+          new ExitFacts(wasInterrupted() ? ExitFacts.Signal.UNKNOWN : signal, machine)
+              .judge(code, null, ranMillis());
       timers.forEach(Timer::cancel);
       engine.tell(ContainerEvent.Kind.EXITED, this);
       wake();
     }
   }
 
+  /** Lets a shutdown signal it past its agent. It exits as it would after a stop. */
+  public void endWithMachine() {
+    interrupt(script.stopCode());
+  }
+
   void kill() {
     if (exit == null) {
+      signal = ExitFacts.Signal.AGENT;
       engine.tell(ContainerEvent.Kind.SIGNALED, this);
       exit(KILLED);
     }
@@ -117,6 +135,7 @@ public final class SimulatedContainer implements RunningContainer {
   @Override
   public void stop(Duration timeout) {
     if (exit == null) {
+      signal = ExitFacts.Signal.AGENT;
       engine.tell(ContainerEvent.Kind.SIGNALED, this);
       if (!engine.has(SimulatedEngine.Defect.IGNORES_SIGNALS)) {
         timers.add(engine.after(script.stopTime(), () -> exit(script.stopCode())));

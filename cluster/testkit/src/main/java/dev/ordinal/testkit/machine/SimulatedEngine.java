@@ -50,6 +50,7 @@ public final class SimulatedEngine implements ContainerRuntime {
   private final List<String> pulls = new ArrayList<>();
   private final List<Defect> defects = new ArrayList<>();
   private final List<String> brokenGpus = new ArrayList<>();
+  private boolean isShuttingDown;
 
   /** Completes when a defect ends. */
   private CompletableFuture<Boolean> mended = new CompletableFuture<>();
@@ -134,6 +135,20 @@ public final class SimulatedEngine implements ContainerRuntime {
     return has(Defect.IS_DOWN)
         ? Optional.of("the engine does not answer")
         : Optional.of("the disk is full").filter(_ -> has(Defect.LACKS_SPACE));
+  }
+
+  @Override
+  public boolean outlivesAgent() {
+    return true;
+  }
+
+  @Override
+  public boolean isShuttingDown() {
+    return isShuttingDown;
+  }
+
+  public void setShuttingDown(boolean is) {
+    isShuttingDown = is;
   }
 
   boolean has(Defect defect) {

@@ -21,6 +21,7 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +75,16 @@ final class NodeAgent implements AutoCloseable {
     return running.flatMap(Agent::exclusion);
   }
 
+  /** See {@link Agent#defects}. */
+  Optional<List<String>> defects() {
+    return running.flatMap(Agent::defects);
+  }
+
+  /** See {@link Agent#finish}. */
+  void finish() {
+    running.ifPresent(Agent::finish);
+  }
+
   private void run() {
     Backoff backoff = new Backoff(PAUSE_MIN, PAUSE_MAX);
     try {
@@ -109,6 +120,8 @@ final class NodeAgent implements AutoCloseable {
       return refusal.get();
     } catch (IOException | ExecutionException | RuntimeException failure) {
       return Complaint.words(failure);
+    } finally {
+      running = Optional.empty();
     }
   }
 

@@ -71,6 +71,16 @@ public final class NodePrograms implements AutoCloseable {
     return agent.flatMap(NodeAgent::exclusion);
   }
 
+  /** What tasks lack on this machine; empty until its agent has checked that. */
+  public Optional<List<String>> defects() {
+    return agent.flatMap(NodeAgent::defects);
+  }
+
+  /** Stops the tasks that cannot run on, while a server's manager still takes their reports. */
+  public void finishTasks() {
+    agent.ifPresent(NodeAgent::finish);
+  }
+
   /** Completes with a message if this machine is removed from the cluster. */
   public CompletableFuture<String> removal() {
     return enrolment.removal();

@@ -20,8 +20,10 @@ public final class NodeService {
   private static final Duration PROGRESS_PAUSE = Duration.ofSeconds(30);
   private static final Duration START_PATIENCE = Duration.ofSeconds(30);
 
-  /** The supervisor gives each of its two processes 30 s before it kills it. */
-  private static final Duration STOP_PATIENCE = Duration.ofSeconds(75);
+  /** The supervisor kills the programs after 200 s at most, and then the replica after 30 s. */
+  private static final Duration STOP_PATIENCE = Duration.ofSeconds(245);
+
+  private static final Duration CHECK_PATIENCE = Duration.ofMinutes(1);
 
   private final Path dir;
   private final RunFiles files;
@@ -142,6 +144,14 @@ public final class NodeService {
               + cause().map(why -> ": " + why).orElse("")
               + files.tail(NodeProcess.REPLICA)
               + files.tail(NodeProcess.PROGRAMS));
+    }
+  }
+
+  /** Waits a while for the agent's check of the machine, and prints each defect. */
+  public void warnOfDefects() throws InterruptedException {
+    if (new NodeFolder(dir).settings().agent()
+        && await(() -> files.defects().isPresent(), CHECK_PATIENCE)) {
+      files.defects().orElse(List.of()).forEach(each -> System.err.println("warning: " + each));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.node.service;
 
+import dev.ordinal.common.Printable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What the supervisor, {@code launcher/node.sh}, records in the folder of a node. */
 public final class RunFiles {
@@ -52,6 +54,28 @@ public final class RunFiles {
 
   private Path exclusionFile() {
     return run.resolve("programs.exclusion");
+  }
+
+  /** Asks the supervisor for the time that tasks may need to stop. */
+  public void markStopping() throws IOException {
+    Files.writeString(run.resolve("programs.stopping"), "");
+  }
+
+  /** What tasks lack on this machine; empty: no running agent has checked that. */
+  public Optional<List<String>> defects() {
+    return process(NodeProcess.PROGRAMS)
+        .flatMap(_ -> text(defectsFile()))
+        .map(all -> all.lines().toList());
+  }
+
+  public void saveDefects(Optional<List<String>> defects) throws IOException {
+    save(
+        defectsFile(),
+        defects.map(all -> all.stream().map(Printable::line).collect(Collectors.joining("\n"))));
+  }
+
+  private Path defectsFile() {
+    return run.resolve("programs.defects");
   }
 
   /** Records what hinders the programs now; empty: nothing. */

@@ -148,6 +148,7 @@ final class MachineOptions {
     NodeService service = new NodeService(folder.dir());
     System.out.println(service.start());
     service.awaitReady(timeout);
+    service.warnOfDefects();
     NodeSettings settings = folder.settings();
     if (settings.role() == Role.SERVER) {
       awaitListed(settings.name());

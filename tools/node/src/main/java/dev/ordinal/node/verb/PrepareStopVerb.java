@@ -1,5 +1,6 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.client.MemberList;
 import dev.ordinal.client.StoreException;
 import dev.ordinal.node.enrol.Messages;
@@ -11,6 +12,7 @@ import dev.ordinal.node.programs.NodePrograms;
 import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Upgrades;
+import dev.ordinal.node.service.RunFiles;
 import dev.ordinal.terminal.Complaint;
 import dev.ordinal.terminal.Grammar;
 import java.time.Duration;
@@ -41,6 +43,7 @@ public final class PrepareStopVerb implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     NodePrograms.check(dir.folder()); // A wrong file would keep the node from starting again.
+    warnOfNames();
     if (dir.folder().settings().role() == Role.WORKER) {
       System.out.println("the store needs no worker");
       return 0;
@@ -50,6 +53,16 @@ public final class PrepareStopVerb implements Callable<Integer> {
           timeout, "start or remove the servers that are down", () -> attempt(server));
     }
     return 0;
+  }
+
+  private void warnOfNames() {
+    boolean isDraining = new RunFiles(dir.folder().dir()).workingState().equals("draining");
+    if (!isDraining && AgentOptions.servesNames(dir.folder().agent())) {
+      System.err.println(
+          "warning: while this node is stopped, its containers find only outside names and the"
+              + " aliases of Service Connect. If they call services by other names, drain this"
+              + " machine first: 'aws ecs update-container-instances-state --status DRAINING'");
+    }
   }
 
   private static Messages.Progress attempt(ServerAccess server) {

@@ -27,6 +27,11 @@ import java.util.stream.Stream;
 public record Firewall(Overlay overlay, List<String> bridges, Optional<String> fallback) {
   public static final String TABLE = "ordinal";
 
+  /** Above the ports that Linux gives to connections, so that it is free after a restart. */
+  public static final int METADATA_PORT_MIN = 61_679;
+
+  public static final int METADATA_PORT_MAX = 61_778;
+
   /** Deletes the table, whether it exists or not. */
   public static final String REMOVAL = "add table ip ordinal\ndelete table ip ordinal\n";
 
@@ -211,6 +216,9 @@ public record Firewall(Overlay overlay, List<String> bridges, Optional<String> f
                 "-I INPUT -m conntrack --ctstate DNAT --ctorigdst " + overlay.network().virtual(),
                 "-I INPUT -i " + Overlay.TUNNEL + " -p udp --dport " + ClusterNetwork.PROBE_PORT));
     bridges.forEach(device -> rules.add(first + " -i " + device + " -o " + Overlay.BRIDGE));
+    String metadata = " -p tcp --dport " + METADATA_PORT_MIN + ":" + METADATA_PORT_MAX;
+    Stream.concat(Stream.of(Overlay.BRIDGE), bridges.stream())
+        .forEach(device -> rules.add("-I INPUT -i " + device + metadata));
     return changes(present, rules);
   }
 

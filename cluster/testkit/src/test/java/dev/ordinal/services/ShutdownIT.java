@@ -1,0 +1,115 @@
+package dev.ordinal.services;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.model.ReportReading;
+import dev.ordinal.manager.model.Task;
+import dev.ordinal.testkit.JobProgress;
+import dev.ordinal.testkit.JobSpec;
+import dev.ordinal.testkit.SimulatedCluster;
+import dev.ordinal.testkit.SimulatedInstance;
+import dev.ordinal.testkit.TaskBehavior;
+import dev.ordinal.testkit.junit.OrdinalTest;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The orderly shutdown of one of two machines. Programs exit with 0 when they are signalled. */
+@OrdinalTest
+class ShutdownIT {
+  private SimulatedCluster cluster;
+  private WatchedService web;
+
+  @BeforeEach
+  void start(SimulatedCluster simulated) {
+    cluster = simulated;
+    web = new WatchedService(cluster);
+    web.addInstances(2);
+    cluster.define("work", 1_024, 10);
+    cluster.taskBehavior(_ -> TaskBehavior.endless().stopsWith(0));
+  }
+
+  private SimulatedInstance firstHost() {
+    cluster.settle();
+    return cluster.instance(cluster.running().getFirst().instanceId());
+  }
+
+  private void shutDown(SimulatedInstance machine) {
+    machine.shutDown();
+    cluster.advanceUntil(_ -> !machine.isOn(), Duration.ofMinutes(3));
+  }
+
+  @Test
+  void aTaskLeavesItsNamesBeforeItStopsAndItsMachineServesAgain() {
+    web.create("'desiredCount': 2" + WatchedService.APART);
+    SimulatedInstance machine = firstHost();
+    machine.shutDown();
+    cluster.advance(Duration.ofSeconds(2));
+    assertThat(web.served()).hasSize(1).doesNotContainAnyElementsOf(machine.runningTasks());
+    cluster.advance(Duration.ofSeconds(25));
+    assertThat(machine.runningTasks()).hasSize(1);
+    cluster.advance(Duration.ofSeconds(10));
+    assertThat(machine.isOn()).isFalse();
+    assertThat(cluster.tasks()).hasSize(2).noneMatch(AttemptEnd::hasEndedUnasked);
+    assertThat(web.why()).doesNotContain("impaired");
+    machine.powerOn();
+    web.within(10, () -> assertThat(web.served()).hasSize(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "2, 137"})
+  void containersGetTheirTimeoutsWithinOneBound(int inARow, int lastCode) {
+    String container = "{'name': '%s', 'image': 'any', 'memory': 10, 'stopTimeout': 120%s}";
+    String second =
+        ", "
+            + container.formatted(
+                "b", ", 'dependsOn': [{'containerName': 'a', 'condition': 'START'}]");
+    web.call(
+        "RegisterTaskDefinition",
+        "{'family': 'slow', 'containerDefinitions': [%s%s]}"
+            .formatted(container.formatted("a", ""), inARow == 2 ? second : ""));
+    cluster.taskBehavior(_ -> TaskBehavior.endless().stopsWith(0).stopsIn(Duration.ofSeconds(119)));
+    web.call("RunTask", "{'taskDefinition': 'slow'}");
+    shutDown(firstHost());
+    Task.Progress end = cluster.tasks().getFirst().progress();
+    assertThat(end.containers().getFirst().exitCode()).isEqualTo(lastCode);
+    assertThat(end.stoppedReason()).isEqualTo(ReportReading.SHUT_DOWN);
+    assertThat(end.hasEndedByItself()).isFalse();
+  }
+
+  @Test
+  void aJobGoesOnElsewhereAndADrainedMachineStaysDrained() {
+    cluster.jobs().submit("job", JobSpec.of("work", 1));
+    SimulatedInstance machine = firstHost();
+    machine.drain();
+    shutDown(machine);
+    assertThat(firstHost()).isNotSameAs(machine);
+    machine.powerOn();
+    cluster.jobs().submit("next", JobSpec.of("work", 1));
+    cluster.settle();
+    assertThat(machine.runningTasks()).isEmpty();
+    assertThat(cluster.jobs().progress("job"))
+        .isEqualTo(new JobProgress(JobProgress.Status.RUNNING, 0, 1, 0, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, SUCCEEDED, 1", "false, RUNNING, 2"})
+  void withoutAManagerTheNextAgentReportsTheEnd(
+      boolean hasEnded, JobProgress.Status status, int attempts) {
+    cluster.jobs().submit("job", JobSpec.of("work", 1));
+    SimulatedInstance machine = firstHost();
+    machine.disconnect(Duration.ofMinutes(4));
+    if (hasEnded) {
+      cluster.exit(machine.runningTasks().getFirst(), 0);
+    }
+    cluster.advance(Duration.ofSeconds(1));
+    shutDown(machine);
+    machine.powerOn();
+    cluster.advance(Duration.ofMinutes(5));
+    assertThat(cluster.jobs().progress("job").status()).isEqualTo(status);
+    assertThat(cluster.jobs().tasks("job")).hasSize(attempts);
+  }
+}
