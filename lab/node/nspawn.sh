@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# Machines with systemd, for year.sh. Machine N has the address 10.0.0.N on a bridge that leads nowhere else, and an overlay on $image
+# Machines with systemd, for year.sh and hosts.sh. Machine N has the address 10.0.0.N on a bridge that leads nowhere else, and an overlay on $image
 # as its disk. All share /srv. The caller has network and mount namespaces of its own, and is in an empty folder.
 declare -A container=()
+folder=/var/lib/ordinal-node clients=()
 
 make_network() {
   mkdir -p srv /run/netns
@@ -17,7 +18,7 @@ build() {
   mount -t overlay none -o "lowerdir=$image,upperdir=m$1/changes,workdir=m$1/scratch" "m$1/root"
   echo "m$1" >"m$1/root/etc/hostname"
   printf '%032x\n' "$1" >"m$1/root/etc/machine-id"
-  truncate -s 0 "m$1/root/etc/resolv.conf"
+  [ -L "m$1/root/etc/resolv.conf" ] || truncate -s 0 "m$1/root/etc/resolv.conf"
   systemctl --quiet --root "m$1/root" mask timers.target
   systemctl --quiet --root "m$1/root" disable docker.socket docker.service containerd.service
 }
@@ -27,7 +28,7 @@ cgroups() {
   local controllers own
   while IFS=: read -r _ controllers own; do
     if [ -z "$controllers" ]; then findmnt -nfo TARGET -t cgroup2; else findmnt -nfo TARGET -t cgroup -O "$controllers"; fi |
-      sed "s|\$|${own%/}/year-$$-$1|"
+      sed "s|\$|${own%/}/lab-$$-$1|"
   done </proc/$$/cgroup
 }
 
@@ -45,8 +46,8 @@ switch_on() {
       echo $BASHPID >"$group/cgroup.procs"
     done
     export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
-    exec systemd-nspawn --boot --directory "m$1/root" --machine "year-$$-$1" --register no --keep-unit --console passive \
-      --network-namespace-path "/run/netns/m$1" --resolv-conf off --capability CAP_NET_ADMIN --system-call-filter 'bpf @keyring' \
+    exec systemd-nspawn --boot --directory "m$1/root" --machine "lab-$$-$1" --register no --keep-unit --console passive \
+      --network-namespace-path "/run/netns/m$1" --resolv-conf off --capability CAP_NET_ADMIN,CAP_BPF --system-call-filter 'bpf @keyring' \
       --bind "$PWD/srv:/srv" --bind "$PWD/m$1/docker:/var/lib/docker"
   ) >>"m$1/nspawn.log" 2>&1 &
   container[$1]=$!
@@ -57,9 +58,22 @@ first_process() { pgrep --parent "${container[$1]}" --exact systemd; }
 
 # switch_off N...: the cables go first, so that no machine sees a connection close. The host's page cache survives.
 switch_off() {
-  local n group
+  local n
   for n; do ip link delete "cable$n"; done
   for n; do kill -KILL "$(first_process "$n")" || kill "${container[$n]}" || true; done
+  clear_away "$@"
+}
+
+# shut_down N: in order, as for a reboot.
+shut_down() {
+  kill -RTMIN+4 "$(first_process "$1")"
+  timeout 300 tail --pid "${container[$1]}" --sleep-interval 0.2 --follow /dev/null
+  ip link delete "cable$1"
+  clear_away "$1"
+}
+
+clear_away() {
+  local n group
   for n; do
     wait "${container[$n]}" || true
     unset "container[$n]"
@@ -78,7 +92,7 @@ await() {
   local deadline=$((SECONDS + 600))
   until "$@" >awaited.log 2>&1; do
     ((SECONDS < deadline)) || { cat awaited.log; echo "FAILED: $*"; exit 1; }
-    sleep 2
+    sleep 1
   done
 }
 
@@ -90,4 +104,24 @@ start_docker() {
 ExecStartPre=sh -c 'findmnt -nlo TARGET -t cgroup | xargs -rn 1 mount -o remount,bind,rw'
 END
   at "$1" 'systemctl daemon-reload; systemctl --quiet enable --now containerd docker; tar -c -C / bin/busybox | docker import - busybox'
+}
+
+# call N OPERATION JSON [PROFILE]: calls the ECS API of a server, by default as its administrator.
+call() (
+  . "${4:-m$1/root$folder/admin}/env" &&
+    curl --silent --show-error --fail-with-body --noproxy '*' --connect-timeout 2 --max-time 10 --cacert "$AWS_CA_BUNDLE" \
+      --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" --aws-sigv4 "aws:amz:$AWS_REGION:ecs" --data "$3" \
+      --header "X-Amz-Target: AmazonEC2ContainerServiceV20141113.$2" --header 'Content-Type: application/x-amz-json-1.1' "https://10.0.0.$1:7500/"
+)
+
+same() { [ "$1" = "$2" ] || { echo "FAILED: expected '$2', got '$1'"; exit 1; }; }
+
+# The caller's trap for EXIT: ends the processes in `clients`, and the machines.
+finish() {
+  local code=$?
+  set +e
+  kill "${clients[@]}" 2>/dev/null
+  switch_off "${!container[@]}"
+  umount m?/root
+  if ((code == 0)); then rm -rf --one-file-system "$PWD"; else echo "the disks of the machines are in $PWD/m*/changes"; fi
 }

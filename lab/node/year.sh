@@ -8,27 +8,11 @@ set -euo pipefail
 [ -n "${YEAR_ISOLATED:-}" ] || YEAR_ISOLATED=1 exec unshare --net --mount bash "$0" "$@"
 . "$(dirname "$0")/nspawn.sh"
 image=$(realpath "$1") old=$(realpath "$2") new=$(realpath "$3")
-folder=/var/lib/ordinal-node small='--replica memory=512m --timeout 10m' clients=()
+small='--replica memory=512m --timeout 10m'
 cd "$(mktemp -d)"
 
-finish() {
-  local code=$?
-  set +e
-  kill "${clients[@]}" 2>/dev/null
-  switch_off "${!container[@]}"
-  umount m?/root
-  if ((code == 0)); then rm -rf --one-file-system "$PWD"; else echo "the disks of the machines are in $PWD/m*/changes"; fi
-}
 trap finish EXIT
 trap 'exit 1' INT TERM
-
-# call N OPERATION JSON [PROFILE]: calls the ECS API of a server, by default as its administrator.
-call() (
-  . "${4:-m$1/root$folder/admin}/env" &&
-    curl --silent --show-error --fail-with-body --noproxy '*' --connect-timeout 2 --max-time 10 --cacert "$AWS_CA_BUNDLE" \
-      --user "$AWS_ACCESS_KEY_ID:$AWS_SECRET_ACCESS_KEY" --aws-sigv4 "aws:amz:$AWS_REGION:ecs" --data "$3" \
-      --header "X-Amz-Target: AmazonEC2ContainerServiceV20141113.$2" --header 'Content-Type: application/x-amz-json-1.1' "https://10.0.0.$1:7500/"
-)
 
 # Registers a task definition every second. Each attempt has a name of its own.
 keep_writing() {
@@ -75,7 +59,6 @@ has_stopped_itself() { at "$1" "cat $folder/removed; ! systemctl is-active ordin
 runs() { call "$main" DescribeServices '{"services": ["web"]}' | jq -e ".services[0].runningCount == $1" && [ "$(containers | wc -l)" = "$1" ]; }
 scale() { await call "$main" UpdateService '{"service": "web", "desiredCount": '"$1"'}' && await runs "$1"; }
 refuses() { ! "$@" >/dev/null 2>&1 || { echo "FAILED: this was not refused: $*"; exit 1; }; }
-same() { [ "$1" = "$2" ] || { echo "FAILED: expected '$2', got '$1'"; exit 1; }; }
 token() { at "$main" ordinal node token create --quiet "$@"; }
 backup_end() { date +%s.%N --date "$(jq -r .reached "m$main/root$folder/backup.json")"; }
 has_backup_since() { has_since <(backup_end) "$1"; }
