@@ -47,6 +47,10 @@ enum Operation {
   BREAK_REGISTRY(1),
   /** This and the next are not drawn, but added to some scenarios. */
   ROGUE_PLANS(0),
+  /** Likewise. */
+  STOP_TOO_LATE(0),
+  /** Likewise. */
+  REBOOT(0),
   START_POLICIES(0),
   /** This and the following ones are drawn only for a contest. */
   FLOOD(0),
@@ -107,6 +111,8 @@ enum Operation {
       case DRAIN -> operator.drain();
       case REPLACE_MACHINE -> operator.replaceMachine();
       case BREAK_REGISTRY -> operator.breakRegistry();
+      case STOP_TOO_LATE -> new Racing(world).stopTooLate();
+      case REBOOT -> new Racing(world).reboot();
       case ROGUE_PLANS -> operator.sendRoguePlans();
       case START_POLICIES -> new Contending(world).startPolicies();
       case FLOOD -> new Contending(world).flood();

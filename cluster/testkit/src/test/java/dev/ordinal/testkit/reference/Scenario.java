@@ -32,6 +32,10 @@ public record Scenario(long seed, List<Step> steps) {
   private static final int POLICY_SEEDS = 4;
 
   private static final int CONTEST_STEPS = 60;
+
+  /** An odd seed without a contest has a step of {@link Racing} after so many others. */
+  private static final int RACE_STEPS = 16;
+
   private static final int SHRINKING_RUNS_MAX = 150;
 
   /** A step draws its arguments from its own seed, so it can run without the steps before it. */
@@ -75,6 +79,12 @@ public record Scenario(long seed, List<Step> steps) {
     if (seed % ROGUE_SEEDS == 0) {
       for (int index = STEPS; index >= 0; index -= ROGUE_STEPS) {
         steps.add(index, new Step(Operation.ROGUE_PLANS, random.nextLong()));
+      }
+    }
+    if (seed % 2 == 1 && !isContest) {
+      for (int index = STEPS; index > 0; index -= RACE_STEPS) {
+        Operation race = random.nextInt(4) == 0 ? Operation.REBOOT : Operation.STOP_TOO_LATE;
+        steps.add(index, new Step(race, random.nextLong()));
       }
     }
     steps.add(new Step(Operation.RECOVER, 0));

@@ -53,7 +53,7 @@ import tools.jackson.databind.JsonNode;
 /** Runs a simulated cluster beside the {@link Reference}, and tells that what happens. */
 final class World implements AutoCloseable {
   static final int CORE = 1024;
-  private static final int EXIT_BY_MACHINE = 255;
+
   private static final Duration SLOW_STOP = Duration.ofMillis(8_500);
   private static final Duration REST = Duration.ofMillis(400);
   private static final int RESTS_MAX = 20;
@@ -106,6 +106,7 @@ final class World implements AutoCloseable {
     cluster.taskBehavior(task -> {
       tasks.put(task.id(), task);
       return TaskBehavior.endless()
+          .stopsWith(0)
           .stopsIn(command(task).contains("slow") ? SLOW_STOP : Duration.ZERO);
     });
     cluster.onContainer(event -> {
@@ -276,7 +277,10 @@ final class World implements AutoCloseable {
       case SIGNALED -> model.toldToStop(Objects.requireNonNull(model.attempts.get(id)));
       case EXITED -> {
         int code = event.container().exitCode().orElseThrow();
-        model.exited(Objects.requireNonNull(model.attempts.get(id)), code, code == EXIT_BY_MACHINE);
+        model.exited(
+            Objects.requireNonNull(model.attempts.get(id)),
+            code,
+            event.container().wasInterrupted());
       }
     }
     model.passTo(time);
