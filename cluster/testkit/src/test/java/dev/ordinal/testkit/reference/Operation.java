@@ -52,7 +52,7 @@ enum Operation {
   /** Likewise. */
   REBOOT(0),
   START_POLICIES(0),
-  /** This and the following ones are drawn only for a contest. */
+  /** This and the following ones are drawn only for a crowded scenario. */
   FLOOD(0),
   STAND_STILL(0),
   FREEZE_DURING_STOP(0);
@@ -121,8 +121,11 @@ enum Operation {
     }
   }
 
-  /** Returns how often it is drawn in a contest, which keeps the cluster full and mostly calm. */
-  int contestWeight() {
+  /**
+   * Returns how often it is drawn in a crowded scenario, which keeps the cluster full and mostly
+   * calm.
+   */
+  int crowdedWeight() {
     return switch (this) {
       case SUBMIT_JOB -> 20;
       case EXIT, RECOVER -> 8;

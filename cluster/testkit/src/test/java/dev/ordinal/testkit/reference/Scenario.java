@@ -26,12 +26,12 @@ public record Scenario(long seed, List<Step> steps) {
   private static final int ROGUE_STEPS = 4;
 
   /**
-   * One of so many seeds has policies of {@code arrange} and {@code fill}. Each second is a
-   * contest.
+   * One of so many seeds has policies of {@code arrange} and {@code fill}. Half of them are
+   * crowded.
    */
   private static final int POLICY_SEEDS = 4;
 
-  private static final int CONTEST_STEPS = 60;
+  private static final int CROWDED_STEPS = 60;
 
   /** An odd seed without a contest has a step of {@link Racing} after so many others. */
   private static final int RACE_STEPS = 16;
@@ -61,8 +61,8 @@ public record Scenario(long seed, List<Step> steps) {
   public static Scenario of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     boolean hasPolicies = (seed + 1) % POLICY_SEEDS == 0;
-    boolean isContest = (seed + 1) % (2 * POLICY_SEEDS) == 0;
-    ToIntFunction<Operation> weight = each -> isContest ? each.contestWeight() : each.weight;
+    boolean isCrowded = (seed + 1) % (2 * POLICY_SEEDS) == 0;
+    ToIntFunction<Operation> weight = each -> isCrowded ? each.crowdedWeight() : each.weight;
     List<Operation> lots =
         Stream.of(Operation.values())
             .filter(each -> weight.applyAsInt(each) > 0)
@@ -73,7 +73,7 @@ public record Scenario(long seed, List<Step> steps) {
     if (hasPolicies) {
       steps.add(new Step(Operation.START_POLICIES, 0));
     }
-    while (steps.size() < (isContest ? CONTEST_STEPS : STEPS)) {
+    while (steps.size() < (isCrowded ? CROWDED_STEPS : STEPS)) {
       steps.add(new Step(lots.get(random.nextInt(lots.size())), random.nextLong()));
     }
     if (seed % ROGUE_SEEDS == 0) {
@@ -81,7 +81,7 @@ public record Scenario(long seed, List<Step> steps) {
         steps.add(index, new Step(Operation.ROGUE_PLANS, random.nextLong()));
       }
     }
-    if (seed % 2 == 1 && !isContest) {
+    if (seed % 2 == 1 && !isCrowded) {
       for (int index = STEPS; index > 0; index -= RACE_STEPS) {
         Operation race = random.nextInt(4) == 0 ? Operation.REBOOT : Operation.STOP_TOO_LATE;
         steps.add(index, new Step(race, random.nextLong()));
