@@ -33,7 +33,7 @@ public record Scenario(long seed, List<Step> steps) {
 
   private static final int CROWDED_STEPS = 60;
 
-  /** An odd seed without a contest has a step of {@link Racing} after so many others. */
+  /** An odd seed that is not crowded has a step of {@link Racing} after so many others. */
   private static final int RACE_STEPS = 16;
 
   private static final int SHRINKING_RUNS_MAX = 150;
