@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -23,6 +24,17 @@ public record Scenario(long seed, List<Step> steps) {
   private static final int ROGUE_SEEDS = 8;
 
   private static final int ROGUE_STEPS = 4;
+
+  /**
+   * One of so many seeds has policies of {@code arrange} and {@code fill}. Half of them are
+   * crowded.
+   */
+  private static final int POLICY_SEEDS = 4;
+
+  private static final int CROWDED_STEPS = 60;
+
+  /** An odd seed that is not crowded has a step of {@link Racing} after so many others. */
+  private static final int RACE_STEPS = 16;
 
   private static final int SHRINKING_RUNS_MAX = 150;
 
@@ -48,19 +60,31 @@ public record Scenario(long seed, List<Step> steps) {
   /** Each seed leaves out half of the rare operations, so that no fault hides all others. */
   public static Scenario of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
+    boolean hasPolicies = (seed + 1) % POLICY_SEEDS == 0;
+    boolean isCrowded = (seed + 1) % (2 * POLICY_SEEDS) == 0;
+    ToIntFunction<Operation> weight = each -> isCrowded ? each.crowdedWeight() : each.weight;
     List<Operation> lots =
         Stream.of(Operation.values())
-            .filter(each -> each.weight > 0)
-            .filter(each -> each.weight >= COMMON_WEIGHT || random.nextBoolean())
-            .flatMap(each -> Collections.nCopies(each.weight, each).stream())
+            .filter(each -> weight.applyAsInt(each) > 0)
+            .filter(each -> weight.applyAsInt(each) >= COMMON_WEIGHT || random.nextBoolean())
+            .flatMap(each -> Collections.nCopies(weight.applyAsInt(each), each).stream())
             .toList();
     List<Step> steps = new ArrayList<>();
-    while (steps.size() < STEPS) {
+    if (hasPolicies) {
+      steps.add(new Step(Operation.START_POLICIES, 0));
+    }
+    while (steps.size() < (isCrowded ? CROWDED_STEPS : STEPS)) {
       steps.add(new Step(lots.get(random.nextInt(lots.size())), random.nextLong()));
     }
     if (seed % ROGUE_SEEDS == 0) {
       for (int index = STEPS; index >= 0; index -= ROGUE_STEPS) {
         steps.add(index, new Step(Operation.ROGUE_PLANS, random.nextLong()));
+      }
+    }
+    if (seed % 2 == 1 && !isCrowded) {
+      for (int index = STEPS; index > 0; index -= RACE_STEPS) {
+        Operation race = random.nextInt(4) == 0 ? Operation.REBOOT : Operation.STOP_TOO_LATE;
+        steps.add(index, new Step(race, random.nextLong()));
       }
     }
     steps.add(new Step(Operation.RECOVER, 0));

@@ -10,8 +10,10 @@ import dev.ordinal.kit.Wish;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.model.Task;
+import dev.ordinal.manager.reservation.Reservation;
 import dev.ordinal.scheduler.chain.Choice;
 import dev.ordinal.scheduler.chain.Strategy;
 import dev.ordinal.testkit.InstanceSpec;
@@ -51,7 +53,7 @@ import tools.jackson.databind.JsonNode;
 /** Runs a simulated cluster beside the {@link Reference}, and tells that what happens. */
 final class World implements AutoCloseable {
   static final int CORE = 1024;
-  private static final int EXIT_BY_MACHINE = 255;
+
   private static final Duration SLOW_STOP = Duration.ofMillis(8_500);
   private static final Duration REST = Duration.ofMillis(400);
   private static final int RESTS_MAX = 20;
@@ -82,6 +84,9 @@ final class World implements AutoCloseable {
   /** Null unless the scenario has a custom scheduler. */
   @Nullable Rogue rogue;
 
+  /** Whether the schedulers of {@link JobOrder} run. */
+  boolean hasPolicies;
+
   /** The choices of the current step. */
   RandomGenerator random = new SplittableRandom(0);
 
@@ -101,6 +106,7 @@ final class World implements AutoCloseable {
     cluster.taskBehavior(task -> {
       tasks.put(task.id(), task);
       return TaskBehavior.endless()
+          .stopsWith(0)
           .stopsIn(command(task).contains("slow") ? SLOW_STOP : Duration.ZERO);
     });
     cluster.onContainer(event -> {
@@ -271,7 +277,10 @@ final class World implements AutoCloseable {
       case SIGNALED -> model.toldToStop(Objects.requireNonNull(model.attempts.get(id)));
       case EXITED -> {
         int code = event.container().exitCode().orElseThrow();
-        model.exited(Objects.requireNonNull(model.attempts.get(id)), code, code == EXIT_BY_MACHINE);
+        model.exited(
+            Objects.requireNonNull(model.attempts.get(id)),
+            code,
+            event.container().wasInterrupted());
       }
     }
     model.passTo(time);
@@ -321,6 +330,12 @@ final class World implements AutoCloseable {
         .forEach(missing::add);
     missing.forEach(model::gone);
     model.passTo(now());
+    model.progress.shownReserved(
+        ReservationRows.in(seen, cluster.name()).all().stream()
+            .map(each -> Reservation.groupOf(each.owner()))
+            .filter(group -> group.startsWith("job:"))
+            .flatMap(group -> Stream.ofNullable(model.work.get(group.substring("job:".length()))))
+            .toList());
     return hasEvents;
   }
 
