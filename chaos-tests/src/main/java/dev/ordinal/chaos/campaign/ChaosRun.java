@@ -156,7 +156,8 @@ public final class ChaosRun {
     return scene
         .operator()
         .health(scene.cluster().addresses().getFirst())
-        .filter(health -> health.featureLevel().equals(FeatureLevel.NEWEST.version()))
+        .filter(health -> !health.featureLevel().equals(FeatureLevel.V0_1.version()))
+        .filter(health -> !health.featureLevel().equals(FeatureLevel.V0_2.version()))
         .isPresent();
   }
 
