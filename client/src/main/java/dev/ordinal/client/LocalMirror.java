@@ -67,6 +67,10 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
     return feed.inFeed();
   }
 
+  boolean hasOnlyKeys() {
+    return state.hasOnlyKeys();
+  }
+
   private void checkMayWait() {
     if (inOwnThread()) {
       throw new IllegalStateException(

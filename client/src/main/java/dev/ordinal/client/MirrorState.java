@@ -41,6 +41,10 @@ final class MirrorState {
     return view;
   }
 
+  boolean hasOnlyKeys() {
+    return keysOnly;
+  }
+
   boolean isLoaded() {
     return loaded;
   }

@@ -151,7 +151,8 @@ public interface OrdinalClient extends AutoCloseable {
 
   /**
    * As {@link #mirror}, but the store sends only keys, pools and allocations. Each value or counter
-   * is a {@link Value} that throws {@link IllegalStateException} if its bytes are asked for.
+   * is a {@link Value} that throws {@link IllegalStateException} if its bytes are asked for. {@link
+   * #transact(Mirror, Function)} refuses such a mirror.
    */
   default Mirror mirrorKeys(List<Key> prefixes) {
     return mirror(prefixes);

@@ -145,6 +145,10 @@ final class StoreClient implements OrdinalClient {
   @Override
   public <T extends @Nullable Object> Transacted<T> transact(
       Mirror mirror, Function<TransactionView, T> body) {
+    if (mirror instanceof LocalMirror local && local.hasOnlyKeys()) {
+      throw new IllegalArgumentException(
+          "transact needs values, which a mirror of keys lacks; use mirror(prefixes), or no mirror");
+    }
     return transact(
         new Transactor.Views() {
           @Override

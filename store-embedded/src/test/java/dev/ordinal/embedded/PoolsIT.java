@@ -212,6 +212,14 @@ class PoolsIT {
   }
 
   @Test
+  void aTransactionCannotDecideOnValuesThatWereLeftOut() {
+    Mirror mirror = client.mirrorKeys(List.of());
+
+    assertThatThrownBy(() -> client.transact(mirror, view -> view.get(TASK)))
+        .hasMessageContaining("a mirror of keys");
+  }
+
+  @Test
   void aSubscriptionToKeysTellsAPutFromADeletion() throws InterruptedException {
     BlockingQueue<Change> changes = new LinkedBlockingQueue<>();
     Snapshot now = client.snapshot();
