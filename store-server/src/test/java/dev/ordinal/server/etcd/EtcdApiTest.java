@@ -319,7 +319,20 @@ class EtcdApiTest {
     var _ = Etcd.kv(etcd).put(Etcd.putOf("revoked/1", "running").setIgnoreLease(true).build());
     assertThat(pool()).isEqualTo("cpu=3/4 allocations=2");
 
-    var _ = Etcd.kv(etcd).deleteRange(Etcd.deletionUnder("deleted").build());
+    var one = RangeRequest.newBuilder().setKey(Etcd.bytes("pool/a")).build();
+    var all = one.toBuilder().setRangeEnd(Etcd.bytes("pool0")).build();
+    var freeing =
+        Etcd.kv(etcd)
+            .txn(
+                TxnRequest.newBuilder()
+                    .addSuccess(
+                        RequestOp.newBuilder().setRequestDeleteRange(Etcd.deletionUnder("deleted")))
+                    .addSuccess(RequestOp.newBuilder().setRequestRange(one))
+                    .addSuccess(RequestOp.newBuilder().setRequestRange(all))
+                    .build());
+    assertThat(freeing.getResponsesList().subList(1, 3))
+        .extracting(read -> read.getResponseRange().getKvs(0))
+        .containsOnly(Etcd.kv(etcd).range(one).getKvs(0));
     assertThat(pool()).isEqualTo("cpu=2/4 allocations=1");
     var _ = Etcd.leases(etcd).leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease).build());
     assertThat(pool()).isEqualTo("cpu=0/4 allocations=0");

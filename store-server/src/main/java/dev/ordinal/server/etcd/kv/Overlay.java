@@ -74,20 +74,35 @@ final class Overlay {
     private final int putCount = puts.size();
     private final int deletionCount = deletions.size();
 
+    /** The new version of each pool that the deletions free. Built when a pool is read. */
+    private @Nullable Map<Key, Version> freed;
+
     @Override
     public @Nullable Version get(Key key) {
       NumberedPut own = puts.get(key);
       if (own != null && own.number() < putCount) {
         return versionOf(own.put());
       }
-      return deleted().anyMatch(range -> range.contains(key)) ? null : before.get(key);
+      Version stored = deleted().anyMatch(range -> range.contains(key)) ? null : before.get(key);
+      return stored != null && stored.state() instanceof KeyState.Pool
+          ? freed().getOrDefault(key, stored)
+          : stored;
+    }
+
+    private Map<Key, Version> freed() {
+      if (freed == null) {
+        freed = FreedPools.of(deleted().toList(), before, revision);
+      }
+      return freed;
     }
 
     @Override
     public ScanPage scan(KeyRange range, int rowsMax) {
       ScanPage page = before.scan(range, rowsMax);
       KeyRange covered = until(page.resumeAt(), range);
-      return new ScanPage(merged(page.rows(), covered, Row::key, Row::new), page.resumeAt());
+      return new ScanPage(
+          merged(page.rows(), covered, Row::key, row -> row.version().state(), Row::new),
+          page.resumeAt());
     }
 
     @Override
@@ -98,6 +113,7 @@ final class Overlay {
               page.entries(),
               until(page.resumeAt(), range),
               KeyPage.Entry::key,
+              entry -> entry.header().state(),
               (key, version) -> new KeyPage.Entry(key, VersionHeader.of(version)));
       return new KeyPage(entries, page.resumeAt());
     }
@@ -115,9 +131,13 @@ final class Overlay {
         List<T> stored,
         KeyRange covered,
         Function<T, Key> keyOf,
+        Function<T, KeyState> stateOf,
         BiFunction<Key, Version, T> written) {
       NavigableMap<Key, T> merged = new TreeMap<>();
       stored.forEach(each -> merged.put(keyOf.apply(each), each));
+      if (stored.stream().map(stateOf).anyMatch(KeyState.Pool.class::isInstance)) {
+        freed().forEach((key, pool) -> merged.replace(key, written.apply(key, pool)));
+      }
       deleted().forEach(range -> within(merged, range).clear());
       within(puts, covered)
           .forEach((key, own) -> {
