@@ -8,4 +8,13 @@ public record Placement(Key key, List<Key> pools) {
   public Placement {
     pools = List.copyOf(pools);
   }
+
+  /** The bytes of all its keys. */
+  public long keyBytes() {
+    long bytes = key.length();
+    for (Key pool : pools) {
+      bytes += pool.length();
+    }
+    return bytes;
+  }
 }

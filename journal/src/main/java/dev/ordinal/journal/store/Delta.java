@@ -2,7 +2,9 @@ package dev.ordinal.journal.store;
 
 import com.carrotsearch.hppc.LongArrayList;
 import dev.ordinal.journal.codec.OutcomeCodec;
+import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.Placement;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.state.Changes;
@@ -43,7 +45,7 @@ final class Delta {
 
   private int leaseChanges;
 
-  /** The estimated heap size of the records. */
+  /** The estimated heap size of the records, and of the placements in outcomes. */
   private long bytes;
 
   /**
@@ -93,18 +95,40 @@ final class Delta {
 
   private void add(SessionChange change) {
     switch (change) {
-      case SessionChange.Recorded(long session, long sequence, Outcome outcome) ->
-          outcomes.put(new OutcomeId(session, sequence), new Recorded(outcome));
+      case SessionChange.Recorded(long session, long sequence, Outcome outcome) -> {
+        outcomes.put(new OutcomeId(session, sequence), new Recorded(outcome));
+        bytes += placementBytes(outcome);
+      }
       case SessionChange.Forgotten(long session, long sequence) -> {
         OutcomeId id = new OutcomeId(session, sequence);
-        if (outcomes.remove(id) == null) {
+        Recorded removed = outcomes.remove(id);
+        if (removed == null) {
           outcomes.put(id, new Recorded(null));
+        } else {
+          bytes -= placementBytes(removed.outcome);
         }
       }
       case SessionChange.Saved(SessionHeader header) ->
           sessions.put(header.id(), Optional.of(header));
       case SessionChange.Removed(long session) -> sessions.put(session, Optional.empty());
     }
+  }
+
+  /** They can be as large as their transaction, even if that made no record. */
+  private static long placementBytes(@Nullable Outcome outcome) {
+    List<GroupOutcome> groups =
+        outcome instanceof Outcome.Committed committed
+            ? committed.groups()
+            : outcome instanceof Outcome.Refused refused ? refused.groups() : List.of();
+    long bytes = 0;
+    for (GroupOutcome group : groups) {
+      if (group instanceof GroupOutcome.Accepted accepted) {
+        for (Placement each : accepted.placements()) {
+          bytes += CHANGE_BYTES + each.keyBytes();
+        }
+      }
+    }
+    return bytes;
   }
 
   /** The estimated heap size. Apply thread only. */
