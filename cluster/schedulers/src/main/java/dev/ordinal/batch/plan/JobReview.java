@@ -65,8 +65,10 @@ public record JobReview(
    */
   private Slice reviewNodes(Slice before, Moment now) {
     JobTask main = before.part(0);
-    if (main.is(State.SUCCEEDED)
-        || (main.isPresent() && end(main).filter(AttemptEnd::isSuccess).isPresent())) {
+    boolean hasExitedWell = main.isPresent() && end(main).filter(AttemptEnd::isSuccess).isPresent();
+    if (hasExitedWell && wasBrokenBefore(before, withExit(main).endedAt().orElse(now))) {
+      return reviewGangs(before.stopped(), now);
+    } else if (hasExitedWell || main.is(State.SUCCEEDED)) {
       Slice after = before.map(node -> hasStopped(node) ? endedAlone(node) : node);
       return after.ending(new End(End.Result.SUCCEEDED, "", after.part(0).endedAt().orElse(now)));
     }
@@ -79,6 +81,24 @@ public record JobReview(
       }
     }
     return reviewGangs(slice, now);
+  }
+
+  /**
+   * Returns whether the cluster had begun to stop a node by then. The main node may answer the loss
+   * of another with the exit code 0, before its own signal comes.
+   */
+  private boolean wasBrokenBefore(Slice gang, Moment mainEnd) {
+    return gang.parts().stream()
+        .flatMap(node -> task(node).stream())
+        .filter(task -> isStopByCluster(end(task)))
+        .anyMatch(task -> {
+          Moment stopping = task.progress().times().stoppingAt();
+          return stopping == null || stopping.millis() <= mainEnd.millis();
+        });
+  }
+
+  private static boolean isStopByCluster(AttemptEnd end) {
+    return end.isInterruption() || end.description().startsWith(Job.STOPPED_BY_SCHEDULER);
   }
 
   private JobTask endedAlone(JobTask node) {

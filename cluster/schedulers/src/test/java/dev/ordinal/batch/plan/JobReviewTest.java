@@ -4,13 +4,17 @@ import static dev.ordinal.batch.plan.Samples.GRADE;
 import static dev.ordinal.batch.plan.Samples.wish;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.batch.model.BatchDetails;
 import dev.ordinal.batch.model.End;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.JobTask;
 import dev.ordinal.batch.model.Slice;
 import dev.ordinal.manager.model.Container;
+import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.Moment;
+import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskReport;
 import dev.ordinal.manager.model.TaskStatus;
@@ -21,10 +25,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 class JobReviewTest {
   private static final Moment NOW = new Moment(1_000);
   private static final Moment AFTER_PAUSE = new Moment(2_000);
+  private static final String PREEMPTED = "Preempted by job:other (share a, precedence 900)";
 
   private final SortedMap<String, Task> tasks = new TreeMap<>();
 
@@ -183,5 +191,34 @@ class JobReviewTest {
     Slice late = review(job, new Moment(60_000));
     assertThat(result(late)).isEqualTo(End.Result.LATE);
     assertThat(late.stopping()).hasSize(1);
+  }
+
+  /** Node 1 of a job of AWS Batch is told to stop. Node 0 exits with 0 at {@link #NOW}. */
+  private Slice raceNodes(String reason, Moment stop) {
+    Kept nothing = new Kept(JsonNodeFactory.instance.objectNode());
+    JobOptions options =
+        JobOptions.NONE.withBatch(new BatchDetails("a", List.of(), false, nothing, true, 0));
+    Slice job = start(Samples.job("nodes", wish(2, true, 0, "x").with(options), 0));
+    tasks.computeIfPresent(
+        Objects.requireNonNull(job.part(1).task()),
+        (_, task) -> task.with(task.progress().toStop(reason, stop)));
+    exit(job, 0, 0);
+    job = review(job, AFTER_PAUSE);
+    exit(job, 1, 0);
+    return review(job, AFTER_PAUSE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {PREEMPTED, ReportReading.SHUT_DOWN, Job.STOPPED_BY_SCHEDULER})
+  void aMainNodeThatExitsAfterTheStopOfAnotherRunsAgain(String reason) {
+    Slice job = raceNodes(reason, new Moment(999));
+    assertThat(job.job().end()).isNull();
+    assertThat(states(job)).containsExactly(JobTask.State.WAITING, JobTask.State.WAITING);
+    assertThat(job.parts()).allMatch(part -> part.failures() == 0);
+  }
+
+  @Test
+  void aMainNodeThatHasEndedBeforeTheStopOfAnotherKeepsItsSuccess() {
+    assertThat(result(raceNodes(PREEMPTED, new Moment(1_001)))).isEqualTo(End.Result.SUCCEEDED);
   }
 }
