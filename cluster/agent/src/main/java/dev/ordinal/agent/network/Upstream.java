@@ -25,6 +25,9 @@ import org.xbill.DNS.TextParseException;
 final class Upstream {
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+  /** A local server may look for a name by multicast, which takes seconds if nobody has it. */
+  private static final Duration MULTICAST_PATIENCE = Duration.ofMillis(500);
+
   /** Further queries fail, so that dead servers leave threads for the cluster's own names. */
   private static final int QUERIES_MAX = 128;
 
@@ -85,24 +88,26 @@ final class Upstream {
     return answer;
   }
 
-  /**
-   * A local server would look for a short name or one in .local by multicast, which takes seconds.
-   */
+  /** A local server knows which server has a domain, so it comes first unless it may multicast. */
   private Optional<Message> lookUp(Message query, NameServers known) {
-    Optional<Message> answer = askInTurn(known.servers(), query);
     Name name = query.getQuestion().getName();
-    if (answer.filter(Upstream::isFound).isPresent()
-        || isShort(name)
-        || name.toString().endsWith(".local.")) {
-      return answer;
+    if (!isShort(name) && !name.canonicalize().toString().endsWith(".local.")) {
+      return askLocal(known, query, PATIENCE).or(() -> askInTurn(known.servers(), query));
     }
+    Optional<Message> answer = askInTurn(known.servers(), query);
+    return answer
+        .filter(Upstream::isFound)
+        .or(() -> askLocal(known, query, MULTICAST_PATIENCE))
+        .or(() -> answer);
+  }
+
+  private Optional<Message> askLocal(NameServers known, Message query, Duration patience) {
     return known.local().stream()
-        .flatMap(server -> ask(server, query).stream())
+        .flatMap(server -> ask(server, query, patience).stream())
         .filter(local ->
             isFound(local)
                 && local.getSection(Section.ANSWER).stream().noneMatch(Upstream::isLoopback))
-        .findFirst()
-        .or(() -> answer);
+        .findFirst();
   }
 
   /** The root counts as a label. */
@@ -124,7 +129,7 @@ final class Upstream {
     int first = preferred;
     for (int step = 0; step < servers.size(); step++) {
       int index = (first + step) % servers.size();
-      Optional<Message> answer = ask(servers.get(index), query);
+      Optional<Message> answer = ask(servers.get(index), query, PATIENCE);
       if (answer.isPresent()) {
         preferred = index;
         return answer;
@@ -133,13 +138,13 @@ final class Upstream {
     return Optional.empty();
   }
 
-  private Optional<Message> ask(String server, Message query) {
+  private Optional<Message> ask(String server, Message query, Duration patience) {
     if (!InetAddresses.isInetAddress(server)) {
       return Optional.empty();
     }
     SimpleResolver resolver =
         new SimpleResolver(new InetSocketAddress(InetAddresses.forString(server), port));
-    resolver.setTimeout(PATIENCE);
+    resolver.setTimeout(patience);
     resolver.setEDNS((OPTRecord) null);
     try {
       return Optional.of(resolver.send(query))

@@ -46,15 +46,21 @@ class UpstreamTest {
   @EnabledOnOs(OS.LINUX)
   @CsvSource({
     "nas, 10.0.0.1",
-    "files, files.b.test. 10.0.0.2",
-    "files.b.test, 10.0.0.2",
+    "files, files.b.test. 10.0.0.9",
+    "files.b.test, 10.0.0.9",
+    "site.test, 10.0.0.4",
+    "printer, 10.0.0.5",
+    "wiki.corp.local, 10.0.0.6",
     "wiki.vpn, 10.0.0.3",
     "machine.a.test, ''"
   })
-  void theSiteAnswersFirstAndNoLocalAnswerLeadsToLoopback(String name, String records)
+  void theLocalServerDecidesSplitNamesButNeverLeadsToLoopback(String name, String records)
       throws IOException {
     try (DnsListener site =
-            serve("127.0.0.1", 0, Map.of("nas", "10.0.0.1", "files.b.test", "10.0.0.2"));
+            serve(
+                "127.0.0.1",
+                0,
+                Map.of("nas", "10.0.0.1", "files.b.test", "10.0.0.2", "site.test", "10.0.0.4"));
         DnsListener _ =
             serve(
                 "127.0.0.2",
@@ -65,7 +71,15 @@ class UpstreamTest {
                     "wiki.vpn",
                     "10.0.0.3",
                     "machine.a.test",
-                    "127.0.1.1"))) {
+                    "127.0.1.1",
+                    "site.test",
+                    "127.0.1.1",
+                    "nas",
+                    "10.0.0.8",
+                    "printer",
+                    "10.0.0.5",
+                    "wiki.corp.local",
+                    "10.0.0.6"))) {
       NameServers servers =
           new NameServers(List.of("127.0.0.1"), List.of("127.0.0.2"), List.of("a.test", "b.test"));
       Message query =

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 /**
  * Where the names outside the cluster are looked up.
  *
- * @param servers those that a container of {@code docker run} asks, or else all of the machine
- * @param local the machine's other servers, on loopback. They may know more, as the names of a VPN
+ * @param servers those that a container of {@code docker run} asks, and the machine's spare ones
+ * @param local the servers on loopback that the machine asks first. They may know more, as the
+ *     names of a VPN
  * @param search the domains that complete a short name
  */
 public record NameServers(List<String> servers, List<String> local, List<String> search) {
@@ -36,10 +37,10 @@ public record NameServers(List<String> servers, List<String> local, List<String>
       return new NameServers(engineServers, List.of(), search);
     }
     List<String> remote =
-        values(file, "nameserver").stream().filter(each -> !isLoopback(each)).toList();
+        values(file, "nameserver").stream().dropWhile(NameServers::isLoopback).toList();
     return remote.isEmpty()
         ? new NameServers(own, List.of(), search)
-        : new NameServers(remote, own.stream().filter(NameServers::isLoopback).toList(), search);
+        : new NameServers(remote, own.stream().takeWhile(NameServers::isLoopback).toList(), search);
   }
 
   private static List<String> values(String file, String keywords) {

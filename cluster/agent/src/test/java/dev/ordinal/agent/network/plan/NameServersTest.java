@@ -11,7 +11,7 @@ class NameServersTest {
       "# nameserver 10.0.0.8\nnameserver 10.0.0.9\nsearch a.test b.test\n";
 
   @Test
-  void theServersBehindSystemdComeFirstWithAndWithoutTheAgent() {
+  void theServersBehindSystemdServeWithAndWithoutTheAgent() {
     NameServers chosen = NameServers.of(List.of(), List.of(), STUB, SITE);
     assertThat(chosen)
         .isEqualTo(
@@ -31,5 +31,11 @@ class NameServersTest {
     NameServers chosen = NameServers.of(List.of(), List.of(), STUB, "");
     assertThat(chosen).isEqualTo(new NameServers(List.of("127.0.0.53"), List.of(), List.of()));
     assertThat(chosen.fallback()).isEmpty();
+  }
+
+  @Test
+  void aSpareServerOnLoopbackKeepsItsPlace() {
+    assertThat(NameServers.of(List.of(), List.of(), "nameserver 10.0.0.9\n" + STUB, ""))
+        .isEqualTo(new NameServers(List.of("10.0.0.9", "127.0.0.53"), List.of(), List.of()));
   }
 }
