@@ -107,8 +107,8 @@ public final class Agent implements AutoCloseable {
         new ReportSender(host, machine.cluster(), this::insist, this::spawn, usage::totals);
     this.leftovers = new Leftovers(runtime, this::knows);
     this.status = new StatusReports(host, runtime, tasks, leftovers);
-    this.unsent = new UnsentEnds(identity);
-    this.orderlyStop = new OrderlyStop(host, runtime, tasks, status);
+    this.unsent = new UnsentEnds(identity, tasks);
+    this.orderlyStop = new OrderlyStop(host, runtime, tasks, status, leftovers);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
     services.put(TaskUsage.KIND, usage);
@@ -156,8 +156,13 @@ public final class Agent implements AutoCloseable {
     if (runtime.hasGpus()) {
       spawn(() -> site.gpus().run(host));
     }
-    spawn(() -> ended.expire(arn -> spawn(() -> Housekeeping.clean(() -> runtime.forget(arn)))));
+    spawn(() -> ended.expire(this::forget));
     spawn(this::live);
+  }
+
+  private void forget(String arn) {
+    unsent.expire(arn);
+    spawn(() -> Housekeeping.clean(() -> runtime.forget(arn)));
   }
 
   private void spawn(Workers.Job job) {
@@ -249,7 +254,7 @@ public final class Agent implements AutoCloseable {
     String instance =
         registration.known(manager.call(InstanceRegistration.OPERATION, registration.request()));
     status.check();
-    spawn(() -> status.run(() -> usage.push(connection)));
+    spawn(() -> status.run(this::doChores));
     spawn(new Housekeeping(manager, machine.cluster(), runtime, this::lookForLeftovers)::run);
     String incarnation = host.randomUuid().toString();
     // Jitter spreads the agents of a lost manager.
@@ -278,6 +283,11 @@ public final class Agent implements AutoCloseable {
             registration.known(insist(InstanceRegistration.OPERATION, registration.request()));
       }
     }
+  }
+
+  private void doChores() {
+    unsent.saveOn(this::spawn);
+    usage.push(connection);
   }
 
   /** Serves one connection until it ends, and turns to the next manager. */
@@ -338,9 +348,9 @@ public final class Agent implements AutoCloseable {
 
   private void disownAll() throws InterruptedException {
     isSuccessor.complete(false);
-    unsent.drainTo((_, _) -> {});
     SortedMap<String, TaskRun> all = new TreeMap<>(tasks);
     all.values().forEach(TaskRun::disown);
+    unsent.disown();
     for (TaskRun task : all.values()) {
       host.await(task.ended());
     }
@@ -379,7 +389,7 @@ public final class Agent implements AutoCloseable {
 
   /** Notes that this agent has the instance of the last one. */
   private void succeed() {
-    unsent.drainTo(ended::add);
+    unsent.shareWith(ended::add);
     isSuccessor.complete(true);
   }
 
@@ -409,8 +419,13 @@ public final class Agent implements AutoCloseable {
       }
       begin(task, some -> reports.send(task.arn(), some))
           .flatMap(known -> known.sentAgain(task))
+          .or(() -> unsent.claim(task.arn()))
           .or(() -> ended.lastReport(task.arn()))
-          .ifPresent(last -> spawn(() -> reports.send(task.arn(), () -> List.of(last))));
+          .ifPresent(last ->
+              spawn(() -> {
+                reports.send(task.arn(), () -> List.of(last));
+                unsent.acknowledge(task.arn());
+              }));
     }
   }
 
@@ -452,6 +467,7 @@ public final class Agent implements AutoCloseable {
         ended.add(arn, outbox.newest());
         tasks.remove(arn);
       }
+      unsent.acknowledge(arn);
     } catch (InterruptedException closed) {
       Thread.currentThread().interrupt();
     }
@@ -464,7 +480,7 @@ public final class Agent implements AutoCloseable {
   public void finish() {
     try {
       orderlyStop.run();
-      unsent.save(tasks);
+      unsent.save();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -2,12 +2,15 @@ package dev.ordinal.agent;
 
 import dev.ordinal.agent.life.LifeEvent;
 import dev.ordinal.agent.runtime.ContainerRuntime;
+import dev.ordinal.agent.runtime.TimeLimit;
 import dev.ordinal.common.Host;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,29 +33,46 @@ final class OrderlyStop {
   /** The time for the last kills and reports. */
   private static final Duration REPORTING_MAX = Duration.ofSeconds(10);
 
+  private static final Duration LISTING_MAX = Duration.ofSeconds(5);
+  private static final Duration ADOPTION_PAUSE = Duration.ofMillis(100);
+
   private final Host host;
   private final ContainerRuntime runtime;
   private final Map<String, TaskRun> tasks;
   private final StatusReports status;
+  private final Leftovers leftovers;
   private volatile Optional<LifeEvent.Shutdown> stage = Optional.empty();
 
   OrderlyStop(
-      Host host, ContainerRuntime runtime, Map<String, TaskRun> tasks, StatusReports status) {
+      Host host,
+      ContainerRuntime runtime,
+      Map<String, TaskRun> tasks,
+      StatusReports status,
+      Leftovers leftovers) {
     this.host = host;
     this.runtime = runtime;
     this.tasks = tasks;
     this.status = status;
+    this.leftovers = leftovers;
   }
 
   /** Returns at once if the tasks can run on. */
   void run() throws InterruptedException {
-    if (tasks.isEmpty() || (runtime.outlivesAgent() && !runtime.isShuttingDown())) {
+    boolean isOfMachine = runtime.isShuttingDown();
+    if (!isOfMachine && (tasks.isEmpty() || runtime.outlivesAgent())) {
       return;
     }
     enter(LifeEvent.Shutdown.DRAINING);
     status.announceShutdown();
     LOG.atInfo().addKeyValue("tasks", tasks.size()).log("stopping all tasks for a shutdown");
-    boolean _ = awaitAll(TaskRun::ended, runtime.isShuttingDown() ? DRAINING : SHORT_DRAINING);
+    long untilNanos = host.nanoTime() + (isOfMachine ? DRAINING : SHORT_DRAINING).toNanos();
+    if (runtime.outlivesAgent()) {
+      awaitAdoption(untilNanos);
+    }
+    Duration left = Duration.ofNanos(untilNanos - host.nanoTime());
+    if (left.isPositive()) {
+      boolean _ = awaitAll(TaskRun::ended, left);
+    }
     enter(LifeEvent.Shutdown.STOPPING);
     if (!awaitAll(TaskRun::ended, STOPPING_MAX)) {
       LOG.atWarn().log("the time of a shutdown is over; killing the remaining tasks");
@@ -60,6 +80,27 @@ final class OrderlyStop {
     }
     if (!awaitAll(TaskRun::reported, REPORTING_MAX)) {
       LOG.atWarn().log("the ends of some tasks are not reported; the next agent reports them");
+    }
+  }
+
+  /**
+   * An agent that has just started can stop the tasks of the last one once a manager sends them.
+   */
+  private void awaitAdoption(long untilNanos) throws InterruptedException {
+    try {
+      var _ =
+          TimeLimit.call(
+              host,
+              LISTING_MAX,
+              () -> {
+                leftovers.look();
+                return true;
+              });
+    } catch (ExecutionException | TimeoutException unanswered) {
+      LOG.atWarn().setCause(unanswered).log("the tasks of earlier agents cannot be listed");
+    }
+    while (!leftovers.list().isEmpty() && untilNanos - host.nanoTime() > 0) {
+      host.sleep(ADOPTION_PAUSE);
     }
   }
 

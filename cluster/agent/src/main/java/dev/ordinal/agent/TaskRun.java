@@ -65,6 +65,9 @@ final class TaskRun {
   private final Workers threads;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
+  /** The latest stage. An adopted task needs it for its first decision, or it would not drain. */
+  private volatile Optional<LifeEvent.Shutdown> shutdown = Optional.empty();
+
   /** The latest start of each container, by name. */
   private final Map<String, RunningContainer> started = new ConcurrentHashMap<>();
 
@@ -113,8 +116,10 @@ final class TaskRun {
   void shutDown(LifeEvent.Shutdown stage) {
     boolean isOfService =
         task.ordinalLaunch() != null && task.ordinalLaunch().serviceName() != null;
-    events.offer(
-        stage == LifeEvent.Shutdown.DRAINING && !isOfService ? LifeEvent.Shutdown.STOPPING : stage);
+    LifeEvent.Shutdown own =
+        stage == LifeEvent.Shutdown.DRAINING && !isOfService ? LifeEvent.Shutdown.STOPPING : stage;
+    shutdown = Optional.of(own);
+    events.offer(own);
   }
 
   /** Takes a further payload, and returns the report of the task's end if the store lacks it. */
@@ -184,6 +189,7 @@ final class TaskRun {
       spawn(outbox::deliver);
       observeFence();
       adopt();
+      shutdown.ifPresent(life::observe);
       while (true) {
         observeFence();
         List<LifeAction> actions = life.decide(host.clock().millis());

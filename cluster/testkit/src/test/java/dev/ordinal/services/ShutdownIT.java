@@ -112,4 +112,33 @@ class ShutdownIT {
     assertThat(cluster.jobs().progress("job").status()).isEqualTo(status);
     assertThat(cluster.jobs().tasks("job")).hasSize(attempts);
   }
+
+  @Test
+  void anAgentThatHasJustStartedDrainsTheTasksOfTheLastOne() {
+    web.create("'desiredCount': 2" + WatchedService.APART);
+    SimulatedInstance machine = firstHost();
+    machine.restartAgent();
+    machine.shutDown();
+    cluster.advance(Duration.ofSeconds(25));
+    assertThat(machine.runningTasks()).hasSize(1);
+    assertThat(web.served()).hasSize(1).doesNotContainAnyElementsOf(machine.runningTasks());
+    cluster.advanceUntil(_ -> !machine.isOn(), Duration.ofMinutes(3));
+    machine.powerOn();
+    web.within(10, () -> assertThat(web.served()).hasSize(2));
+  }
+
+  @Test
+  void anEndThatNoManagerHasHeardOfSurvivesALossOfPower() {
+    cluster.jobs().submit("job", JobSpec.of("work", 1));
+    SimulatedInstance machine = firstHost();
+    machine.disconnect(Duration.ofMinutes(4));
+    cluster.exit(machine.runningTasks().getFirst(), 0);
+    cluster.advance(Duration.ofSeconds(10));
+    machine.stopEngine(Duration.ofMinutes(6)); // So only the saved report can tell the end.
+    machine.powerOff();
+    machine.powerOn();
+    cluster.advance(Duration.ofMinutes(5));
+    assertThat(cluster.jobs().progress("job").status()).isEqualTo(JobProgress.Status.SUCCEEDED);
+    assertThat(cluster.jobs().tasks("job")).hasSize(1);
+  }
 }
