@@ -97,6 +97,17 @@ def test_it_has_the_version_of_the_project() -> None:
     assert f'version = "{version}"' in (PACKAGE / "pyproject.toml").read_text()
 
 
+def test_no_wheel_is_built_without_hashes(tmp_path: Path) -> None:
+    for program in ("sha256sum", "shasum"):
+        (tmp_path / program).write_text("#!/bin/sh\nexit 127\n")
+        (tmp_path / program).chmod(0o755)
+    env = os.environ | {"PATH": f"{tmp_path}{os.pathsep}{os.environ['PATH']}"}
+    built = subprocess.run([PROJECT / "packaging/scripts/wheel", tmp_path], env=env, capture_output=True, check=False)
+    assert built.returncode == 1
+    assert b"install sha256sum or shasum" in built.stderr
+    assert not list(tmp_path.glob("*.whl"))
+
+
 @pytest.mark.parametrize("way", ["wheel", "archive", "git"])
 def test_it_installs(way: str, tmp_path: Path) -> None:
     repository, target = tmp_path / "repository", tmp_path / "target"
