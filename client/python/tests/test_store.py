@@ -191,7 +191,17 @@ async def async_generator(transaction: Transaction) -> AsyncIterator[int]:
     yield increment(transaction)
 
 
-@pytest.mark.parametrize("body", [generator, coroutine, async_generator, lambda transaction: coroutine(transaction)])
+@pytest.mark.parametrize(
+    "body",
+    [
+        generator,
+        coroutine,
+        async_generator,
+        lambda transaction: coroutine(transaction),
+        lambda transaction: generator(transaction),
+        lambda transaction: (transaction.put(key, "") for key in ("t/a", "t/b")),
+    ],
+)
 def test_a_body_that_would_run_later_is_refused(client: Client, body: Callable[[Transaction], object]) -> None:
     with client.mirror("t/") as mirror, pytest.raises(TypeError, match="without async and yield"):
         client.transact(body, mirror=mirror)
@@ -203,6 +213,7 @@ def test_a_transaction_is_closed_when_its_body_returns(client: Client) -> None:
         with pytest.raises(ValueError, match="has returned"):
             write("t/a")
     assert [row.key for row in client.transact(lambda transaction: transaction.scan("t/")).value] == [b"t/a"]
+    assert list(client.transact(lambda transaction: (row.key for row in transaction.scan("t/"))).value) == [b"t/a"]
 
 
 def test_a_cancelled_wait_loses_no_record(client: Client) -> None:

@@ -195,6 +195,14 @@ class Transaction(Writes, View):
                 raise ValueError(f"the transaction has written {key!r}, and would read its old state; read it first")
 
 
+def _is_generator_on(value: object, transaction: Transaction) -> bool:
+    """Whether it holds the transaction or one of its methods. The generator of a scan does not."""
+    return inspect.isgenerator(value) and any(
+        each is transaction or (inspect.ismethod(each) and each.__self__ is transaction)
+        for each in inspect.getgeneratorlocals(value).values()
+    )
+
+
 def run_body(body: Callable[[Transaction], T], transaction: Transaction) -> T:
     """Runs a body of `transact`, and closes its transaction."""
     try:
@@ -203,8 +211,8 @@ def run_body(body: Callable[[Transaction], T], transaction: Transaction) -> T:
         transaction._is_closed = True
     if inspect.iscoroutine(value):
         value.close()
-    # A plain body may return a generator, such as that of a scan.
-    if inspect.iscoroutine(value) or inspect.isasyncgen(value) or inspect.isgeneratorfunction(body):
+    is_lazy = inspect.isgeneratorfunction(body) or _is_generator_on(value, transaction)
+    if is_lazy or inspect.iscoroutine(value) or inspect.isasyncgen(value):
         raise TypeError(
             f"the body has returned {value!r}, which would run after the commit; give a function without async and "
             "yield. Under asyncio, call asyncio.to_thread(client.transact, body)"
