@@ -38,8 +38,8 @@ final class Coalescer {
   /** The time between the last two entries. */
   private long gapNanos;
 
-  /** Whether the last entry was small. */
-  private boolean wasSmall;
+  /** Whether the last entry was large. */
+  private boolean wasLarge;
 
   private long acknowledged;
   private long decided;
@@ -93,7 +93,7 @@ final class Coalescer {
       heldSinceNanos = nowNanos;
     }
     commit = next;
-    if (cameAlone() || !wasSmall) {
+    if (cameAlone() || wasLarge) {
       flush();
     }
   }
@@ -113,8 +113,8 @@ final class Coalescer {
     accepts.add(accept);
     gapNanos = nowNanos - lastAcceptNanos;
     lastAcceptNanos = nowNanos;
-    wasSmall = accept.logged().entry().plainLength() <= SMALL_BYTES_MAX;
-    if (!spare || cameAlone() || !wasSmall) {
+    wasLarge = accept.logged().entry().plainLength() > SMALL_BYTES_MAX;
+    if (!spare || cameAlone() || wasLarge) {
       flush();
     }
   }
