@@ -51,9 +51,11 @@ public final class Pool {
         }
         at += name.length() + 1;
       }
+      long number = 0;
       for (; at < text.length && text[at] >= '0'; at++) {
-        numbers[i] = 10 * numbers[i] + text[at] - '0';
+        number = 10 * number + text[at] - '0';
       }
+      numbers[i] = number;
       boolean isUse = at < text.length && text[at++] == '/';
       if (isUse != (i % 2 == 0 && !isCount)) {
         return null;

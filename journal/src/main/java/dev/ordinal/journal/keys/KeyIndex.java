@@ -8,7 +8,7 @@ import java.security.SecureRandom;
 
 /**
  * A hash index from keys to positions in the subclass's storage, which also holds the keys. A
- * position is never 0. The index uses open addressing with linear probing in two primitive arrays,
+ * position is never 0. The index uses open addressing with linear probing in one primitive array,
  * so the garbage collector has no references to trace.
  *
  * <p>Clients choose the keys, so the hash is seeded with a random secret against hash flooding. No
@@ -23,11 +23,11 @@ public abstract class KeyIndex {
   private static final long SECRET = new SecureRandom().nextLong();
   private static final long FACTOR = new SecureRandom().nextLong() | 1;
 
-  private int[] hashes = new int[CAPACITY_MIN];
+  /** A slot has the hash and both halves of the position, so a probe reads one cache line. */
+  private static final int SLOT_INTS = 3;
 
-  /** 0 marks a free slot. */
-  private long[] positions = new long[CAPACITY_MIN];
-
+  private int[] table = new int[SLOT_INTS * CAPACITY_MIN];
+  private int mask = CAPACITY_MIN - 1;
   private int size;
 
   /** Whether the entry at {@code position} has this key. */
@@ -36,7 +36,7 @@ public abstract class KeyIndex {
   /** Returns the position of {@code key}, or 0 if it is absent. */
   public final long find(Key key) {
     byte[] bytes = key.bytes();
-    return positions[slot(hash(bytes, 0, bytes.length), bytes)];
+    return positionAt(table, slot(hash(bytes, 0, bytes.length), bytes));
   }
 
   /** Maps {@code key} to {@code position}. */
@@ -44,19 +44,18 @@ public abstract class KeyIndex {
     byte[] bytes = key.bytes();
     int hash = hash(bytes, 0, bytes.length);
     int slot = slot(hash, bytes);
-    boolean isNew = positions[slot] == 0;
-    hashes[slot] = hash;
-    positions[slot] = position;
-    if (isNew && ++size > positions.length / 2) {
+    boolean isNew = positionAt(table, slot) == 0;
+    set(slot, hash, position);
+    if (isNew && ++size > (mask + 1) / 2) {
       grow();
     }
   }
 
   /** Removes this key if it still maps to {@code position}. */
   public final void remove(byte[] bytes, int from, int length, long position) {
-    int slot = hash(bytes, from, length) & (positions.length - 1);
-    while (positions[slot] != position) {
-      if (positions[slot] == 0) {
+    int slot = hash(bytes, from, length) & mask;
+    while (positionAt(table, slot) != position) {
+      if (positionAt(table, slot) == 0) {
         return;
       }
       slot = next(slot);
@@ -66,48 +65,64 @@ public abstract class KeyIndex {
 
   /** The slot of the key, or the free one where it belongs. */
   private int slot(int hash, byte[] bytes) {
-    int slot = hash & (positions.length - 1);
-    while (positions[slot] != 0
-        && (hashes[slot] != hash || !matches(positions[slot], bytes, 0, bytes.length))) {
+    int slot = hash & mask;
+    while (positionAt(table, slot) != 0
+        && (hashAt(table, slot) != hash
+            || !matches(positionAt(table, slot), bytes, 0, bytes.length))) {
       slot = next(slot);
     }
     return slot;
   }
 
   private int next(int slot) {
-    return (slot + 1) & (positions.length - 1);
+    return (slot + 1) & mask;
   }
 
   /** Backward-shift deletion: closes the gap in the probe sequence, so no tombstone is needed. */
   private void vacate(int slot) {
-    int mask = positions.length - 1;
+
     int free = slot;
-    for (int i = next(free); positions[i] != 0; i = next(i)) {
-      if (((i - hashes[i]) & mask) >= ((i - free) & mask)) {
-        hashes[free] = hashes[i];
-        positions[free] = positions[i];
+    for (int i = next(free); positionAt(table, i) != 0; i = next(i)) {
+      if (((i - hashAt(table, i)) & mask) >= ((i - free) & mask)) {
+        set(free, hashAt(table, i), positionAt(table, i));
         free = i;
       }
     }
-    positions[free] = 0;
+    set(free, 0, 0);
     size--;
   }
 
   private void grow() {
-    int[] oldHashes = hashes;
-    long[] oldPositions = positions;
-    hashes = new int[2 * oldHashes.length];
-    positions = new long[2 * oldPositions.length];
-    for (int i = 0; i < oldPositions.length; i++) {
-      if (oldPositions[i] != 0) {
-        int slot = oldHashes[i] & (positions.length - 1);
-        while (positions[slot] != 0) {
+    int[] old = table;
+    int slots = mask + 1;
+    table = new int[2 * old.length];
+    mask = 2 * slots - 1;
+    for (int i = 0; i < slots; i++) {
+      if (positionAt(old, i) != 0) {
+        int slot = hashAt(old, i) & mask;
+        while (positionAt(table, slot) != 0) {
           slot = next(slot);
         }
-        hashes[slot] = oldHashes[i];
-        positions[slot] = oldPositions[i];
+        set(slot, hashAt(old, i), positionAt(old, i));
       }
     }
+  }
+
+  private static int hashAt(int[] table, int slot) {
+    return table[SLOT_INTS * slot];
+  }
+
+  /** 0 marks a free slot. */
+  private static long positionAt(int[] table, int slot) {
+    int at = SLOT_INTS * slot;
+    return (long) table[at + 1] << Integer.SIZE | Integer.toUnsignedLong(table[at + 2]);
+  }
+
+  private void set(int slot, int hash, long position) {
+    int at = SLOT_INTS * slot;
+    table[at] = hash;
+    table[at + 1] = (int) (position >>> Integer.SIZE);
+    table[at + 2] = (int) position;
   }
 
   /** The seeded hash of a key. It differs between processes. */

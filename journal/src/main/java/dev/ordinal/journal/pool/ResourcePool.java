@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * capacity.
  */
 public final class ResourcePool {
-  private static final int DIGITS_MAX = 19;
 
   private final byte[] text;
 
@@ -109,51 +108,9 @@ public final class ResourcePool {
     return rest;
   }
 
-  /** Copies the text, and replaces the numbers that change. Null if one would leave its bounds. */
   private @Nullable ResourcePool plus(Amounts amounts, int sign) {
-    byte[] next = new byte[text.length + amounts.text().length + 1];
-    int read = 0;
-    int written = 0;
-    Terms own = new Terms(text);
-    Terms wanted = new Terms(amounts.text());
-    boolean wantsMore = wanted.next();
-    for (boolean isDimension = true; isDimension; ) {
-      isDimension = nextDimension(own);
-      if (isDimension && !(wantsMore && own.compareName(wanted) == 0)) {
-        continue;
-      }
-      // A sum that overflows is negative.
-      long sum = own.amount() + sign * (isDimension ? wanted.amount() : 1);
-      if (sum < 0 || (isDimension ? sum > own.capacity() : wantsMore)) {
-        return null;
-      }
-      int unchanged = own.nameUntil() + 1 - read;
-      System.arraycopy(text, read, next, written, unchanged);
-      read += unchanged + digits(own.amount());
-      written = putNumber(sum, next, written + unchanged);
-      wantsMore = wanted.next();
-    }
-    System.arraycopy(text, read, next, written, text.length - read);
-    return new ResourcePool(Arrays.copyOf(next, written + text.length - read));
-  }
-
-  private static int digits(long number) {
-    int digits = 1;
-    for (long bound = 10; digits < DIGITS_MAX && number >= bound; bound *= 10) {
-      digits++;
-    }
-    return digits;
-  }
-
-  /** Returns where the number ends. */
-  private static int putNumber(long number, byte[] into, int from) {
-    int until = from + digits(number);
-    long rest = number;
-    for (int at = until - 1; at >= from; at--) {
-      into[at] = (byte) ('0' + rest % 10);
-      rest /= 10;
-    }
-    return until;
+    byte[] sum = PoolSum.of(text, amounts.text(), sign);
+    return sum == null ? null : new ResourcePool(sum);
   }
 
   /** The bytes themselves, for encoders; the caller must not change them. */

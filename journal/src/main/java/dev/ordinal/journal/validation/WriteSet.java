@@ -7,7 +7,6 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The writes of one transaction so far, overlaid on the current state, with an undo log. */
 final class WriteSet {
   private static final int SHORT_LOG_MAX = 1_024;
-  private static final Comparator<Write> BY_KEY = (one, other) -> one.key().compareTo(other.key());
 
   private final CurrentState present;
   private final Attachments attachments;
@@ -151,8 +149,6 @@ final class WriteSet {
 
   /** One write a key. Some may equal what was there before. */
   List<Write> ascending() {
-    List<Write> all = new ArrayList<>((sorted == null ? writes : sorted).values());
-    all.sort(BY_KEY);
-    return all;
+    return sorted == null ? WriteOrder.ascending(writes.values()) : List.copyOf(sorted.values());
   }
 }
