@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -281,6 +282,31 @@ class PoolVerbsIT {
 
     assertThat(run("delete --prefix p/")).contains("in steps");
     assertThat(rows("p/")).isEmpty();
+  }
+
+  @Test
+  void aResizeIsRevertedWhileOthersKeepAllocating() throws InterruptedException {
+    OrderId before = client.snapshot().order();
+    commit(Transaction.blind().resizePool(A, cpu(8)));
+    AtomicBoolean ended = new AtomicBoolean();
+    Runnable allocating =
+        () -> {
+          while (!ended.get()) {
+            commit(place(TASK, 1, A));
+          }
+        };
+    List<Thread> others =
+        Stream.generate(() -> Thread.ofPlatform().start(allocating)).limit(8).toList();
+    try {
+      run("revert p/node/ --to " + before);
+    } finally {
+      ended.set(true);
+      for (Thread other : others) {
+        other.join();
+      }
+    }
+
+    assertThat(row(A).pool().capacity()).isEqualTo(cpu(4));
   }
 
   private static Amounts cpu(long amount) {

@@ -30,8 +30,11 @@ public final class GuardedWriter {
   /** The most that a pool counts against a transaction's limit on changed pools. */
   private static final int POOL_BYTES = 1 << 10;
 
-  /** A change of a pool conflicts with other clients' allocations, which do not matter to it. */
-  private static final int ATTEMPTS_MAX = 32;
+  /**
+   * A change of a pool conflicts with other clients' allocations, which do not matter to it and may
+   * never pause. So the last attempt compares its pools, and then changes them blindly.
+   */
+  private static final int ATTEMPTS_MAX = 8;
 
   /** Leaves room for the labels and the session. */
   private static final int BYTES_MAX = Transaction.BYTES_MAX - (4 << 10);
@@ -134,11 +137,11 @@ public final class GuardedWriter {
     if (operations.isEmpty()) {
       return;
     }
-    Outcome outcome = commit();
+    Outcome outcome = commit(false);
     for (int i = 1;
         i < ATTEMPTS_MAX && changedKey(outcome).filter(pools::contains).isPresent();
         i++) {
-      outcome = commit();
+      outcome = commit(i == ATTEMPTS_MAX - 1);
     }
     if (!(outcome instanceof Outcome.Committed committed)) {
       Optional<Key> changed = changedKey(outcome);
@@ -162,7 +165,7 @@ public final class GuardedWriter {
         : Optional.empty();
   }
 
-  private Outcome commit() {
+  private Outcome commit(boolean isLastAttempt) {
     Transaction.Builder transaction = begin();
     labels.forEach(transaction::label);
     expected.forEach((key, seen) -> {
@@ -172,8 +175,14 @@ public final class GuardedWriter {
         transaction.require(Guard.valueEquals(key, value));
       }
     });
-    operations.forEach(transaction::operation);
+    for (Operation each : operations) {
+      transaction.operation(isLastAttempt && isPool(each.key()) ? each.asBlind() : each);
+    }
     return client.commit(transaction.build());
+  }
+
+  private boolean isPool(Key key) {
+    return KeyContent.pool(expected.get(key)) != null;
   }
 
   /**
