@@ -24,6 +24,11 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-schedulers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-scheduler-kit</artifactId>
         <version>${project.version}</version>
       </dependency>
