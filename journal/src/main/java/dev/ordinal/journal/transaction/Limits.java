@@ -85,6 +85,9 @@ public record Limits(
   /** Of the pools and allocations that one transaction writes. A short deletion can write many. */
   public static final int POOL_WRITE_BYTES_MAX = 4 << 20;
 
+  /** Of those with the keys that it writes, so that a following backup can still get its record. */
+  public static final int POOL_AND_KEY_BYTES_MAX = 26 << 20;
+
   /** Of the rows of one lease. Its end cannot be refused, and must keep to the limit above. */
   public static final int LEASE_ALLOCATIONS_MAX = 4096;
 

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PoolWrites {
   private static final Amounts NOTHING = Amounts.of("");
+  private static final long WRITE_OVERHEAD_BYTES = 32;
 
   private final WriteSet writes;
 
@@ -154,9 +155,13 @@ final class PoolWrites {
 
   /** Refuses the write of {@code key} that was just made, if the record would get too large. */
   @Nullable Refusal checkSize(Key key) {
-    return writes.poolBytes() <= Limits.POOL_WRITE_BYTES_MAX
+    // A backup gets a leased key twice: in the record, and in the change of its lease.
+    long keyBytes = 2 * writes.keyBytes() + WRITE_OVERHEAD_BYTES * writes.size();
+    long bytesMax =
+        Math.clamp(Limits.POOL_AND_KEY_BYTES_MAX - keyBytes, 0, Limits.POOL_WRITE_BYTES_MAX);
+    return writes.poolBytes() <= bytesMax
         ? null
-        : new Refusal.OnPool(key, PoolProblem.TOO_MANY_CHANGES, "", 0, Limits.POOL_WRITE_BYTES_MAX);
+        : new Refusal.OnPool(key, PoolProblem.TOO_MANY_CHANGES, "", 0, bytesMax);
   }
 
   void undo() {

@@ -204,6 +204,24 @@ final class PoolLimitsTest {
     assertThat(allocationsOf(pool.apply(fitting))).isOne();
   }
 
+  @Test
+  void aHugeDeletionMayNotAlsoFreeAPool() {
+    IntFunction<Operation> longKey =
+        i -> new Operation.Put(Key.of(row(i) + "k".repeat(4_000)), EMPTY, true, Tenure.FOREVER);
+    begin();
+    commit(allocate(0, 1, POOL, Tenure.FOREVER));
+    for (int from = 0; from < 3_600; from += 900) {
+      commit(each(from, from + 900, longKey));
+    }
+    Command all = Commands.submit(deleteRows(3_600));
+
+    assertThat(refusalOf(all))
+        .isInstanceOfSatisfying(
+            Refusal.OnPool.class,
+            refusal -> assertThat(refusal.problem()).isEqualTo(PoolProblem.TOO_MANY_CHANGES));
+    commit(Commands.submit(deleteRows(1)), all);
+  }
+
   /** A long undo log has each pool only once. */
   @Test
   void refusedAlternativesThatFreedManyRowsLeaveTheirPoolsAsTheyWere() {
