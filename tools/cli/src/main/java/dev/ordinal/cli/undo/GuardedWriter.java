@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies differences to a store, in as few transactions as the limits allow. Each key is guarded
- * by the content that it had before, so another client's write is never overwritten. Guards, unlike
- * read sets, do not expire during a long run.
+ * by the content that it had before, so another client's write is kept; {@link #ATTEMPTS_MAX} has
+ * the one exception. Guards, unlike read sets, do not expire during a long run.
  */
 public final class GuardedWriter {
   /** The most that a pool counts against a transaction's limit on changed pools. */
@@ -176,13 +176,14 @@ public final class GuardedWriter {
       }
     });
     for (Operation each : operations) {
-      transaction.operation(isLastAttempt && isPool(each.key()) ? each.asBlind() : each);
+      transaction.operation(isLastAttempt && changesPool(each) ? each.asBlind() : each);
     }
     return client.commit(transaction.build());
   }
 
-  private boolean isPool(Key key) {
-    return KeyContent.pool(expected.get(key)) != null;
+  private boolean changesPool(Operation operation) {
+    return operation instanceof Operation.Put
+        && KeyContent.pool(expected.get(operation.key())) != null;
   }
 
   /**
