@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,10 @@ public record JobReview(
   private Slice reviewNodes(Slice before, Moment now) {
     JobTask main = before.part(0);
     boolean hasExitedWell = main.isPresent() && end(main).filter(AttemptEnd::isSuccess).isPresent();
-    if (hasExitedWell && wasBrokenBefore(before, withExit(main).endedAt().orElse(now))) {
+    if (hasExitedWell
+        && (wasStoppedBefore(
+                before, JobReview::isStopByCluster, withExit(main).endedAt().orElse(now))
+            || hadTimedOut(before, now))) {
       return reviewGangs(before.stopped(), now);
     } else if (hasExitedWell || main.is(State.SUCCEEDED)) {
       Slice after = before.map(node -> hasStopped(node) ? endedAlone(node) : node);
@@ -87,14 +91,21 @@ public record JobReview(
    * Returns whether the cluster had begun to stop a node by then. The main node may answer the loss
    * of another with the exit code 0, before its own signal comes.
    */
-  private boolean wasBrokenBefore(Slice gang, Moment mainEnd) {
+  private boolean wasStoppedBefore(Slice gang, Predicate<AttemptEnd> cause, Moment mainEnd) {
     return gang.parts().stream()
         .flatMap(node -> task(node).stream())
-        .filter(task -> isStopByCluster(end(task)))
+        .filter(task -> cause.test(end(task)))
         .anyMatch(task -> {
           Moment stopping = task.progress().times().stoppingAt();
           return stopping == null || stopping.millis() <= mainEnd.millis();
         });
+  }
+
+  /** A timeout may be final, so the main node's exit counts here, and not its report. */
+  private boolean hadTimedOut(Slice gang, Moment now) {
+    Moment exit =
+        task(gang.part(0)).map(main -> main.progress().times().executionStoppedAt()).orElse(now);
+    return wasStoppedBefore(gang, end -> end.cause() == EndCause.LIMIT, exit);
   }
 
   private static boolean isStopByCluster(AttemptEnd end) {
@@ -184,7 +195,10 @@ public record JobReview(
   }
 
   private static boolean failsAlone(AttemptEnd end) {
-    return isOwnFailure(end) && !end.isInterruption() && !end.hasMachineFault();
+    return isOwnFailure(end)
+        && !end.isInterruption()
+        && !end.hasMachineFault()
+        && end.cause() != EndCause.LIMIT;
   }
 
   private static boolean isOwnFailure(AttemptEnd end) {

@@ -193,8 +193,8 @@ class JobReviewTest {
     assertThat(late.stopping()).hasSize(1);
   }
 
-  /** Node 1 of a job of AWS Batch is told to stop. Node 0 exits with 0 at {@link #NOW}. */
-  private Slice raceNodes(String reason, Moment stop) {
+  /** Node 1 of a job of AWS Batch is told to stop. */
+  private Slice stoppingNode(String reason, Moment stop) {
     Kept nothing = new Kept(JsonNodeFactory.instance.objectNode());
     JobOptions options =
         JobOptions.NONE.withBatch(new BatchDetails("a", List.of(), false, nothing, true, 0));
@@ -202,6 +202,12 @@ class JobReviewTest {
     tasks.computeIfPresent(
         Objects.requireNonNull(job.part(1).task()),
         (_, task) -> task.with(task.progress().toStop(reason, stop)));
+    return job;
+  }
+
+  /** Node 0 exits with 0 at {@link #NOW}, and then the stopping node. */
+  private Slice raceNodes(String reason, Moment stop) {
+    Slice job = stoppingNode(reason, stop);
     exit(job, 0, 0);
     job = review(job, AFTER_PAUSE);
     exit(job, 1, 0);
@@ -220,5 +226,21 @@ class JobReviewTest {
   @Test
   void aMainNodeThatHasEndedBeforeTheStopOfAnotherKeepsItsSuccess() {
     assertThat(result(raceNodes(PREEMPTED, new Moment(1_001)))).isEqualTo(End.Result.SUCCEEDED);
+  }
+
+  @Test
+  void aMainNodeSucceedsOnlyBeforeTheTimeLimitOfAnother() {
+    assertThat(result(raceNodes(Task.OVER_LIMIT, new Moment(999)))).isEqualTo(End.Result.FAILED);
+    assertThat(result(raceNodes(Task.OVER_LIMIT, new Moment(1_001))))
+        .isEqualTo(End.Result.SUCCEEDED);
+  }
+
+  @Test
+  void aMainNodeThatOutlivesANodeOverItsTimeLimitFails() {
+    Slice job = stoppingNode(Task.OVER_LIMIT, new Moment(999));
+    exit(job, 1, 0);
+    job = review(job, AFTER_PAUSE);
+    exit(job, 0, 0);
+    assertThat(result(review(job, AFTER_PAUSE))).isEqualTo(End.Result.FAILED);
   }
 }
