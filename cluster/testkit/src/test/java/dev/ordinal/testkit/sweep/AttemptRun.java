@@ -21,8 +21,8 @@ public final class AttemptRun implements LongFunction<String> {
   private static final Duration WAIT_MAX = Duration.ofHours(2);
 
   /**
-   * A crashed program is no fault of a machine. An agent that is dead for longer than a task's
-   * limit cannot stop that task, so {@link #harm} restarts agents at once.
+   * A crashed program is no fault of a machine. Dead and frozen agents are left to other sweeps;
+   * {@link #harm} only restarts them.
    */
   private static final Fault[] FAULTS =
       EnumSet.complementOf(EnumSet.of(Fault.FAILED_TASK, Fault.CRASHED_AGENT, Fault.FROZEN_AGENT))

@@ -61,7 +61,8 @@ public final class PrepareStopVerb implements Callable<Integer> {
       System.err.println(
           "warning: while this node is stopped, its containers find only outside names and the"
               + " aliases of Service Connect. If they call services by other names, drain this"
-              + " machine first: 'aws ecs update-container-instances-state --status DRAINING'");
+              + " machine first: 'aws ecs update-container-instances-state --status DRAINING"
+              + " --cluster NAME --container-instances ID'");
     }
   }
 
