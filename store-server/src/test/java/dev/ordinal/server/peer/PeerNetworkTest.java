@@ -209,8 +209,8 @@ class PeerNetworkTest {
         .isEqualTo(
             "was formatted with profile large, node 2 with profile small: format it like the"
                 + " others");
-    assertThat(two.refusalOf(identity(1).hello(2, Lane.LOG).toBuilder().setVersionLow(12).build()))
-        .contains("speaks peer protocol 12");
+    assertThat(two.refusalOf(identity(1).hello(2, Lane.LOG).toBuilder().setVersionLow(99).build()))
+        .contains("speaks peer protocol 99");
   }
 
   @Test
