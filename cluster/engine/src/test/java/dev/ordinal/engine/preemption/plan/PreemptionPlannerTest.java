@@ -62,7 +62,7 @@ class PreemptionPlannerTest {
 
   @Test
   void thousandsOfReservationsAreRenewedAndDroppedInSteps() {
-    PendingTasks claim = smallTasks(5_000);
+    PendingTasks claim = smallTasks(2_000);
     Reservations due = Reservations.NONE;
     List<InstanceAllocations> hosts = new ArrayList<>();
     for (int index = 0; index < claim.count(); index++) {

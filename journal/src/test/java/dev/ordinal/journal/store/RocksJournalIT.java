@@ -6,9 +6,11 @@ import dev.ordinal.journal.state.JournalSuite;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 
 /** The journal on the store on disk, which is left in good order or as a crash leaves it. */
-final class RocksJournalTest extends JournalSuite {
+@Tag("journal")
+final class RocksJournalIT extends JournalSuite {
   @Override
   protected int seeds() {
     return 12;

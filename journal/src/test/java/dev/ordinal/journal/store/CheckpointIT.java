@@ -29,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.rocksdb.RocksDBException;
 
 /** Every version of a key can be read, at whichever step of its way to the disk a crash comes. */
-class CheckpointTest {
+@Tag("journal")
+class CheckpointIT {
   private static final int SLOTS = 3 * SupersededRow.VERSIONS_MAX;
   private static final Key KEY = Key.of("hot");
   private static final PageLimit PAGE = new PageLimit(10, 1 << 10);
@@ -90,7 +92,7 @@ class CheckpointTest {
     formatted().close();
     RocksStateStore store =
         RocksStateStore.open(
-            parent.resolve("state"), RandomSlots.OWNER, MEMORY, CheckpointTest::withoutSecondStep);
+            parent.resolve("state"), RandomSlots.OWNER, MEMORY, CheckpointIT::withoutSecondStep);
     writeThrough(store, slots);
     assertThatThrownBy(store::checkpoint).isInstanceOf(StorageFailure.class);
     store.flushSaved();

@@ -67,13 +67,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is under way ends when its right is taken away. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class LostRightTest {
+@Tag("store")
+class LostRightIT {
   private final TokenMint mint = new TokenMint("first");
   private TestCluster cluster;
 

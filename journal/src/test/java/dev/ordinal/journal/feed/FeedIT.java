@@ -38,10 +38,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-class FeedTest {
+@Tag("journal")
+class FeedIT {
   private final MemoryStateStore store =
       new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL));
   private final Journal journal =

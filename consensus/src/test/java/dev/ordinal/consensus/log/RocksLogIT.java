@@ -10,11 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-class RocksLogTest extends LogStoreConformance {
+@Tag("journal")
+class RocksLogIT extends LogStoreConformance {
   @TempDir private Path temporary;
   private boolean formatted;
 

@@ -8,15 +8,17 @@ import dev.ordinal.ci.SampleProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class InputsTest {
+@Tag("runner")
+class InputsIT {
   private final SampleProject project;
 
-  InputsTest(@TempDir Path root) throws IOException {
+  InputsIT(@TempDir Path root) throws IOException {
     project = new SampleProject(root);
     project.module("store");
     project.module("engine", "store");

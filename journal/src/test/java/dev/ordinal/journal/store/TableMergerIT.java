@@ -13,6 +13,7 @@ import java.util.Random;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.rocksdb.RocksDBException;
 
 /** The files of a real RocksDB that is flushed often. */
-class TableMergerTest {
+@Tag("journal")
+class TableMergerIT {
   private static final int SMALL = 10;
   private static final int LARGE = 20_000;
   private static final int FLUSHES = 100;

@@ -9,10 +9,12 @@ import dev.ordinal.scheduler.chain.Obstacle;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BuiltInWorkloadTest {
+@Tag("demo")
+class BuiltInWorkloadIT {
   private static final int FIRST_FIT_PLACED = 7_909;
   private static final int BEST_FIT_PLACED = 7_805;
 

@@ -14,11 +14,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A state is never ahead of its log, so a directory in which it is has lost a part of the log. */
-class StateAheadOfLogTest {
+@Tag("store")
+class StateAheadOfLogIT {
   @TempDir private Path folder;
 
   @Test

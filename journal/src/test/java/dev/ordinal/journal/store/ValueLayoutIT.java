@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDBException;
 
 /** From feature level 0.3 on, a value is stored once, and only who wants it reads it. */
-class ValueLayoutTest {
+@Tag("journal")
+class ValueLayoutIT {
   private static final int KEYS = 200;
   private static final int VALUE_BYTES = 1_000;
   private static final PageLimit EVERYTHING = new PageLimit(Integer.MAX_VALUE, Long.MAX_VALUE);

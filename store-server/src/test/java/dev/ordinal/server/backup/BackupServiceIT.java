@@ -47,10 +47,12 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class BackupServiceTest {
+@Tag("store")
+class BackupServiceIT {
   private static final TrackRequest HOLD =
       TrackRequest.newBuilder().setName("night").setHold(BackupHold.getDefaultInstance()).build();
 

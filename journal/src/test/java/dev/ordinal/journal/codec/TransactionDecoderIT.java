@@ -22,6 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Timeout;
  * Whatever bytes a client sends, they mean what they mean to protobuf's own parser, down to the
  * reason of a refusal. Replicas of different versions would else come to different digests.
  */
-class TransactionDecoderTest {
+@Tag("journal")
+class TransactionDecoderIT {
   private static final long SEED = Long.getLong("ordinal.seed", 1);
   private static final long[] NUMBERS = {0, 1, 1, 2, 2, 3, 1000, -1, 1L << 32};
   private static final String[] AMOUNTS = {"", "cpu=1", "cpu=1 gpu=2", "gpu=02 cpu=0", "cpu=ä"};
@@ -46,13 +48,13 @@ class TransactionDecoderTest {
   @Test
   @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
   void stepsMeanWhatTheyMeanToProtobuf() {
-    assertThat(countValid(15_000, TransactionDecoderTest::conditional)).isGreaterThan(3_000);
+    assertThat(countValid(15_000, TransactionDecoderIT::conditional)).isGreaterThan(3_000);
   }
 
   @Test
   @Timeout(value = 300, threadMode = SEPARATE_THREAD) // Exceptions cost less on a short stack.
   void operationsOnPoolsMeanWhatTheyMeanToProtobuf() {
-    assertThat(countValid(4_000, TransactionDecoderTest::onAPool)).isGreaterThan(1_500);
+    assertThat(countValid(4_000, TransactionDecoderIT::onAPool)).isGreaterThan(1_500);
   }
 
   private static ByteString conditional(Random random, boolean tidy) {

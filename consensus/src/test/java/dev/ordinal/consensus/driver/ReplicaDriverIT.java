@@ -18,12 +18,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class ReplicaDriverTest {
+@Tag("journal")
+class ReplicaDriverIT {
   private final Map<Integer, MemoryLog> disks = new ConcurrentHashMap<>();
 
   @TempDir private Path temporary;

@@ -8,6 +8,7 @@ import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A store changes to format 8 or 10, collects garbage and moves values. A crash after any of its
  * writes loses no version that can still be read, and the store can go on from there.
  */
-class CrashAtEveryWriteTest {
+@Tag("journal")
+class CrashAtEveryWriteIT {
   private static final int SLOTS = 90;
   private static final int SLOTS_BEFORE_UPGRADE = 20;
   private static final int SLOTS_AFTER_CRASH = 4;
