@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import dev.ordinal.manager.network.Directory;
 import dev.ordinal.manager.network.Listed;
 import dev.ordinal.manager.network.ServiceConnect;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,8 @@ public final class HostsText {
             .map(line -> line + "\n")
             .collect(Collectors.joining());
     Set<String> taken =
-        Set.copyOf(Splitter.on(CharMatcher.whitespace()).splitToList(kept.replaceAll("#.*", "")));
+        new HashSet<>(
+            Splitter.on(CharMatcher.whitespace()).splitToList(kept.replaceAll("#.*", "")));
     return kept
         + aliases.entrySet().stream()
             .filter(each -> each.getKey().matches("[\\w.-]+") && !taken.contains(each.getKey()))
