@@ -14,20 +14,12 @@ public sealed interface KeyState {
   boolean exists();
 
   /** What the row holds of pools. */
-  default List<Allocation> allocations() {
-    return List.of();
-  }
+  List<Allocation> allocations();
 
   /**
    * What a comparison of values sees: the text of a pool, and null for a counter or a tombstone.
    */
-  default @Nullable Value asValue() {
-    return switch (this) {
-      case Stored stored -> stored.value();
-      case Pool(ResourcePool pool) -> Value.wrap(pool.text());
-      case Counter _, Deleted _ -> null;
-    };
-  }
+  @Nullable Value asValue();
 
   record Stored(Value value, List<Allocation> allocations) implements KeyState {
     public Stored {
@@ -42,6 +34,11 @@ public sealed interface KeyState {
     @Override
     public boolean exists() {
       return true;
+    }
+
+    @Override
+    public Value asValue() {
+      return value;
     }
   }
 
@@ -59,6 +56,16 @@ public sealed interface KeyState {
     public boolean exists() {
       return true;
     }
+
+    @Override
+    public List<Allocation> allocations() {
+      return List.of();
+    }
+
+    @Override
+    public @Nullable Value asValue() {
+      return null;
+    }
   }
 
   /** Invariant: its use is the sum of the allocations that name its key. */
@@ -67,12 +74,32 @@ public sealed interface KeyState {
     public boolean exists() {
       return true;
     }
+
+    @Override
+    public List<Allocation> allocations() {
+      return List.of();
+    }
+
+    @Override
+    public Value asValue() {
+      return Value.wrap(pool.text());
+    }
   }
 
   record Deleted() implements KeyState {
     @Override
     public boolean exists() {
       return false;
+    }
+
+    @Override
+    public List<Allocation> allocations() {
+      return List.of();
+    }
+
+    @Override
+    public @Nullable Value asValue() {
+      return null;
     }
   }
 }
