@@ -26,16 +26,21 @@ public final class Pool {
     String[] found = lastNames;
     long[] parsed = numbers(bytes, found);
     if (parsed == null) {
-      found =
-          Stream.of(text.toStringUtf8().split(" ", -1))
-              .filter(term -> term.contains("/"))
-              .map(term -> term.substring(0, term.indexOf('=')))
-              .toArray(String[]::new);
-      lastNames = found;
+      found = rememberNames(text);
       parsed = Objects.requireNonNull(numbers(bytes, found), "the text of a pool");
     }
     this.names = found;
     this.numbers = parsed;
+  }
+
+  private static String[] rememberNames(ByteString text) {
+    String[] names =
+        Stream.of(text.toStringUtf8().split(" ", -1))
+            .filter(term -> term.contains("/"))
+            .map(term -> term.substring(0, term.indexOf('=')))
+            .toArray(String[]::new);
+    lastNames = names;
+    return names;
   }
 
   /** Returns null if the pool has other dimensions than {@code names}. */

@@ -147,7 +147,7 @@ final class StoreClient implements OrdinalClient {
       Mirror mirror, Function<TransactionView, T> body) {
     if (mirror instanceof LocalMirror local && local.hasOnlyKeys()) {
       throw new IllegalArgumentException(
-          "transact needs values, which a mirror of keys lacks; use mirror(prefixes), or no mirror");
+          "transact needs values, which a mirror of keys lacks; use mirror(prefixes), or none");
     }
     return transact(
         new Transactor.Views() {

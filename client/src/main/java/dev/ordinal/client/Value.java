@@ -100,7 +100,7 @@ public final class Value implements Content {
   ByteString bytes() {
     if (bytes == null) {
       throw new IllegalStateException(
-          "this value was left out, because only keys were asked for; read its key from a snapshot");
+          "this value was left out, because only keys were asked for; read it from a snapshot");
     }
     return bytes;
   }
