@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Random;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +31,7 @@ class RowTreeTest {
       List<Row> rowsBefore = List.copyOf(model.values());
       RowTree before = tree;
       int from = random.nextInt(4_000);
-      SortedSet<Key> keys = new TreeSet<>();
+      NavigableSet<Key> keys = new TreeSet<>();
       random
           .ints(1L << random.nextInt(11), from, from + (1 << random.nextInt(12)))
           .forEach(number -> keys.add(key(number)));
