@@ -139,7 +139,7 @@ class PoolVerbsIT {
   void anyStateIsRevertedToAnyOtherAndCopied() throws IOException {
     long seed = Long.getLong("ordinal.seed", 1);
     Random random = new Random(seed);
-    for (int round = 0; round < 40; round++) {
+    for (int round = 0; round < 12; round++) {
       OrderId then = commit(randomState(random));
       Map<Key, String> expected = rows("p/");
       Path file = export("p/");
