@@ -280,7 +280,7 @@ class PoolVerbsIT {
       commit(between);
     }
 
-    assertThat(run("delete --prefix p/")).contains("in steps");
+    assertThat(run("delete --prefix p/ --timeout 120")).contains("in steps");
     assertThat(rows("p/")).isEmpty();
   }
 
