@@ -53,8 +53,10 @@ final class Formatting {
         specs.stream()
             .map(spec -> spec.node() + "=" + spec.found().address())
             .collect(Collectors.joining(","));
+    List<String> how = new ArrayList<>(List.of("--cluster", cluster, "--members", members));
+    LocalTls.administrator().ifPresent(name -> how.addAll(List.of("--administrator", name)));
     for (NodeSpec spec : specs) {
-      format(launcher, spec.in(draft), List.of("--cluster", cluster, "--members", members));
+      format(launcher, spec.in(draft), how);
     }
   }
 

@@ -186,6 +186,9 @@ public final class LocalCluster implements AutoCloseable {
     if (data != null && Files.exists(data.resolve("node-1"))) {
       throw new IllegalArgumentException(data + " holds a store already; name an empty folder");
     }
+    if (data == null && LocalTls.administrator().isPresent()) {
+      return startEncrypted(Launcher.ofThisProgram(), nodes);
+    }
     Path folder = data == null ? temporaryFolder() : data;
     return start(Launcher.ofThisProgram(), Layout.onFreePorts(folder, nodes), data == null);
   }

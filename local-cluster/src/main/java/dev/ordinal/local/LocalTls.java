@@ -5,6 +5,7 @@ import dev.ordinal.common.Printable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Certificates for replicas on loopback, and for all clients of this process. */
@@ -13,6 +14,11 @@ public final class LocalTls {
   private static final String NODE = "127.0.0.1";
 
   private LocalTls() {}
+
+  /** A training run for the AOT caches admits only the holder of its certificate. */
+  static Optional<String> administrator() {
+    return Optional.of(NODE).filter(_ -> System.getenv("ORDINAL_LEARN") != null);
+  }
 
   /**
    * Makes certificates in {@code folder}, unless it has some, and lets clients here use them.

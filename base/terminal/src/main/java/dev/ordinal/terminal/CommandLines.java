@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExecutionException;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -43,7 +46,43 @@ public final class CommandLines {
         .setParameterExceptionHandler((refusal, _) -> Complaint.of(refusal));
   }
 
-  /** The same for arguments that another process has parsed, and has warned of already. */
+  /**
+   * The command line for these words. If they begin with a subcommand that has a class, it has only
+   * that one, because reflecting on a verb is slow.
+   */
+  public static CommandLine forWords(Object program, Failures failures, String... words) {
+    Command declared = program.getClass().getAnnotation(Command.class);
+    for (Class<?> verb : declared.subcommands()) {
+      if (words.length > 0 && verb.getAnnotation(Command.class).name().equals(words[0])) {
+        return of(CommandSpec.create().name(declared.name()), failures, verb);
+      }
+    }
+    return of(program, failures);
+  }
+
+  /** Parses the words of a verb, and returns whether they are right and ask for no help. */
+  public static boolean accepts(CommandLine verb, List<String> words) {
+    try {
+      ParseResult parsed = verb.parseArgs(words.toArray(String[]::new));
+      Numbers.checkRanges(parsed);
+      return !parsed.isUsageHelpRequested() && !parsed.isVersionHelpRequested();
+    } catch (ParameterException wrong) {
+      return false;
+    }
+  }
+
+  /** Runs a verb after {@link #accepts}, and returns its exit code. */
+  public static int runParsed(CommandLine verb, Failures failures) {
+    try {
+      return verb.getExecutionStrategy().execute(verb.getParseResult());
+    } catch (ParameterException refusal) {
+      return Complaint.of(refusal);
+    } catch (ExecutionException failed) {
+      return failures.explain(failed.getCause() instanceof Exception cause ? cause : failed, verb);
+    }
+  }
+
+  /** As {@link #of}, for arguments that another process has parsed, and has warned of already. */
   public static CommandLine ofForwarded(Object program, Failures failures) {
     return of(program, failures).setExecutionStrategy(parsed -> run(parsed, failures));
   }

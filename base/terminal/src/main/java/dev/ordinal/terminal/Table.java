@@ -79,7 +79,7 @@ public final class Table {
   }
 
   /** {@code columns} supplies the maximum width; it is called only for a table wider than 80. */
-  String text(IntSupplier columns) {
+  public String text(IntSupplier columns) {
     boolean[] right = numbers;
     List<List<String>> lines = new ArrayList<>();
     if (right == null) {

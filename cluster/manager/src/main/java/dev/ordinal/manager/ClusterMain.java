@@ -2,6 +2,7 @@ package dev.ordinal.manager;
 
 import dev.ordinal.manager.exec.ExecVerb;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.manager.remote.ThinClient;
 import dev.ordinal.manager.secrets.SecretVerbs;
 import dev.ordinal.terminal.CommandLines;
 import picocli.CommandLine;
@@ -43,8 +44,17 @@ public final class ClusterMain {
   private ClusterMain() {}
 
   public static void main(String[] arguments) {
+    System.exit(execute(arguments));
+  }
+
+  /** Runs one command of this process, and returns its exit code. */
+  public static int execute(String... arguments) {
     String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
-    System.exit(line().execute(given));
+    return ThinClient.run("ordinal cluster", given).orElseGet(() -> runHere(given));
+  }
+
+  private static int runHere(String[] words) {
+    return CommandLines.forWords(new ClusterMain(), new PlainErrors(), words).execute(words);
   }
 
   /** The command line, for those who run it in their own process. */

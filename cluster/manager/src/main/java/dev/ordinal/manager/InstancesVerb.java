@@ -7,7 +7,6 @@ import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Quarantine;
 import dev.ordinal.manager.model.Realm;
-import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +42,7 @@ final class InstancesVerb extends TableVerb<InstanceSummary> {
   }
 
   @Override
-  Table table(Summaries<InstanceSummary> found, RemoteCluster cluster) {
+  Table table(Summaries<InstanceSummary> found, ListingSource source) {
     Table table =
         new Table(
             "instance", "status", "agent", "tasks", "free CPU", "free MiB", "type", "zone", "host");

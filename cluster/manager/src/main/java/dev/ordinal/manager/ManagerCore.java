@@ -1,5 +1,6 @@
 package dev.ordinal.manager;
 
+import com.google.common.base.Suppliers;
 import dev.ordinal.batch.protocol.SessionTable;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Host;
@@ -13,6 +14,7 @@ import dev.ordinal.manager.agents.ClusterUse;
 import dev.ordinal.manager.agents.PeerManagers;
 import dev.ordinal.manager.api.AgentKeys;
 import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.callers.RequestLog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
@@ -33,6 +35,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.output.LogsService;
 import dev.ordinal.manager.protocol.ExecRequest;
+import dev.ordinal.manager.remote.CommandCall;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Autoscaler;
@@ -116,13 +119,18 @@ public final class ManagerCore implements AutoCloseable {
     AgentChannels agents = new AgentChannels(store, sessions, peers);
     this.log = new RequestLog(store);
     Map<String, CallerService> channels = new HashMap<>();
-    channels.put(TaskUsage.KIND, new UsageService(store, agents));
+    UsageService usage = new UsageService(store, agents);
+    channels.put(TaskUsage.KIND, usage);
     channels.put(LogQuery.KIND, log.around("cluster logs", new LogsService(store, agents)));
     channels.put(
         ExecRequest.KIND, log.around("cluster exec", new ExecService(store, agents, keys)));
-    channels.put(VerbCall.KIND, new VerbService(store, settings.secretKey(), log.refusals()));
+    VerbService verbs = new VerbService(store, settings.secretKey(), log.refusals());
+    channels.put(VerbCall.KIND, verbs);
     ApiContext site =
         new ApiContext(store, settings.realm(), host.clock(), settings.instancesMax());
+    channels.put(
+        CommandCall.KIND,
+        new CommandService(verbs, Suppliers.memoize(() -> new EcsApi(site)), usage));
     this.use = new ClusterUse(store, agents, others == null ? agents::useAt : others);
     this.schedulers = new SessionTable(store, realm, use);
     this.handlers =

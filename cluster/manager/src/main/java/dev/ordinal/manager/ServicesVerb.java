@@ -3,7 +3,6 @@ package dev.ordinal.manager;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.ServiceSummary;
 import dev.ordinal.manager.inspect.Summaries;
-import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.terminal.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +26,7 @@ final class ServicesVerb extends TableVerb<ServiceSummary> {
   }
 
   @Override
-  Table table(Summaries<ServiceSummary> found, RemoteCluster cluster) {
+  Table table(Summaries<ServiceSummary> found, ListingSource source) {
     Table table =
         new Table("service", "state", "running", "pending", "desired", "definition", "deployed");
     for (ServiceSummary row : found.rows()) {

@@ -7,7 +7,6 @@ import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.inspect.Summaries;
 import dev.ordinal.manager.inspect.TaskSummary;
-import dev.ordinal.manager.remote.RemoteCluster;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.usage.TaskTotals;
 import dev.ordinal.terminal.Table;
@@ -79,14 +78,14 @@ final class TasksVerb extends TableVerb<TaskSummary> {
   private record Line(@JsonUnwrapped TaskSummary task, @Nullable TaskUsage uses) {}
 
   @Override
-  List<?> objects(Summaries<TaskSummary> found, RemoteCluster cluster) throws InterruptedException {
-    Map<String, TaskUsage> usage = measure(found.rows(), cluster);
+  List<?> objects(Summaries<TaskSummary> found, ListingSource source) throws InterruptedException {
+    Map<String, TaskUsage> usage = measure(found.rows(), source);
     return found.rows().stream().map(row -> new Line(row, usage.get(row.id()))).toList();
   }
 
   @Override
-  Table table(Summaries<TaskSummary> found, RemoteCluster cluster) throws InterruptedException {
-    Map<String, TaskUsage> usage = measure(found.rows(), cluster);
+  Table table(Summaries<TaskSummary> found, ListingSource source) throws InterruptedException {
+    Map<String, TaskUsage> usage = measure(found.rows(), source);
     Table table =
         new Table("task", "group", "definition", "status", "instance", "age", "CPU", "MiB", "note");
     for (TaskSummary row : found.rows()) {
@@ -127,7 +126,7 @@ final class TasksVerb extends TableVerb<TaskSummary> {
     return fullIds ? row.instance() : Phrases.shortId(row.instance());
   }
 
-  private Map<String, TaskUsage> measure(List<TaskSummary> rows, RemoteCluster cluster)
+  private Map<String, TaskUsage> measure(List<TaskSummary> rows, ListingSource source)
       throws InterruptedException {
     List<String> ids =
         rows.stream()
@@ -136,9 +135,7 @@ final class TasksVerb extends TableVerb<TaskSummary> {
             .limit(TaskUsage.TASKS_MAX)
             .toList();
     try {
-      return ids.isEmpty()
-          ? Map.of()
-          : TaskUsage.ask(cluster.channels(), new TaskUsage.Query(cluster.name(), ids));
+      return ids.isEmpty() ? Map.of() : source.usage(new TaskUsage.Query(cluster(), ids));
     } catch (ChannelException failure) {
       err()
           .println(

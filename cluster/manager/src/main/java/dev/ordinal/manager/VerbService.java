@@ -1,7 +1,7 @@
 package dev.ordinal.manager;
 
+import com.google.common.base.Suppliers;
 import com.google.common.primitives.Bytes;
-import dev.ordinal.batch.BatchMain;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.agents.Caller;
 import dev.ordinal.manager.agents.CallerService;
@@ -21,12 +21,9 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import picocli.CommandLine;
+import java.util.function.Supplier;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -58,12 +55,23 @@ final class VerbService implements CallerService {
       throws IOException, InterruptedException {
     VerbCall call = ChannelRequest.read(request, VerbCall.class);
     ClusterVerb verb =
-        Optional.ofNullable(verbs().get(call.verb()))
+        VerbClasses.create(call.verb(), ClusterVerb.class)
             .orElseThrow(() ->
                 EcsException.client("This manager has no verb '%s'; upgrade it.", call.verb()));
+    run(caller, channel, (context, out, err) -> verb.runFor(call, context, out, err));
+  }
+
+  /** The work of a verb, which returns its exit code. */
+  interface Work {
+    int run(VerbContext context, PrintWriter out, PrintWriter err);
+  }
+
+  /** Receives the input, and sends the output and the exit code. */
+  void run(Caller caller, MessageChannel channel, Work work)
+      throws ChannelException, InterruptedException {
     ByteArrayOutputStream input = new ByteArrayOutputStream();
     try {
-      receive(channel, input, caller.rights().get());
+      receive(channel, input, Suppliers.memoize(caller.rights()::get));
       channel.send(new byte[] {VerbCall.OUTPUT});
       VerbContext context =
           new VerbContext(
@@ -73,35 +81,18 @@ final class VerbService implements CallerService {
               new ByteArrayInputStream(input.toByteArray()),
               Optional.of(new VerbContext.InManager(secretKey, channel::isOpen, refusals)));
       int code =
-          verb.runFor(
-              call, context, writer(channel, VerbCall.OUTPUT), writer(channel, VerbCall.ERROR));
+          work.run(context, writer(channel, VerbCall.OUTPUT), writer(channel, VerbCall.ERROR));
       writer(channel, VerbCall.EXIT).append(Integer.toString(code)).flush();
     } finally {
       inputBytes.release(input.size());
     }
   }
 
-  /** Returns a new object for each verb that a manager runs, by its whole name. */
-  static Map<String, ClusterVerb> verbs() {
-    return Stream.of(ClusterMain.line(), BatchMain.commandLine())
-        .flatMap(VerbService::withSubcommands)
-        .filter(line -> line.getCommand() instanceof ClusterVerb)
-        .collect(
-            Collectors.toMap(
-                line -> line.getCommandSpec().qualifiedName(), CommandLine::getCommand));
-  }
-
-  private static Stream<CommandLine> withSubcommands(CommandLine line) {
-    return Stream.concat(
-        Stream.of(line),
-        line.getSubcommands().values().stream().distinct().flatMap(VerbService::withSubcommands));
-  }
-
-  private void receive(MessageChannel channel, ByteArrayOutputStream input, Rights rights)
+  private void receive(MessageChannel channel, ByteArrayOutputStream input, Supplier<Rights> rights)
       throws ChannelException, InterruptedException {
     for (var piece = channel.receive(); piece.isPresent(); piece = channel.receive()) {
       if (input.size() > SECRET_BYTES) {
-        rights.requireSomeWork();
+        rights.get().requireSomeWork();
       }
       if (input.size() + piece.get().length > VerbCall.INPUT_BYTES_MAX
           || !inputBytes.tryAcquire(piece.get().length)) {

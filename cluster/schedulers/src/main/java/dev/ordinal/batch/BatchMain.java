@@ -2,6 +2,7 @@ package dev.ordinal.batch;
 
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.RealmOptions;
+import dev.ordinal.manager.remote.ThinClient;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.StoreOptions;
@@ -36,9 +37,18 @@ public final class BatchMain {
   private BatchMain() {}
 
   public static void main(String[] arguments) {
+    System.exit(execute(arguments));
+  }
+
+  /** Runs one command of this process, and returns its exit code. */
+  public static int execute(String... arguments) {
     String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
+    return ThinClient.run("ordinal batch", given).orElseGet(() -> runHere(given));
+  }
+
+  private static int runHere(String[] words) {
     FatalErrors.endTheProcess();
-    System.exit(commandLine().execute(given));
+    return CommandLines.forWords(new BatchMain(), new PlainErrors(), words).execute(words);
   }
 
   public static CommandLine commandLine() {

@@ -5,10 +5,9 @@ import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.manager.diagnosis.Phrases;
 import dev.ordinal.manager.remote.VerbContext;
-import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,8 +34,8 @@ final class SubmitFileVerb extends JobVerb {
   private boolean rerun;
 
   @Override
-  protected InputStream input() throws IOException {
-    return file.equals("-") ? System.in : new FileInputStream(file);
+  protected Optional<String> inputFile() {
+    return Optional.of(file);
   }
 
   @Override

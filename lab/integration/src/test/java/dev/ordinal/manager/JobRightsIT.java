@@ -11,6 +11,7 @@ import dev.ordinal.manager.api.ApiRequest;
 import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.fields.FieldTable;
 import dev.ordinal.manager.history.RefusalLog;
+import dev.ordinal.manager.remote.ClusterVerb;
 import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.remote.VerbContext;
 import dev.ordinal.testkit.SimulatedCluster;
@@ -18,7 +19,6 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -156,15 +156,16 @@ class JobRightsIT {
             Optional.of(
                 new VerbContext.InManager(
                     Optional.empty(), () -> true, new RefusalLog(cluster.store().client()))));
-    Objects.requireNonNull(VerbService.verbs().get("ordinal " + verb))
+    VerbClasses.create("ordinal " + verb, ClusterVerb.class)
+        .orElseThrow()
         .runFor(new VerbCall(verb, List.of(words)), context, out, out);
     return text.toString();
   }
 
   @Test
   void everyVerbNeedsARight() {
-    assertThat(VerbService.verbs()).hasSizeGreaterThan(20);
-    assertThat(VerbService.verbs().keySet())
+    assertThat(VerbClasses.names(ClusterVerb.class)).hasSizeGreaterThan(20);
+    assertThat(VerbClasses.names(ClusterVerb.class))
         .map(name -> name.substring("ordinal ".length()))
         .allSatisfy(verb -> {
           assertThat(run(NOBODY, verb, arguments(verb))).contains("nobody may not ");

@@ -62,8 +62,13 @@ public final class OrdinalMain {
   private OrdinalMain() {}
 
   public static void main(String[] args) {
+    System.exit(execute(args));
+  }
+
+  /** Runs one command of this process, and returns its exit code. */
+  public static int execute(String... args) {
     GRPC.setLevel(Level.OFF);
-    System.exit(commandLine(args).execute(args));
+    return commandLine(args).execute(args);
   }
 
   /** The command line with all verbs. */

@@ -54,9 +54,14 @@ public final class NodeMain {
   private NodeMain() {}
 
   public static void main(String[] arguments) {
+    System.exit(execute(arguments));
+  }
+
+  /** Runs one command of this process, and returns its exit code. */
+  public static int execute(String... arguments) {
     String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
     FatalErrors.endTheProcess();
-    System.exit(CommandLines.of(new NodeMain(), NodeMain::exitCode).execute(given));
+    return CommandLines.forWords(new NodeMain(), NodeMain::exitCode, given).execute(given);
   }
 
   private static OptionalInt exitCode(Exception failure) {

@@ -50,18 +50,30 @@ record Material(
   static Material of(Texts texts) {
     Pem certificate = texts.certificate();
     Pem key = texts.key();
-    Pem authorities = texts.authorities();
-    List<X509Certificate> named = authorities == null ? List.of() : authorities.certificates();
+    Material trusting = withoutIdentity(texts);
     if (certificate == null || key == null) {
-      return new Material(List.of(), null, named, texts.system());
+      return trusting;
     }
     List<X509Certificate> beside = certificate.certificates();
-    boolean isNamed = authorities != null || texts.system();
+    PrivateKey secret = key.privateKey();
     return new Material(
-        chain(certificate.certificateOf(key), beside),
-        key.privateKey(),
-        isNamed ? named : beside.stream().filter(Certificates::isRoot).toList(),
+        chain(certificate.certificateOf(secret, key.file()), beside),
+        secret,
+        trusting.authorities(),
         texts.system());
+  }
+
+  /** Reads only whom the program trusts. */
+  static Material withoutIdentity(Texts texts) {
+    Pem certificate = texts.certificate();
+    Pem authorities = texts.authorities();
+    List<X509Certificate> trusted = List.of();
+    if (authorities != null) {
+      trusted = authorities.certificates();
+    } else if (certificate != null && !texts.system()) {
+      trusted = certificate.certificates().stream().filter(Certificates::isRoot).toList();
+    }
+    return new Material(List.of(), null, trusted, texts.system());
   }
 
   private static List<X509Certificate> chain(X509Certificate own, List<X509Certificate> beside) {
@@ -71,7 +83,7 @@ record Material(
       X509Certificate last = next.get();
       next =
           beside.stream()
-              .filter(each -> Certificates.isSignedBy(last, each) && !Certificates.isRoot(each))
+              .filter(each -> !Certificates.isRoot(each) && Certificates.isSignedBy(last, each))
               .filter(each -> chain.stream().noneMatch(taken -> isSameHolder(taken, each)))
               .max(Certificates.BY_REMAINING_VALIDITY);
       next.ifPresent(chain::add);

@@ -83,14 +83,16 @@ public record Pem(Path file, String text) {
    * @throws IllegalArgumentException if there is none
    */
   public X509Certificate certificateOf(Pem key) {
-    PrivateKey secret = key.privateKey();
+    return certificateOf(key.privateKey(), key.file());
+  }
+
+  X509Certificate certificateOf(PrivateKey secret, Path keyFile) {
     return certificates().stream()
         .filter(each -> PrivateKeys.match(secret, each.getPublicKey()))
         .max(Certificates.BY_REMAINING_VALIDITY)
         .orElseThrow(() ->
             new IllegalArgumentException(
-                "the private key in %s belongs to no certificate in %s"
-                    .formatted(key.file(), file)));
+                "the private key in %s belongs to no certificate in %s".formatted(keyFile, file)));
   }
 
   private X509Certificate certificate(Block block) {

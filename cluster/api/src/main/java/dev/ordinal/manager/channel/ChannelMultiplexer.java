@@ -152,6 +152,10 @@ public final class ChannelMultiplexer {
     }
   }
 
+  void lostManager(String url) {
+    lost("The connection to the manager at " + url + " is lost.");
+  }
+
   /** The connection has ended: all channels fail with {@code reason}. */
   public void lost(String reason) {
     List<MessageChannel> open;

@@ -14,17 +14,19 @@ import tools.jackson.databind.json.JsonMapper;
  * @param body its arguments
  */
 public record ChannelRequest(String kind, JsonNode body) {
-  private static final JsonMapper MAPPER = JsonMapper.shared();
+
+  /** All releases refuse an unknown kind with these words. */
+  public static final String NO_SUCH_KIND = "offers no channel of the kind";
 
   /** {@code body} is anything that can be written as JSON. */
   public static ChannelRequest of(String kind, Object body) {
-    return new ChannelRequest(kind, MAPPER.valueToTree(body));
+    return new ChannelRequest(kind, JsonMapper.shared().valueToTree(body));
   }
 
   /** Reads what {@link #toBytes} wrote. */
   public static ChannelRequest parse(byte[] bytes) throws ChannelException {
     try {
-      JsonNode request = MAPPER.readTree(bytes);
+      JsonNode request = JsonMapper.shared().readTree(bytes);
       return new ChannelRequest(request.path("kind").asString(""), request.path("body"));
     } catch (JacksonException malformed) {
       throw new ChannelException("The request of a channel must be JSON.");
@@ -37,7 +39,7 @@ public record ChannelRequest(String kind, JsonNode body) {
       throw new ChannelException("The body of a request must be a JSON object.");
     }
     try {
-      return MAPPER.treeToValue(body, type);
+      return JsonMapper.shared().treeToValue(body, type);
     } catch (JacksonException malformed) {
       throw new ChannelException("The request is not valid: " + malformed.getOriginalMessage());
     }
@@ -48,8 +50,13 @@ public record ChannelRequest(String kind, JsonNode body) {
     return Hashing.sha256().hashBytes(bytes).toString();
   }
 
+  /** Returns the path and the query at which a caller sends this request. */
+  static String path(byte[] bytes) {
+    return ChannelSocket.PATH + "?" + ChannelSocket.DIGEST + "=" + digest(bytes);
+  }
+
   public byte[] toBytes() {
-    return MAPPER.writeValueAsBytes(this);
+    return JsonMapper.shared().writeValueAsBytes(this);
   }
 
   /**
@@ -61,8 +68,8 @@ public record ChannelRequest(String kind, JsonNode body) {
     T service = services.get(kind);
     if (service == null) {
       throw new ChannelException(
-          "The %s offers no channel of the kind '%s', only %s."
-              .formatted(server, kind, new TreeSet<>(services.keySet())));
+          "The %s %s '%s', only %s."
+              .formatted(server, NO_SUCH_KIND, kind, new TreeSet<>(services.keySet())));
     }
     return service;
   }

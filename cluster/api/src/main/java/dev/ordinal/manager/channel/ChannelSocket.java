@@ -30,10 +30,10 @@ public final class ChannelSocket implements WebSocket.Listener {
   /** The header with the URL-encoded reason of a refusal; websocket clients may hide the body. */
   public static final String REFUSAL = "x-ordinal-refusal";
 
-  private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(10);
+  static final int CONNECT_SECONDS = 10;
 
   /** A manager pings every 30 s. */
-  private static final int SILENCE_SECONDS = 90;
+  static final int SILENCE_SECONDS = 90;
 
   private final String manager;
   private final SocketSender sender = new SocketSender();
@@ -58,7 +58,7 @@ public final class ChannelSocket implements WebSocket.Listener {
     MessageChannel channel = socket.channels.open(request);
     URI upgraded = URI.create(uri.toString().replaceFirst("^http", "ws"));
     CompletableFuture<WebSocket> connected =
-        builder.connectTimeout(CONNECT_PATIENCE).buildAsync(upgraded, socket);
+        builder.connectTimeout(Duration.ofSeconds(CONNECT_SECONDS)).buildAsync(upgraded, socket);
     channel.onClosed(socket.sender::close);
     try {
       WebSocket _ = connected.get();
@@ -97,7 +97,7 @@ public final class ChannelSocket implements WebSocket.Listener {
       isOver = Uninterruptibles.awaitUninterruptibly(ended, SILENCE_SECONDS, TimeUnit.SECONDS);
     }
     socket.abort();
-    channels.lost("The connection to the manager at %s is lost.".formatted(manager));
+    channels.lostManager(manager);
   }
 
   @Override

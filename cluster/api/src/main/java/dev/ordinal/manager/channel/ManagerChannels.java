@@ -29,9 +29,7 @@ public record ManagerChannels(HttpClient http, List<URI> managers, Optional<Sign
   public MessageChannel open(String kind, Object body)
       throws ChannelException, InterruptedException {
     byte[] request = ChannelRequest.of(kind, body).toBytes();
-    String path =
-        "%s?%s=%s"
-            .formatted(ChannelSocket.PATH, ChannelSocket.DIGEST, ChannelRequest.digest(request));
+    String path = ChannelRequest.path(request);
     List<String> failures = new ArrayList<>();
     for (URI manager : managers) {
       URI uri = manager.resolve(path);

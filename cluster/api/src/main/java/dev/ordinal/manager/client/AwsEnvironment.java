@@ -76,9 +76,14 @@ public final class AwsEnvironment {
         .flatMap(id -> source.apply(SECRET_KEY).map(secret -> Map.entry(id, secret)));
   }
 
-  /** A client for these managers. The TLS options of the process override {@code AWS_CA_BUNDLE}. */
+  /** A client for these managers. */
   public HttpClient http(List<URI> managers) {
-    return HttpTls.client(TlsSettings.ofProcess().or(() -> bundle(managers)));
+    return HttpTls.client(tls(managers));
+  }
+
+  /** Returns whom to trust. The TLS options of the process override {@code AWS_CA_BUNDLE}. */
+  public Optional<TlsSettings> tls(List<URI> managers) {
+    return TlsSettings.ofProcess().or(() -> bundle(managers));
   }
 
   private Optional<TlsSettings> bundle(List<URI> managers) {

@@ -37,9 +37,15 @@ public abstract class ClusterVerb extends Verb {
    */
   protected abstract int run(VerbContext context) throws IOException;
 
+  /** Returns the argument that names the verb's input; {@code -} is standard input. */
+  protected Optional<String> inputFile() {
+    return Optional.empty();
+  }
+
   /** Opens what the verb reads on the caller's machine. */
   protected InputStream input() throws IOException {
-    return InputStream.nullInputStream();
+    Optional<String> file = inputFile();
+    return file.isPresent() ? VerbClient.open(file.get()) : InputStream.nullInputStream();
   }
 
   /** Returns whether it may begin again when its manager fails. */
@@ -119,6 +125,20 @@ public abstract class ClusterVerb extends Verb {
         .filter(mixin -> mixin.userObject() instanceof LocalOptions)
         .flatMap(mixin -> mixin.options().stream())
         .toList();
+  }
+
+  /** Returns what a thin client must know of the parsed verb; empty if it cannot be told. */
+  public final Optional<CommandCall.Offer> offer() {
+    return inputFile().filter(String::isEmpty).isPresent()
+        ? Optional.empty()
+        : Optional.of(new CommandCall.Offer(isRepeatable(), inputFile().orElse("")));
+  }
+
+  /** Runs it in the manager that has parsed its words, and returns the exit code. */
+  public final int runParsed(VerbContext context, PrintWriter out, PrintWriter err) {
+    ofManager = context;
+    localOptions().stream().filter(spec().options()::contains).forEach(spec()::remove);
+    return CommandLines.runParsed(spec().commandLine().setOut(out).setErr(err), new PlainErrors());
   }
 
   /** Runs it in a manager, and returns the exit code. The parser then lacks the local options. */

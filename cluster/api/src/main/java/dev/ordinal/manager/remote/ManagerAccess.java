@@ -2,7 +2,6 @@ package dev.ordinal.manager.remote;
 
 import com.google.common.base.Preconditions;
 import dev.ordinal.client.OrdinalClient;
-import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.client.AwsEnvironment;
@@ -69,10 +68,6 @@ final class ManagerAccess {
   }
 
   private List<URI> managers(AwsEnvironment aws) {
-    if (!managers.isEmpty()) {
-      return managers;
-    }
-    return List.of(
-        URI.create(aws.endpoint().orElseGet(() -> HttpTls.scheme() + "://127.0.0.1:7500")));
+    return managers.isEmpty() ? List.of(DefaultRoute.manager(aws)) : managers;
   }
 }

@@ -17,15 +17,17 @@ public final class RemoteCluster implements AutoCloseable {
 
   /** Takes over {@code http}, and closes it. */
   RemoteCluster(HttpClient http, List<URI> managers, Optional<Signer> signer, String name) {
-    for (URI manager : managers) {
-      if (manager.getHost() == null || !String.valueOf(manager.getScheme()).matches("https?")) {
-        throw new IllegalArgumentException(
-            "a manager's URL is like http://127.0.0.1:7500, not '%s'".formatted(manager));
-      }
-    }
+    managers.forEach(RemoteCluster::requireUrl);
     this.http = http;
     this.client = new ManagerClient(http, managers, signer);
     this.name = name;
+  }
+
+  static void requireUrl(URI manager) {
+    if (manager.getHost() == null || !String.valueOf(manager.getScheme()).matches("https?")) {
+      throw new IllegalArgumentException(
+          "a manager's URL is like http://127.0.0.1:7500, not '%s'".formatted(manager));
+    }
   }
 
   public String name() {

@@ -53,6 +53,7 @@ final class VerbAttribution {
             .limit(1)
             .toList(),
         parsed.matchedOptionsSet().stream()
+            .filter(parsed.commandSpec().options()::contains)
             .map(OptionSpec::longestName)
             .collect(Collectors.joining(" ")));
   }

@@ -14,6 +14,7 @@ import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.Task;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,19 +34,23 @@ public record UsageService(ClusterStore store, AgentChannels agents) implements 
   @Override
   public void serve(Caller caller, JsonNode request, MessageChannel channel)
       throws ChannelException, InterruptedException {
-    TaskUsage.Query query = ChannelRequest.read(request, TaskUsage.Query.class);
+    for (TaskUsage usage : answer(caller, ChannelRequest.read(request, TaskUsage.Query.class))) {
+      usage.sendTo(channel);
+    }
+  }
+
+  /** Measures the tasks, if the caller may read their cluster. */
+  public Collection<TaskUsage> answer(Caller caller, TaskUsage.Query query)
+      throws InterruptedException {
     String cluster = Cluster.nameIn(query.cluster());
     caller.require(ClusterRight.READ_CLUSTER, cluster);
     Catalog seen = store.latest();
-    for (TaskUsage usage :
-        measure(
-                query.tasks().stream()
-                    .flatMap(id -> seen.task(cluster, id).stream())
-                    .map(Versioned::value)
-                    .toList())
-            .values()) {
-      usage.sendTo(channel);
-    }
+    return measure(
+            query.tasks().stream()
+                .flatMap(id -> seen.task(cluster, id).stream())
+                .map(Versioned::value)
+                .toList())
+        .values();
   }
 
   /** By task ARN. It leaves out the tasks of agents that are away, slow or too old. */

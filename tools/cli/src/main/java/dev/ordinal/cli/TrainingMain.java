@@ -1,0 +1,23 @@
+package dev.ordinal.cli;
+
+import java.util.Arrays;
+
+/** Runs several commands in one JVM, because an AOT cache is made from a single run. */
+public final class TrainingMain {
+  private TrainingMain() {}
+
+  /** Each argument has a main class and its words, with blanks between them. */
+  public static void main(String[] commands) throws ReflectiveOperationException {
+    for (String command : commands) {
+      String[] words = command.split(" ", -1);
+      Object arguments = Arrays.copyOfRange(words, 1, words.length);
+      int code =
+          (int)
+              Class.forName(words[0]).getMethod("execute", String[].class).invoke(null, arguments);
+      if (code != 0) {
+        System.exit(code);
+      }
+    }
+    System.exit(0);
+  }
+}
