@@ -53,6 +53,9 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
   /** The size of a deciding quorum, without this replica. */
   private int peersNeeded;
 
+  /** Whether this replica leads nobody, and only time has passed in its last step. */
+  private boolean isResting;
+
   private final StepRunner runner;
   private final List<Event> taken = new ArrayList<>(STEP_EVENTS_MAX + 8);
   private final AtomicBoolean failed = new AtomicBoolean();
@@ -200,7 +203,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
   }
 
-  /** The replica's state, refreshed with every observation, and at least once a heartbeat. */
+  /** The replica's state, refreshed with every observation, and within a heartbeat of any event. */
   public ReplicaView view() {
     return view;
   }
@@ -227,7 +230,9 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
         taken.add(new Event.DeadlinesCame(nanosSinceStart()));
         noteCompactable();
       }
+      int ofTime = taken.size();
       inbox.take(taken, STEP_EVENTS_MAX);
+      boolean isQuiet = taken.size() == ofTime;
       if (taken.isEmpty()) {
         return false;
       }
@@ -236,6 +241,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
       }
       step();
       taken.clear();
+      isResting = isQuiet && leadsAlone();
       return true;
     }
 
@@ -246,13 +252,26 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
 
     @Override
     public long nanosUntilDue() {
-      return Math.min(ticker.planSleep(replica.ticksUntilDue()), outbox.nanosUntilDue());
+      return Math.min(ticker.planSleep(ticksUntilDue()), outbox.nanosUntilDue());
     }
 
     @Override
     public boolean isOver() {
       return closing;
     }
+  }
+
+  private boolean leadsAlone() {
+    ReplicaView now = view;
+    return now.role() == ReplicaView.Role.LEADER
+        && now.configuration().members().size() == 1
+        && now.guests().isEmpty();
+  }
+
+  /** Nobody waits for the heartbeats of a resting replica, and any event wakes it. */
+  private int ticksUntilDue() {
+    int ticks = replica.ticksUntilDue();
+    return isResting && ticks > 1 ? member.settings().timing().electionTicksMin() - 1 : ticks;
   }
 
   private void noteCompactable() {

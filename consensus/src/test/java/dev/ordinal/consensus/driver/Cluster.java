@@ -43,9 +43,13 @@ final class Cluster implements AutoCloseable {
 
   /** {@code disks} opens a member's log, each time it starts. */
   Cluster(IntFunction<Opened> disks, DriverSettings settings) {
+    this(disks, settings, MEMBERS);
+  }
+
+  Cluster(IntFunction<Opened> disks, DriverSettings settings, List<Integer> members) {
     this.disks = disks;
     this.settings = settings;
-    for (int member : MEMBERS) {
+    for (int member : members) {
       machines.put(member, new Machine(this::committed));
       start(member);
     }

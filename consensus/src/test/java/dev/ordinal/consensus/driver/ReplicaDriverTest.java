@@ -96,6 +96,31 @@ class ReplicaDriverTest {
     }
   }
 
+  /** A heartbeat is five ticks, so a step that it had caused would have six events. */
+  @ParameterizedTest
+  @EnumSource(names = {"SEPARATE", "PEER_FUSED"})
+  void aLoneReplicaSleepsThroughItsHeartbeatsAndWakesForWork(Threading threading) {
+    List<Integer> alone = List.of(1);
+    DataDirectory.format(
+        dir(1),
+        Identity.founder(UUID.randomUUID(), UUID.randomUUID(), 1, alone),
+        Configuration.ofMajorities(1, alone));
+    try (Cluster cluster =
+        new Cluster(
+            _ -> RocksLog.open(dir(1)), DriverSettings.DEFAULT.withThreading(threading), alone)) {
+      cluster.commit(cluster.awaitLeader(), 0, 1, 1);
+      DriverFigures before = cluster.driver(1).figures();
+
+      await()
+          .until(
+              cluster.driver(1)::figures,
+              now -> now.events() - before.events() > 10 * (now.turns() - before.turns() + 1));
+
+      cluster.commit(1, 1, 10, 1);
+      assertThat(cluster.read(1).join()).isInstanceOf(RequestAnswer.ReadableAt.class);
+    }
+  }
+
   @Test
   void aFollowerNamesTheLeader() {
     try (Cluster cluster = inMemory(Threading.SEPARATE)) {
