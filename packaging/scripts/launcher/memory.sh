@@ -27,7 +27,7 @@ add_memory_flags() {
 
 # By default, the heap of a replica follows its data and its load.
 add_elastic_heap_flags() {
-  flags+=(-Xms64m)
+  flags+=(-Xms64m -XX:MinHeapSize=24m)
   # A small heap would otherwise be collected after every 4 MiB, and marked whenever more classes are loaded.
   flags+=(-XX:NewSize=24m -XX:MetaspaceSize=96m)
   # Pauses alone make G1 grow the heap only when they take half of the time.

@@ -25,7 +25,7 @@ public record AdminNomination(String identity, boolean first) {
   /** Null if {@code dir} has no such file. */
   public static @Nullable AdminNomination in(Path dir) {
     List<String> lines =
-        Folders.read(dir.resolve(FILE), text -> text.lines().toList()).orElse(List.of());
+        Folders.poll(dir.resolve(FILE), text -> text.lines().toList()).orElse(List.of());
     return lines.isEmpty()
         ? null
         : new AdminNomination(lines.getFirst(), lines.lastIndexOf(FIRST) > 0);

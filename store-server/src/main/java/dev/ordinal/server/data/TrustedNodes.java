@@ -16,7 +16,7 @@ public final class TrustedNodes {
 
   /** Empty without the file. Throws {@link java.io.UncheckedIOException} if it is unreadable. */
   public static Set<String> in(Path dir) {
-    return Folders.read(dir.resolve(FILE), TrustedNodes::names).orElse(Set.of());
+    return Folders.poll(dir.resolve(FILE), TrustedNodes::names).orElse(Set.of());
   }
 
   private static Set<String> names(String text) {

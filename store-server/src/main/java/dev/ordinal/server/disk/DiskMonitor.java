@@ -22,16 +22,14 @@ import org.slf4j.LoggerFactory;
  * replica does so, which lets a new leader know at once how full the store is.
  */
 public final class DiskMonitor {
-  /** How often {@link #poll} is to be called. */
-  public static final Duration PERIOD = Duration.ofMillis(200);
 
   private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
 
   /** A warning is repeated after this many polls: ten minutes. */
   private static final int WARNING_POLLS = 3000;
 
-  /** An unchanged report is repeated after this many polls, so that it stays fresh. */
-  private static final int REPEAT_POLLS = 5;
+  /** An unchanged report is repeated after this time, so that it stays fresh. */
+  private static final long REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final DataFolder folder;
   private final DiskReports reports;
@@ -43,6 +41,7 @@ public final class DiskMonitor {
   private DiskSpace.Level announced = DiskSpace.Level.OK;
   private boolean wasShort;
   private long looks;
+  private long reportedNanos;
   private @Nullable DiskReport reported;
 
   private @Nullable MemberDisk measured;
@@ -64,6 +63,11 @@ public final class DiskMonitor {
     return gate;
   }
 
+  /** Whether all disks have room. Otherwise {@link #poll} must be called five times a second. */
+  public boolean isCalm() {
+    return announced == DiskSpace.Level.OK && !wasShort && !reports.isFullElsewhere();
+  }
+
   /** For one thread; it may block. */
   public void poll() {
     MemberDisk own = measure();
@@ -76,7 +80,8 @@ public final class DiskMonitor {
   }
 
   private void report(DiskReport report) {
-    if (!report.equals(reported) || looks % REPEAT_POLLS == 0) {
+    if (!report.equals(reported) || System.nanoTime() - reportedNanos >= REPEAT_NANOS) {
+      reportedNanos = System.nanoTime();
       reported = report;
       peers.accept(report);
     }

@@ -52,6 +52,11 @@ public final class Folders {
     }
   }
 
+  /** The same for a polled file that is seldom there. It spares the cost of an exception. */
+  public static <T> Optional<T> poll(Path file, Function<String, T> parse) {
+    return file.toFile().exists() ? read(file, parse) : Optional.empty();
+  }
+
   /** Streams the file, so its size does not matter. */
   public static ByteString sha256(Path file) throws IOException {
     return ByteString.copyFrom(MoreFiles.asByteSource(file).hash(Hashing.sha256()).asBytes());

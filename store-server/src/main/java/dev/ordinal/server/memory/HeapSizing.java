@@ -17,11 +17,18 @@ final class HeapSizing {
   private static final int PATIENCE_SECONDS_MAX = 3_600;
   private static final int CLEANING_SECONDS = 60;
 
+  /** A second is quiet if it allocates less than this share of the least heap. */
+  private static final double QUIET_SHARE = 0.01;
+
+  /** After so many quiet seconds, a small heap keeps little more than its data. */
+  private static final int REST_SECONDS = 60;
+
   private final long leastBytes;
   private final long plannedBytes;
 
   private long allocatedBefore;
   private int oversizedSeconds;
+  private int quietSeconds;
   private int cleaningSecondsLeft;
 
   /** The least that was retained since cleaning last began. */
@@ -50,13 +57,19 @@ final class HeapSizing {
   OptionalLong next(Use use) {
     // A single busy second is no load.
     long forLoad = sizeFor(Math.min(use.allocated(), allocatedBefore));
+    boolean isQuiet = Math.min(use.allocated(), allocatedBefore) < leastBytes * QUIET_SHARE;
+    quietSeconds = isQuiet ? Math.min(REST_SECONDS, quietSeconds + 1) : 0;
+    boolean rests = quietSeconds == REST_SECONDS && use.retained() < leastBytes;
     allocatedBefore = use.allocated();
     noteGarbage(use, forLoad > leastBytes * TOLERANCE);
-    long wanted = Math.max(sizeFor(use.allocated()), 2 * use.retained());
+    long wanted =
+        rests
+            ? use.retained() + leastBytes / 8
+            : Math.max(sizeFor(use.allocated()), 2 * use.retained());
     if (use.committed() <= wanted * TOLERANCE) {
       oversizedSeconds = 0;
       patienceSeconds = PATIENCE_SECONDS_MIN;
-      return forLoad > use.committed() * TOLERANCE
+      return !rests && forLoad > use.committed() * TOLERANCE
           ? OptionalLong.of(forLoad)
           : OptionalLong.empty();
     }

@@ -2,6 +2,7 @@ package dev.ordinal.server.wiring;
 
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.consensus.core.Observation;
+import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.driver.Answers;
 import dev.ordinal.consensus.driver.Applier;
@@ -77,6 +78,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -193,12 +195,21 @@ public final class StoreServer implements AutoCloseable {
     DiskMonitor monitor =
         new DiskMonitor(
             folder, states.disks(), this::reportDisk, () -> replica.consensus().configuration());
-    ThreadFactory thread = Thread.ofPlatform().name("disk-monitor").daemon().factory();
-    every(
-        DiskMonitor.PERIOD,
-        opened(Executors.newSingleThreadScheduledExecutor(thread)),
-        monitor::poll);
+    PollPace pace = new PollPace();
+    Supplier<Duration> poll =
+        () -> {
+          monitor.poll();
+          return monitor.isCalm() ? pace.next(activity()) : PollPace.BUSY;
+        };
+    open.push(new PollThread("disk-monitor", poll, this::failed));
     return monitor.gate();
+  }
+
+  /** Returns a value that stays equal while nothing is committed, and no node comes or goes. */
+  private Object activity() {
+    ReplicaView view = replica.consensus();
+    return List.of(
+        folder.journal().head().order(), view.leader(), view.configuration(), view.guests().size());
   }
 
   /** A snapshot takes its room only for a while, and must not make the store look full. */
@@ -208,21 +219,31 @@ public final class StoreServer implements AutoCloseable {
     }
   }
 
-  /** Tasks that may block share one thread. The others run on the event loops. */
+  /** Tasks that may block stay off the event loops. Those of one period share a wake-up. */
   private void startUpkeep(ReplicaFacts facts) {
     ThreadFactory thread = Thread.ofPlatform().name("upkeep").daemon().factory();
     ScheduledExecutorService blocking = opened(Executors.newSingleThreadScheduledExecutor(thread));
-    Duration second = Duration.ofSeconds(1);
-    every(Pace.DEFAULT.poll(), loops.timer(), new TickProposer(replica, commits)::poll);
-    every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::poll);
-    every(Duration.ofMillis(100), loops.timer(), features::poll);
-    every(second, blocking, new FloorProposer(replica, commits, facts.gate(), EtcdKeys.ALL)::poll);
-    every(second, blocking, new BackupHoldLimit(replica, commits, facts.gate())::poll);
     every(
-        second, blocking, new AdminBootstrap(access, replica, commits, config.node().dir())::poll);
-    every(second, blocking, access::review);
-    every(Duration.ofMillis(200), blocking, () -> admission.poll(replica, commits));
-    every(second, blocking, this::watchCertificates);
+        Pace.DEFAULT.poll(),
+        loops.timer(),
+        new TickProposer(replica, commits)::poll,
+        features::poll);
+    every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::poll);
+    every(
+        Duration.ofSeconds(1),
+        blocking,
+        new FloorProposer(replica, commits, facts.gate(), EtcdKeys.ALL)::poll,
+        new BackupHoldLimit(replica, commits, facts.gate())::poll,
+        new AdminBootstrap(access, replica, commits, config.node().dir())::poll,
+        access::review,
+        this::watchCertificates);
+    PollPace admissions = new PollPace();
+    Supplier<Duration> admit =
+        () -> {
+          admission.poll(replica, commits);
+          return admissions.next(activity());
+        };
+    open.push(new PollThread("admission", admit, this::failed));
     long scrubMib = config.consensus().rates().scrubMib();
     if (scrubMib > 0) {
       Scrubber.Pace pace = new Scrubber.Pace(scrubMib << 20, TimeUnit.HOURS.toMillis(1));
@@ -230,12 +251,14 @@ public final class StoreServer implements AutoCloseable {
     }
   }
 
-  /** Runs {@code task} periodically until the server closes. If it throws, the process stops. */
-  private void every(Duration pause, ScheduledExecutorService timer, Runnable task) {
+  /** Runs the tasks periodically until the server closes. If one throws, the process stops. */
+  private void every(Duration pause, ScheduledExecutorService timer, Runnable... tasks) {
     Runnable watched =
         () -> {
           try {
-            task.run();
+            for (Runnable task : tasks) {
+              task.run();
+            }
           } catch (RuntimeException | Error e) {
             failed(e);
           }

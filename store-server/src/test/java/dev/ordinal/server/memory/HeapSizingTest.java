@@ -23,6 +23,15 @@ class HeapSizingTest {
   }
 
   @Test
+  void aRestingHeapKeepsLittleMoreThanItsDataUntilLoadReturns() {
+    assertThat(resizes(60, 64, 20, 0)).isEmpty();
+    assertThat(resizes(10, 64, 20, 0)).containsExactly(28L);
+    assertThat(resizes(600, 32, 20, 0)).isEmpty();
+    assertThat(resizes(1, 32, 20, 10)).isEmpty();
+    assertThat(resizes(1, 32, 20, 10)).containsExactly(64L);
+  }
+
+  @Test
   void lastingLoadGrowsTheHeapUpToThePlan() {
     assertThat(resizes(1, 64, 30, 100)).isEmpty();
     assertThat(resizes(1, 64, 30, 100)).containsExactly(300L);
