@@ -77,9 +77,23 @@ final class HeldLease implements Lease {
   }
 
   boolean isDue(long nowNanos) {
+    return keptAlive && nowNanos - sentNanos >= pauseNanos();
+  }
+
+  /** Whether it should share the request of a lease that is due. They then stay together. */
+  boolean isHalfDue(long nowNanos) {
+    return keptAlive && nowNanos - sentNanos >= pauseNanos() / 2;
+  }
+
+  /** The time until it is due or over. */
+  long nanosLeft(long nowNanos) {
+    long untilOver = ttl.toNanos() - (nowNanos - acknowledgedNanos);
+    return keptAlive ? Math.min(untilOver, pauseNanos() - (nowNanos - sentNanos)) : untilOver;
+  }
+
+  private long pauseNanos() {
     long pause = ttl.toNanos() / keeper.keepAlivesPerTtl();
-    return keptAlive
-        && nowNanos - sentNanos >= (isDenied() ? Math.min(pause, DENIED_NANOS_MAX) : pause);
+    return isDenied() ? Math.min(pause, DENIED_NANOS_MAX) : pause;
   }
 
   boolean isDenied() {

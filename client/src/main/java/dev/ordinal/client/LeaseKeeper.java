@@ -12,6 +12,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -29,12 +30,15 @@ final class LeaseKeeper {
   /** The store's limit for one request. */
   private static final int REQUEST_MAX = 4096;
 
-  /** The longest interval between checks for due leases. Short times to live shorten it. */
+  /** The interval between checks while a lease is due. Short times to live shorten it. */
   private static final Duration LOOK_MAX = Duration.ofMillis(250);
 
   private static final Duration LOOK_MIN = Duration.ofMillis(10);
 
   private static final String CLOSED = "the client is closed";
+
+  /** A timer that a new lease has replaced stays in the loop for so long at most. */
+  private static final Duration SLEEP_MAX = Duration.ofSeconds(5);
 
   /** Checks per shortest time to live. */
   private static final int LOOKS_PER_TTL = 20;
@@ -54,7 +58,10 @@ final class LeaseKeeper {
 
   private final Backoff backoff;
   private Duration look = LOOK_MAX;
-  private boolean looking;
+
+  /** When the next check runs; null: none is planned. */
+  private @Nullable Long lookNanos;
+
   private boolean closed;
   private long notBeforeNanos;
   private @Nullable Stream stream;
@@ -145,10 +152,28 @@ final class LeaseKeeper {
     if (wish.compareTo(look) < 0) {
       look = wish.compareTo(LOOK_MIN) < 0 ? LOOK_MIN : wish;
     }
-    if (!looking) {
-      looking = true;
-      loop.after(look, this::look);
+    lookWithin(look);
+  }
+
+  private void lookWithin(Duration pause) {
+    long due = loop.nanoTime() + pause.toNanos();
+    if (lookNanos == null || due - lookNanos < 0) {
+      lookNanos = due;
+      loop.after(pause, () -> look(due));
     }
+  }
+
+  /** Without a request in flight, nothing happens until a lease is due or over. */
+  private Duration pause() {
+    if (!halves.isEmpty() || (stream != null && stream.isBusy())) {
+      return look;
+    }
+    long now = loop.nanoTime();
+    long left = SLEEP_MAX.toNanos();
+    for (HeldLease lease : leases.values()) {
+      left = Math.min(left, lease.nanosLeft(now));
+    }
+    return Duration.ofNanos(Math.max(left, look.toNanos()));
   }
 
   /** Revokes the lease, and waits for the answer or the timeout. */
@@ -167,13 +192,16 @@ final class LeaseKeeper {
   }
 
   /** The periodic check. It reschedules itself even after an exception, or leases would expire. */
-  private void look() {
+  private void look(long due) {
+    if (lookNanos == null || lookNanos != due) {
+      return;
+    }
+    lookNanos = null;
     try {
       lookOnce();
     } finally {
-      looking = !leases.isEmpty();
-      if (looking) {
-        loop.after(look, this::look);
+      if (!leases.isEmpty()) {
+        lookWithin(pause());
       } else if (stream != null) {
         stream.finish();
       }
@@ -222,9 +250,14 @@ final class LeaseKeeper {
       }
     }
     List<HeldLease> due = leases.values().stream().filter(lease -> lease.isDue(now)).toList();
-    List<HeldLease> together =
-        due.stream().filter(lease -> !lease.isDenied()).limit(REQUEST_MAX).toList();
-    return together.isEmpty() && !due.isEmpty() ? List.of(due.get(0)) : together;
+    if (due.stream().allMatch(HeldLease::isDenied)) {
+      return due.isEmpty() ? due : List.of(due.get(0));
+    }
+    List<HeldLease> together = new ArrayList<>(due);
+    leases.values().stream()
+        .filter(lease -> lease.isHalfDue(now) && !lease.isDue(now))
+        .forEach(together::add);
+    return together.stream().filter(lease -> !lease.isDenied()).limit(REQUEST_MAX).toList();
   }
 
   private void lose(HeldLease lease, String why) {

@@ -5,7 +5,9 @@ import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
 import dev.ordinal.proto.store.v1.StoreGrpc;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Polls the member list every few seconds, so that a client keeps working when all of its initial
@@ -14,9 +16,18 @@ import java.util.List;
 final class MemberWatch {
   private static final Duration PERIOD = Duration.ofSeconds(2);
 
+  /**
+   * A process beside a replica always reaches that one, so it may name a longer period. That
+   * applies while the answers stay the same.
+   */
+  private static final Duration PERIOD_MAX =
+      Duration.ofSeconds(Math.max(PERIOD.toSeconds(), Long.getLong("ordinal.members.seconds", 0)));
+
   private final ClientLoop loop;
   private final Replicas replicas;
   private final Calls calls;
+  private List<String> members = List.of();
+  private Duration period = PERIOD;
 
   MemberWatch(ClientLoop loop, Replicas replicas, Calls calls) {
     this.loop = loop;
@@ -25,7 +36,7 @@ final class MemberWatch {
   }
 
   void start() {
-    loop.after(PERIOD, this::ask);
+    loop.after(period, this::ask);
   }
 
   private void ask() {
@@ -33,12 +44,18 @@ final class MemberWatch {
         calls
             .call(
                 StoreGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), Calls.Route.LEADER)
-            .whenComplete((reply, failure) -> {
-              start();
-              if (failure == null) {
-                loop.run(() -> replicas.learn(addresses(reply)));
-              }
-            });
+            .whenComplete(
+                (reply, failure) -> loop.run(() -> answered(failure == null ? reply : null)));
+  }
+
+  private void answered(@Nullable StatusReply reply) {
+    boolean isSame = reply != null && addresses(reply).equals(members);
+    period = isSame ? Collections.min(List.of(PERIOD_MAX, period.plus(PERIOD))) : PERIOD;
+    start();
+    if (reply != null) {
+      members = addresses(reply);
+      replicas.learn(members);
+    }
   }
 
   private static List<String> addresses(StatusReply reply) {

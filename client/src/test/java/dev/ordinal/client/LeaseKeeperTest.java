@@ -47,6 +47,24 @@ class LeaseKeeperTest {
   }
 
   @Test
+  void leasesThatBeganApartComeToShareTheirKeepAlives() {
+    AtomicInteger most = new AtomicInteger();
+    store
+        .leases()
+        .judgeBy(request -> {
+          most.accumulateAndGet(request.getLeasesCount(), Math::max);
+          return Status.OK;
+        });
+    Lease first = keeper.grant(TTL, true);
+    time.skip(Duration.ofMillis(200));
+    Lease second = keeper.grant(TTL, true);
+
+    await().until(() -> most.get() == 2);
+
+    assertThat(List.of(first, second)).allMatch(Lease::isHeld);
+  }
+
+  @Test
   void aDeniedLeaseIsLostAlone() {
     List<Lease> leases = Stream.generate(() -> keeper.grant(TTL, true)).limit(8).toList();
     Lease foreign = leases.get(3);
