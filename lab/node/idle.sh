@@ -5,15 +5,8 @@
 set -euo pipefail
 tasks=${1:-100} seconds=${2:-60}
 [[ "$tasks $seconds" =~ ^[0-9]+\ [1-9][0-9]*$ ]] || { echo "usage: idle.sh [TASKS [SECONDS]], with SECONDS of 1 or more; was: $*" >&2; exit 2; }
-ordinal=${ORDINAL:-$(dirname "${BASH_SOURCE[0]}")/../../ordinal}
-port=${PORT:-$((24000 + RANDOM % 8000))}
-work=$(mktemp -d)
-export ORDINAL_NODE_DIR=$work/node AWS_EC2_METADATA_DISABLED=true
-trap '"$ordinal" node stop >&2; rm -rf "$work"' EXIT
-
-ports=()
-for name in clients peers metrics console manager join dns; do ports+=(--port "$name=$((port++))"); done
-"$ordinal" node init --address 127.0.0.1 --name idle --agent "${ports[@]}" >/dev/null
+# shellcheck disable=SC1091
+. "$(dirname "${BASH_SOURCE[0]}")/loopback.sh"
 # shellcheck disable=SC1091
 . "$ORDINAL_NODE_DIR/admin/env"
 ecs() { aws ecs --endpoint-url "$AWS_ENDPOINT_URL" "$@" >/dev/null; }

@@ -54,12 +54,10 @@ is_java_25() {
 } 2>/dev/null
 
 # add_aot_cache NAME VERB: adds the AOT cache NAME, if the script `learn` has made it. During that script's training run, the
-# first program of each NAME and VERB records its classes and method profiles instead.
+# first program with a NAME and VERB that it has asked for records its classes and method profiles instead.
 add_aot_cache() {
-  if [ -n "${ORDINAL_LEARN:-}" ]; then
-    if mkdir "$ORDINAL_LEARN/$1.$2" 2>/dev/null; then
-      flags+=(-XX:AOTMode=record "-XX:AOTConfiguration=$ORDINAL_LEARN/$1.$2.conf")
-    fi
+  if [ -n "${ORDINAL_LEARN:-}" ] && rmdir "$ORDINAL_LEARN/$1.$2" 2>/dev/null; then
+    flags+=(-XX:AOTMode=record "-XX:AOTConfiguration=$ORDINAL_LEARN/$1.conf")
   elif is_current "$dist/$1.aot" && [[ $class_path == "$dist"/* ]]; then
     # Not with a patched class path: the cached classes would win over the patch.
     flags+=("-XX:AOTCache=$dist/$1.aot" -Xlog:aot=off)
@@ -94,10 +92,22 @@ run_client() {
   run_java "$@"
 }
 
+# run_command MAIN ARGUMENT...: runs a verb that a person waits for.
+run_command() {
+  add_aot_cache verb command
+  add_flags command
+  run_client "$@"
+}
+
+# names_manager WORD...: whether a profile or an option sends this command to a manager. Only the flags of the JVM depend on it.
+names_manager() {
+  [[ " $* " != *" --addresses"[\ =]* ]] && [[ -n ${ORDINAL_ENDPOINT_STORE:-} || " $* " =~ \ --(manager|endpoint-url)[\ =] ]]
+}
+
 # run_mirroring MAIN ARGUMENT...: runs a program that mirrors the store. It starts from the demo's AOT cache, which has
 # the classes of the client, its mirror and the scheduling engine.
 run_mirroring() {
-  if [ -z "${ORDINAL_LEARN:-}" ]; then add_aot_cache cli demo; fi
+  add_aot_cache cli mirror
   if [ "${ORDINAL_BRIEF:-}" != 1 ] && is_java_25; then add_flags long-running.java25; fi
   run_client "$@"
 }
@@ -164,6 +174,7 @@ contradicts() {
 yield_to_operator() {
   local flag option kept=()
   read_given
+  if [ ${#given[@]} = 0 ]; then return; fi
   for flag in "${flags[@]}"; do
     for option in ${given[@]+"${given[@]}"}; do
       if contradicts "$flag" "$option"; then continue 2; fi

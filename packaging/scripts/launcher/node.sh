@@ -22,6 +22,10 @@ run_node() {
   if [ -n "$node_dir" ] && [ -r "$node_dir/node.conf" ]; then supervise_node; fi
   skip_optimising_compiler
   add_aot_cache verb node
+  # `init` and `join` start this script when the node works. A checkout makes its caches after each build.
+  if [ -d "$root/lib" ] && [ -w "$dist" ] && [ "${ORDINAL_BRIEF:-}" != 1 ] && ! is_current "$dist/verb.aot"; then
+    flags+=("-Dordinal.learn=$scripts/learn")
+  fi
   # The watchdog logs, unlike a command.
   if [ "${1:-}" = watchdog ]; then add_heap_flags agent; else add_flags command; fi
   run_client dev.ordinal.node.NodeMain "$@"
@@ -37,6 +41,9 @@ add_programs_flags() {
   add_flags quick-warm-up
   # The heap starts small, and stays close to what is live.
   flags+=(-Xms16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30)
+  # Netty takes its buffers from the system in pieces of 512 KiB, instead of 2 or 4 MiB.
+  flags+=(-Dio.netty.allocator.maxOrder=6)
+  add_flags node
   # Skip the jstat counters and the flight recorder's events.
   flags+=(-XX:-UsePerfData -Dio.netty.jfr.enabled=false)
   setting dir "$@"
@@ -46,6 +53,8 @@ add_programs_flags() {
     flags+=(-XX:MaxTenuringThreshold=1)
     # After a quiet minute, a concurrent collection gives unused heap back.
     flags+=(-XX:G1PeriodicGCInterval=60000)
+    # Its own replica names the leader, so its clients seldom ask for the members (MemberWatch.java).
+    flags+=(-Dordinal.members.seconds=20)
   else
     add_heap_flags agent
   fi
@@ -70,7 +79,7 @@ supervise_node() {
   rm -f run/*.{pid,ready,problem,defects,stopping,retrying,failed}
   echo $$ >run/supervisor.pid
   if [ -f replica.conf ]; then
-    keep_logged replica server --config "$PWD/replica.conf" &
+    ORDINAL_OF_NODE=1 keep_logged replica server --config "$PWD/replica.conf" &
     replica=$!
   fi
   keep_logged programs node programs --dir "$PWD" &

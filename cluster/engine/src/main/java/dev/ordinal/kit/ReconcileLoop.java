@@ -9,9 +9,9 @@ import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
 import dev.ordinal.manager.model.SchedulerFigures;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -49,7 +49,10 @@ public final class ReconcileLoop implements AutoCloseable {
   private final AtomicBoolean hasMissedChanges = new AtomicBoolean(true);
   private final Host.Worker thread;
   private volatile boolean isClosed;
-  private Set<String> lastCopies = Set.of();
+  private SortedSet<String> lastCopies = Collections.emptySortedSet();
+
+  /** The order ID at which {@link #lastCopies} were read. */
+  private long copiesOrder = -1;
 
   /**
    * Begins to reconcile the items that changes affect.
@@ -156,7 +159,10 @@ public final class ReconcileLoop implements AutoCloseable {
         work.addAll();
       }
       work.add(taken);
-      SortedSet<String> copies = store.latest().copies(figures);
+      Catalog seen = store.latest();
+      SortedSet<String> copies =
+          taken.isEmpty() && seen.order() == copiesOrder ? lastCopies : seen.copies(figures);
+      copiesOrder = seen.order();
       if (!copies.equals(lastCopies)) {
         lastCopies = copies;
         work.addUnsettled();

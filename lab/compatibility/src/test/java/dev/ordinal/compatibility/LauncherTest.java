@@ -80,6 +80,21 @@ class LauncherTest {
   }
 
   @Test
+  void aNodeMakesTheCachesOnlyIfTheyAreMissing() throws Exception {
+    assertThat(shell("bash ordinal node init")).contains("-Dordinal.learn=");
+    assertThat(shell("touch verb.aot; bash ordinal node join")).doesNotContain("ordinal.learn");
+  }
+
+  @Test
+  void aVerbThatAManagerRunsStartsAsACommand() throws Exception {
+    String profile = "touch verb.aot; ORDINAL_ENDPOINT_STORE=h:1 bash ordinal batch ";
+
+    assertThat(shell(profile + "clean")).contains("TieredStopAtLevel=1", "verb.aot");
+    assertThat(shell(profile + "clean --addresses h:1")).doesNotContain("TieredStopAtLevel");
+    assertThat(shell(profile + "run")).doesNotContain("TieredStopAtLevel");
+  }
+
+  @Test
   void nettyDoesNotSearchForAHardwareAddress() throws Exception {
     assertThat(shell("bash ordinal get")).contains("-Dio.netty.machineId=");
   }

@@ -11,12 +11,9 @@ public final class TrainingMain {
     for (String command : commands) {
       String[] words = command.split(" ", -1);
       Object arguments = Arrays.copyOfRange(words, 1, words.length);
-      int code =
-          (int)
-              Class.forName(words[0]).getMethod("execute", String[].class).invoke(null, arguments);
-      if (code != 0) {
-        System.exit(code);
-      }
+      // A command that times out on a busy machine has still loaded most of its classes.
+
+      Class.forName(words[0]).getMethod("execute", String[].class).invoke(null, arguments);
     }
     System.exit(0);
   }

@@ -3,6 +3,7 @@ package dev.ordinal.node.verb;
 import dev.ordinal.agent.AgentOptions;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.local.HostCommand;
 import dev.ordinal.node.enrol.Applicant;
 import dev.ordinal.node.enrol.Messages;
 import dev.ordinal.node.enrol.ServerAccess;
@@ -156,7 +157,21 @@ final class MachineOptions {
     System.out.printf(
         "The %s %s is %s at %s.%n",
         settings.role(), settings.name(), service.workingState(), settings.endpoints().host());
+    makeCaches();
     return true;
+  }
+
+  /** The launcher names the script if this installation lacks its AOT caches. */
+  private static void makeCaches() {
+    String script = System.getProperty("ordinal.learn");
+    if (script != null) {
+      try {
+        String _ = HostCommand.run(script, "--background");
+      } catch (IllegalStateException failed) {
+        System.err.println(
+            "warning: no AOT caches are made, so commands start slower: " + failed.getMessage());
+      }
+    }
   }
 
   private void awaitListed(String server) throws InterruptedException {
