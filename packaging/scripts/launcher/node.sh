@@ -55,6 +55,9 @@ add_programs_flags() {
     flags+=(-XX:G1PeriodicGCInterval=60000)
     # Its own replica names the leader, so its clients seldom ask for the members (MemberWatch.java).
     flags+=(-Dordinal.members.seconds=20)
+    # Most classes of the replica's cache serve the programs too, and the two processes share its memory.
+    add_aot_cache server programs
+    if is_java_25; then add_flags long-running.java25; fi
   else
     add_heap_flags agent
   fi

@@ -119,6 +119,13 @@ class BenchmarksIT {
   }
 
   @Test
+  void theCommandsAreMeasured() throws Exception {
+    assertThat(shell("PORT=$(python3 -B lab/etcd/free_ports.py) lab/node/commands.sh 1"))
+        .containsPattern("user +batch submit +[1-9]\\d* ms")
+        .containsPattern("admin +get +[1-9]\\d* ms");
+  }
+
+  @Test
   void twoSchedulersOfKubernetesBindTheirPods() throws Exception {
     LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
     LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");

@@ -39,7 +39,7 @@ public final class Ordinal {
     if (!isMeasured()) {
       options.addAll(PlainJvm.NO_VERIFICATION);
       variables.put("ORDINAL_BRIEF", "1");
-      // The launcher gives the programs of a node no cache.
+      // The launcher gives a worker no cache, and the programs of a server that of its replica.
       variables.put(
           "ORDINAL_PROGRAMS_JAVA_OPTS",
           "-Xlog:aot=off -XX:AOTCache=" + Archive.home().resolve("cli.aot"));
