@@ -7,7 +7,9 @@ runs=${1:-5}
 # shellcheck disable=SC1091
 . "$(dirname "${BASH_SOURCE[0]}")/loopback.sh"
 "$ordinal" node profile create user --admin --out "$work/user" >/dev/null
-sleep 1 # The manager reads its keys once a second.
+# The manager reads its keys once a second.
+# shellcheck disable=SC1091
+for _ in {1..20}; do if (. "$work/user/env" && "$ordinal" batch list >/dev/null 2>&1); then break; fi; done
 
 median() { sort -n | sed -n "$(((runs + 1) / 2))p"; }
 

@@ -64,6 +64,10 @@ add_aot_cache() {
   fi
 }
 
+map_at_fixed_address() {
+  if is_java_25; then add_flags fixed-address.java25; fi
+}
+
 # is_current CACHE: whether an AOT cache exists, and the jars are the same since. The JVM would run the old classes.
 is_current() {
   local jar
@@ -95,6 +99,7 @@ run_client() {
 # run_command MAIN ARGUMENT...: runs a verb that a person waits for.
 run_command() {
   add_aot_cache verb command
+  map_at_fixed_address
   add_flags command
   run_client "$@"
 }

@@ -57,6 +57,7 @@ add_programs_flags() {
     flags+=(-Dordinal.members.seconds=20)
     # Most classes of the replica's cache serve the programs too, and the two processes share its memory.
     add_aot_cache server programs
+    map_at_fixed_address
     if is_java_25; then add_flags long-running.java25; fi
   else
     add_heap_flags agent

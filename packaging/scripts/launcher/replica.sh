@@ -10,7 +10,10 @@ add_replica_flags() {
     if is_java_25; then add_flags long-running.java25; fi
     add_flags replica-jit
   fi
-  if [ "${ORDINAL_OF_NODE:-}" = 1 ]; then add_flags node; fi
+  if [ "${ORDINAL_OF_NODE:-}" = 1 ]; then
+    add_flags node
+    map_at_fixed_address
+  fi
   # The malloc of glibc keeps the memory that RocksDB frees. This returns it to the system every 10 s.
   if [[ $OSTYPE == linux-gnu* ]]; then flags+=(-XX:TrimNativeHeapInterval=10000); fi
   use_huge_pages

@@ -70,7 +70,9 @@ record NodeSpec(
   List<String> server() {
     List<String> arguments = new ArrayList<>(List.of("server"));
     arguments.addAll(identity());
-    arguments.addAll(List.of("--listen-metrics", loopback(metricsPort)));
+    // That port would answer callers without the administrator's certificate.
+    String metrics = LocalTls.administrator().isPresent() ? "off" : loopback(metricsPort);
+    arguments.addAll(List.of("--listen-metrics", metrics));
     if (etcdPort != 0) {
       arguments.addAll(List.of("--listen-etcd", loopback(etcdPort)));
     }

@@ -95,7 +95,7 @@ class QuickCommandsIT {
   }
 
   private static String released(Class<?> main) throws IOException {
-    return PlainJvm.launcher(Release.named("2788363f").classPath(), main).words().stream()
+    return PlainJvm.launcher(Release.named("d8edac7b").classPath(), main).words().stream()
         .map(ProfileFolder::quoted)
         .collect(Collectors.joining(" "));
   }

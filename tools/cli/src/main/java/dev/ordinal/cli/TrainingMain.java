@@ -1,5 +1,6 @@
 package dev.ordinal.cli;
 
+import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 
 /** Runs several commands in one JVM, because an AOT cache is made from a single run. */
@@ -11,9 +12,12 @@ public final class TrainingMain {
     for (String command : commands) {
       String[] words = command.split(" ", -1);
       Object arguments = Arrays.copyOfRange(words, 1, words.length);
-      // A command that times out on a busy machine has still loaded most of its classes.
-
-      Class.forName(words[0]).getMethod("execute", String[].class).invoke(null, arguments);
+      try {
+        Class.forName(words[0]).getMethod("execute", String[].class).invoke(null, arguments);
+      } catch (InvocationTargetException failed) {
+        // A command that times out on a busy machine has still loaded most of its classes.
+        System.err.println(command + ": " + failed.getCause());
+      }
     }
     System.exit(0);
   }

@@ -10,6 +10,7 @@ import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.terminal.Complaint;
 import dev.ordinal.terminal.Screen;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -68,7 +69,10 @@ public final class ThinClient {
     if (managers.isEmpty()) {
       return OptionalInt.empty();
     }
-    int columns = place == CommandCall.Place.MANAGER ? Screen.columns() : Integer.MAX_VALUE;
+    int columns =
+        place == CommandCall.Place.MANAGER && !words.contains("--json")
+            ? Screen.columns()
+            : Integer.MAX_VALUE;
     return new ThinClient(new CommandCall(verb, words, columns), managers, out, err).run();
   }
 
@@ -119,8 +123,14 @@ public final class ThinClient {
           return OptionalInt.empty();
         }
         byte[] input = input(offer.get().file());
-        mayHaveRun = true;
+        if (!channel.isOpen() && offer.get().file().equals("-")) {
+          // A slow pipe has outlasted the manager. The whole program reads the same input.
+          System.setIn(new ByteArrayInputStream(input));
+          return OptionalInt.empty();
+        }
+        mayHaveRun = CommandCall.Place.of(call.verb()) != CommandCall.Place.MANAGER;
         VerbClient.begin(channel, input);
+        mayHaveRun = true;
         reconnects = offer.get().isRepeatable() ? VerbClient.RECONNECTS_MAX : 0;
         return OptionalInt.of(VerbClient.print(channel, out, err));
       } catch (ChannelException failure) {

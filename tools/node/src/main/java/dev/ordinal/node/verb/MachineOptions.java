@@ -166,7 +166,7 @@ final class MachineOptions {
     String script = System.getProperty("ordinal.learn");
     if (script != null) {
       try {
-        String _ = HostCommand.run(script, "--background");
+        String _ = HostCommand.run(script, "--detach");
       } catch (IllegalStateException failed) {
         System.err.println(
             "warning: no AOT caches are made, so commands start slower: " + failed.getMessage());
