@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One replica's process; it can be killed and started again on the same directory. */
 public final class ReplicaProcess {
-  private static final int STOP_SECONDS_MAX = 15;
+  /** In a training run, a JVM writes what it has learned as it ends, perhaps at a low priority. */
+  private static final int STOP_SECONDS_MAX = LocalTls.administrator().isPresent() ? 600 : 15;
 
   private final int node;
   private final List<String> command;
