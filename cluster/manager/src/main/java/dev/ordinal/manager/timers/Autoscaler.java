@@ -8,6 +8,7 @@ import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.StoreClock;
+import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.channel.LiveUse;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.model.EventSubject;
@@ -25,6 +26,8 @@ import dev.ordinal.manager.scaling.TargetTracking;
 import dev.ordinal.manager.scaling.TargetTracking.Decision;
 import dev.ordinal.manager.scaling.UseHistory;
 import dev.ordinal.manager.share.Resources;
+import dev.ordinal.manager.waiting.WaitReason;
+import dev.ordinal.manager.waiting.Waiting;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -103,13 +106,24 @@ public final class Autoscaler {
             .with(observe(seen, managed, samples, now));
     histories.put(target.identity(), history);
     if (!Sharing.policy(seen, service.clusterName()).isPaused(Service.SCHEDULER)) {
-      boolean isDeploying = service.deployments().size() > 1 || managed.latest().isInProgress();
+      boolean isDeploying =
+          (service.deployments().size() > 1 || managed.latest().isInProgress())
+              && !lacksRoom(seen, service);
       new TargetTracking(target, history, isDeploying, ceiling(seen, service), now)
           .decide()
           .filter(decision -> isNews(service, decision))
           .ifPresent(
               decision -> store.update(draft -> write(draft, target, service, decision, now)));
     }
+  }
+
+  /** Such a deployment may need the room that the service's own idle tasks have. */
+  private static boolean lacksRoom(Catalog seen, Service service) {
+    return WaitRecords.find(
+            seen, service.clusterName(), Waiting.Kind.SERVICE, service.serviceName())
+        .map(Waiting::reason)
+        .filter(why -> why instanceof WaitReason.AtCeiling || why instanceof WaitReason.NoPlace)
+        .isPresent();
   }
 
   private Observation observe(
@@ -205,9 +219,7 @@ public final class Autoscaler {
     Service next = present;
     if (decision.count() != present.desiredCount()) {
       next = present.scaledTo(decision.count(), now);
-      // The step up to the minimum starts no cooldown of growth.
-      int before = Math.max(present.desiredCount(), target.bounds().min());
-      ScalingRows.put(draft, target.scaled(decision.count() > before, now));
+      ScalingRows.put(draft, target.scaled(present.desiredCount(), decision.count(), now));
     }
     next =
         next.telling(

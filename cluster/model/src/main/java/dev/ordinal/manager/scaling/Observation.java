@@ -37,8 +37,11 @@ public record Observation(
     return (int) Math.ceil(Math.min(serving, desired) * percent(metric) / target);
   }
 
-  /** Returns whether the measurements show all the load. */
-  boolean isComplete(Metric metric) {
-    return tasks > 0 && tasks <= desired && measured(metric) == tasks;
+  /** The measurements must show all the load. Tasks above the target may be too few to take it. */
+  boolean allowsShrinking(ScalingPolicy.Goal goal) {
+    return tasks > 0
+        && tasks <= desired
+        && measured(goal.metric()) == tasks
+        && percent(goal.metric()) <= goal.percent();
   }
 }

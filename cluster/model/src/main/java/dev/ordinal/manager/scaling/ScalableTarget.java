@@ -46,9 +46,19 @@ public record ScalableTarget(
     public static final Suspended NONE = new Suspended(false, false, false);
   }
 
-  /** The times from which cooldowns count, by the store's clock. Null means never. */
-  public record LastChanges(@Nullable Moment grownAt, @Nullable Moment changedAt) {
-    public static final LastChanges NONE = new LastChanges(null, null);
+  /**
+   * The times from which cooldowns count, by the store's clock. Null means never.
+   *
+   * @param changedAt the last growth or shrinking
+   * @param grownBy the tasks that the last growth has added; 0 in a row of release 0.6.0
+   */
+  public record LastChanges(@Nullable Moment grownAt, @Nullable Moment changedAt, int grownBy) {
+    public static final LastChanges NONE = new LastChanges(null, null, 0);
+
+    /** Returns the time of the last change, if that was a shrinking. */
+    @Nullable Moment shrunkAt() {
+      return Objects.equals(changedAt, grownAt) ? null : changedAt;
+    }
   }
 
   public ScalableTarget with(Bounds others) {
@@ -70,9 +80,15 @@ public record ScalableTarget(
         identity, bounds, tags, Stream.concat(others, Stream.ofNullable(policy)).toList(), last);
   }
 
-  /** Returns it after a change of the count. */
-  public ScalableTarget scaled(boolean hasGrown, Moment now) {
-    return new ScalableTarget(
-        identity, bounds, tags, policies, new LastChanges(hasGrown ? now : last.grownAt, now));
+  /** Returns it after a change of the count. The step up to the minimum starts no cooldown. */
+  public ScalableTarget scaled(int from, int to, Moment now) {
+    if (from < to && to <= bounds.min) {
+      return this;
+    }
+    LastChanges next =
+        from < to
+            ? new LastChanges(now, now, to - from)
+            : new LastChanges(last.grownAt, now, last.grownBy);
+    return new ScalableTarget(identity, bounds, tags, policies, next);
   }
 }

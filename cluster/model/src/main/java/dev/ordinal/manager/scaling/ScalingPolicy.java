@@ -1,6 +1,7 @@
 package dev.ordinal.manager.scaling;
 
 import dev.ordinal.manager.model.Moment;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +34,10 @@ public record ScalingPolicy(String name, String arn, Moment createdAt, Goal goal
    * The settings of a policy, as they were given.
    *
    * @param percent the wanted use of a task, relative to what it reserves
-   * @param outCooldownSeconds the least time from one growth to the next; null: the default
-   * @param inCooldownSeconds the least time from any change to a shrinking; null: the default
+   * @param outCooldownSeconds the least time from one growth to the next, unless that is larger;
+   *     null: the default
+   * @param inCooldownSeconds the least time from one shrinking to the next, unless a growth lies
+   *     between; null: the default
    */
   public record Goal(
       Metric metric,
@@ -44,12 +47,16 @@ public record ScalingPolicy(String name, String arn, Moment createdAt, Goal goal
       boolean onlyGrows) {
     private static final int COOLDOWN_SECONDS = 300;
 
-    boolean mayGrow(ScalableTarget.LastChanges last, Moment now) {
-      return hasPassed(last.grownAt(), outCooldownSeconds, now);
+    public String percentText() {
+      return BigDecimal.valueOf(percent).stripTrailingZeros().toPlainString();
+    }
+
+    boolean mayGrow(int step, ScalableTarget.LastChanges last, Moment now) {
+      return step > last.grownBy() || hasPassed(last.grownAt(), outCooldownSeconds, now);
     }
 
     boolean mayShrink(ScalableTarget.LastChanges last, Moment now) {
-      return hasPassed(last.changedAt(), inCooldownSeconds, now);
+      return hasPassed(last.shrunkAt(), inCooldownSeconds, now);
     }
 
     private static boolean hasPassed(

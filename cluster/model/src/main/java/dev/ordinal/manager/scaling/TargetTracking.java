@@ -2,7 +2,6 @@ package dev.ordinal.manager.scaling;
 
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.scaling.ScalingPolicy.Goal;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,6 +14,7 @@ import java.util.Optional;
  * growth.
  *
  * @param history has at least one observation
+ * @param isDeploying whether a deployment keeps it from shrinking
  * @param ceiling the most tasks that the ceiling of its share allows
  */
 public record TargetTracking(
@@ -58,8 +58,10 @@ public record TargetTracking(
       return Optional.of(new Decision(min, "its minimum is " + min));
     }
     return target.policies().stream()
-        .filter(policy -> policy.goal().mayGrow(target.last(), now))
-        .flatMap(policy -> lastingNeed(policy).stream())
+        .flatMap(policy ->
+            lastingNeed(policy)
+                .filter(need -> policy.goal().mayGrow(need.count - desired(), target.last(), now))
+                .stream())
         .max(Comparator.comparingInt(Decision::count))
         .map(wanted -> atMost(wanted, target.bounds().max(), "its maximum"))
         .filter(wanted -> wanted.count > desired())
@@ -95,7 +97,7 @@ public record TargetTracking(
         || goals.stream().allMatch(Goal::onlyGrows)
         || !goals.stream().allMatch(goal -> goal.onlyGrows() || goal.mayShrink(target.last(), now))
         || !goals.stream()
-            .allMatch(goal -> window.stream().allMatch(each -> each.isComplete(goal.metric())))) {
+            .allMatch(goal -> window.stream().allMatch(each -> each.allowsShrinking(goal)))) {
       return Optional.empty();
     }
     Decision wanted = highestNeed(window);
@@ -134,7 +136,7 @@ public record TargetTracking(
                 Math.round(seen.percent(goal.metric())),
                 goal.metric().word(),
                 policy.name(),
-                BigDecimal.valueOf(goal.percent()).stripTrailingZeros().toPlainString()));
+                goal.percentText()));
   }
 
   /** Reports measurements that have been missing for long. */

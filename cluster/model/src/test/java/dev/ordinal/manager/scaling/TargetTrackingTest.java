@@ -27,6 +27,7 @@ class TargetTrackingTest {
   private UseHistory history = UseHistory.EMPTY;
   private long millis;
   private int measured = 10;
+  private int tasks = 10;
   private long ceiling = 100;
   private boolean isDeploying;
 
@@ -44,8 +45,8 @@ class TargetTrackingTest {
               new Observation(
                   millis,
                   10,
-                  10,
-                  10,
+                  tasks,
+                  tasks,
                   Map.of(
                       Metric.CPU,
                       new Observation.Mean(cpu * measured, measured),
@@ -76,11 +77,11 @@ class TargetTrackingTest {
 
   @Test
   void eachDirectionHasItsCooldown() {
-    target = target.scaled(true, START);
+    target = target.scaled(0, 10, START);
     assertThat(countAfter(290, 100)).isEqualTo(10);
     assertThat(countAfter(10, 100)).isEqualTo(20);
 
-    target = target.scaled(false, new Moment(millis));
+    target = target.scaled(11, 10, new Moment(millis));
     assertThat(countAfter(10, 100)).isEqualTo(20);
     assertThat(countAfter(580, 20)).isEqualTo(10);
     assertThat(countAfter(10, 20)).isEqualTo(5);
@@ -124,5 +125,27 @@ class TargetTrackingTest {
           target.with(new Bounds(bound, bound, new Suspended(bound < 10, bound > 10, false), ""));
       assertThat(countAfter(10, 100)).isEqualTo(10);
     }
+  }
+
+  @Test
+  void aLargerStepPassesTheCooldownOfAGrowth() {
+    target = target.scaled(7, 10, START);
+    assertThat(countAfter(70, 65)).isEqualTo(10);
+    assertThat(countAfter(70, 70)).isEqualTo(14);
+  }
+
+  @Test
+  void aGrowthEndsTheCooldownOfAShrinking() {
+    target = target.scaled(11, 9, START).scaled(9, 10, new Moment(1));
+    assertThat(countAfter(310, 20)).isEqualTo(5);
+  }
+
+  @Test
+  void survivorsAboveTheTargetKeepTheCount() {
+    tasks = 2;
+    measured = 2;
+    assertThat(countAfter(400, 100)).isEqualTo(10);
+    assertThat(countAfter(400, 51)).isEqualTo(10);
+    assertThat(countAfter(400, 40)).isEqualTo(2);
   }
 }

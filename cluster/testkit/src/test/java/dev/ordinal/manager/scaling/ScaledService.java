@@ -6,8 +6,10 @@ import dev.ordinal.testkit.TaskBehavior;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 
 /** The service {@code web}. Each task reserves 100 CPU units, and they share its load evenly. */
@@ -24,12 +26,15 @@ final class ScaledService {
       """;
 
   private final SimulatedCluster cluster;
-  private int running;
+  private final Set<String> own = new HashSet<>();
 
   /** CPU units. */
   int load = 90;
 
   Duration startTime = Duration.ZERO;
+
+  /** The most CPU units that a task can use. */
+  int limit = Integer.MAX_VALUE;
 
   /** Every count that it has had. */
   final List<Integer> counts = new ArrayList<>(List.of(2));
@@ -37,18 +42,20 @@ final class ScaledService {
   ScaledService(SimulatedCluster cluster) {
     this.cluster = cluster;
     cluster.define("web", 100, 10);
-    cluster.onContainer(event ->
-        running +=
-            switch (event.kind()) {
-              case STARTED -> 1;
-              case EXITED -> -1;
-              case SIGNALED -> 0;
-            });
-    cluster.taskBehavior(_ -> {
+
+    cluster.taskBehavior(task -> {
+      if (task.group().equals("service:web")) {
+        own.add(task.id());
+      }
       Instant warm = cluster.now().plus(startTime).plusSeconds(20);
       return TaskBehavior.endless()
           .startsIn(startTime)
-          .uses(() -> cluster.now().isBefore(warm) ? 300 : load / running, () -> 5);
+          .uses(
+              () ->
+                  cluster.now().isBefore(warm)
+                      ? 300
+                      : Math.min(limit, load / Math.max(1, running())),
+              () -> 5);
     });
     cluster.always(
         "the counts are noted",
@@ -60,6 +67,15 @@ final class ScaledService {
     create();
     call("RegisterScalableTarget", ID + ", 'MinCapacity': 1, 'MaxCapacity': 10");
     call("PutScalingPolicy", ID + "," + POLICY);
+  }
+
+  /** Counts its tasks that really run. */
+  int running() {
+    return (int)
+        cluster.instances().stream()
+            .flatMap(each -> each.runningTasks().stream())
+            .filter(own::contains)
+            .count();
   }
 
   void create() {
