@@ -19,6 +19,8 @@ import dev.ordinal.manager.catalog.ReservationRows;
 import dev.ordinal.manager.catalog.ReservationWrites;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.catalog.StoreErrors;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.share.Quota;
@@ -26,7 +28,6 @@ import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Changes how a cluster is shared. A change binds every launch that commits after it. The methods
@@ -90,15 +91,14 @@ public record SharingControl(ClusterStore store, String cluster) {
 
   private void requireSupport() {
     Catalog seen = store.current();
+    Versions.require(seen, ClusterLevel.V0_4, "This rule");
     // Managers before 0.3.0 are not listed. They name the connections of agents by a bare UUID.
-    Stream<String> unlisted =
+    Optional<String> old =
         seen.view()
             .scan(Keys.AGENTS.under())
             .filter(
                 row -> row.content() instanceof Value name && name.text().matches("[0-9a-f-]{36}"))
-            .map(row -> "of instance " + Keys.last(row.key()));
-    Optional<String> old =
-        Stream.concat(Sharing.oldManagers(seen).map(manager -> "at " + manager.url()), unlisted)
+            .map(row -> "of instance " + Keys.last(row.key()))
             .findFirst();
     if (old.isPresent()) {
       throw EcsException.client(

@@ -31,11 +31,13 @@ import picocli.CommandLine.Command;
       LimitsVerb.class,
       NetworkVerb.class,
       FileSystemVerb.class,
+      VolumeVerb.class,
       DryRunVerb.class,
       PauseVerb.class,
       ResumeVerb.class,
       AuditVerb.class,
       SchedulersVerb.class,
+      VersionsVerb.class,
       StopUnknownVerb.class,
       SecretVerbs.class
     })

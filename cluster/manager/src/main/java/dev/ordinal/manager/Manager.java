@@ -37,6 +37,7 @@ public final class Manager implements AutoCloseable {
 
   private final ManagerCore core;
   private final HttpListener server;
+  private final URI url;
   private final WebhookDeliveries webhooks;
 
   /** Null if it shares a process with the schedulers. */
@@ -50,7 +51,9 @@ public final class Manager implements AutoCloseable {
         () -> shared.map(ClusterStore::share).orElseGet(() -> new ClusterStore(client));
     this.core = new ManagerCore(client, clusters, settings, new SecureRandom(), null);
     this.server = core.handlers().listen(settings.address());
-    core.start(settings.advertised().orElseGet(() -> url(settings.address(), server.port())));
+    this.url = settings.advertised().orElseGet(() -> url(settings.address(), server.port()));
+    core.start(url);
+    core.surveyVolumes();
     core.boundChangeRecords();
     this.webhooks = new WebhookDeliveries(client, core.store(), settings.realm());
   }
@@ -161,6 +164,7 @@ public final class Manager implements AutoCloseable {
     Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();
+      manager.core.recordVersions(manager.url);
       manager.jobs = new SchedulerOnDemand(manager.core.store(), settings.realm());
       return manager;
     } catch (EcsException unreachable) {

@@ -37,6 +37,8 @@ import dev.ordinal.manager.remote.VerbCall;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.timers.Autoscaler;
 import dev.ordinal.manager.timers.Timers;
+import dev.ordinal.manager.timers.VersionRecorder;
+import dev.ordinal.manager.timers.VolumeSurvey;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -160,22 +162,45 @@ public final class ManagerCore implements AutoCloseable {
     repeat(
         "change records",
         SWEEP_PAUSE,
+        logging("old records of changes could not be deleted", () -> log.retention().run()));
+  }
+
+  /** Records this separate manager, now and later. A node records its servers itself. */
+  void recordVersions(URI url) {
+    Runnable chore = logging("the versions could not be recorded", new VersionRecorder(store, url));
+    chore.run();
+    repeat("versions", REPAIR_PAUSE, chore);
+  }
+
+  /** Records the volumes of the work that older releases have started, now and later. */
+  void surveyVolumes() {
+    Runnable chore = logging("the volumes could not be recorded", new VolumeSurvey(store));
+    runUntilClosed(
+        "volumes",
         () -> {
-          try {
-            log.retention().run();
-          } catch (RuntimeException failure) {
-            if (!closed.isDone()) {
-              LOG.atWarn()
-                  .setCause(failure)
-                  .log("old records of changes could not be deleted; trying again");
-            }
-          }
+          chore.run();
+          repeat(SWEEP_PAUSE, chore);
         });
   }
 
+  private Runnable logging(String problem, Runnable chore) {
+    return () -> {
+      try {
+        chore.run();
+      } catch (RuntimeException failure) {
+        if (!closed.isDone()) {
+          LOG.atWarn().setCause(failure).log("{}; trying again", problem);
+        }
+      }
+    };
+  }
+
   private void repeat(String name, Duration pause, Runnable chore) {
-    Host.Worker worker =
-        host.start(name, Thread.ofPlatform().daemon().factory(), () -> repeat(pause, chore));
+    runUntilClosed(name, () -> repeat(pause, chore));
+  }
+
+  private void runUntilClosed(String name, Runnable work) {
+    Host.Worker worker = host.start(name, Thread.ofPlatform().daemon().factory(), work);
     var _ = closed.thenRun(worker::interrupt);
   }
 

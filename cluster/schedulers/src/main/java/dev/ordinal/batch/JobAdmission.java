@@ -6,6 +6,7 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.JobState;
 import dev.ordinal.batch.model.Queue;
+import dev.ordinal.batch.model.StoredRequest;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.batch.plan.ResolvedJob;
 import dev.ordinal.batch.plan.ResolvedTask;
@@ -20,8 +21,9 @@ import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Confinements;
-import dev.ordinal.manager.catalog.ManagerRow;
-import dev.ordinal.manager.history.Archiver;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.catalog.VolumeRows;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
@@ -41,8 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class JobAdmission {
   private final Catalog seen;
   private final Rights rights;
-  private final Supplier<Boolean> hasNoOldManager;
-  private final Supplier<Boolean> allKnowPlans;
+  private final Supplier<ClusterLevel> level;
   private final Map<String, Queue> queues = new HashMap<>();
 
   /** By cluster and requested share. */
@@ -59,8 +60,7 @@ final class JobAdmission {
   JobAdmission(Catalog seen, Rights rights) {
     this.seen = seen;
     this.rights = rights;
-    this.allKnowPlans = Suppliers.memoize(() -> ManagerRow.allKnowPlans(seen));
-    this.hasNoOldManager = Suppliers.memoize(() -> Archiver.isSupported(seen));
+    this.level = Suppliers.memoize(() -> Versions.level(seen));
   }
 
   /** Returns the job with the ARN of its definition, or throws why it cannot run. */
@@ -71,16 +71,17 @@ final class JobAdmission {
     JobRequest request = confined(asked.request(), caller);
     TaskDefinition definition = definition(request);
     requireUse(rights, request, definition);
-    if (request.options() != null && !hasNoOldManager.get()) {
-      throw EcsException.client(
-          "A server of release 0.4.0 would ignore the options of this job. Upgrade it first.");
+    // The run of a schedule is no new use.
+    if (asked.schedule() == null) {
+      checkNewUse(request, definition);
     }
     List<Dependency> dependencies = request.optionsOrNone().dependencies();
     Job job =
         asked
             .with()
             .request(request.withTaskDefinition(definition.taskDefinitionArn()))
-            .customScheduler(customScheduler(request))
+            .customScheduler(
+                asked.schedule() == null ? customScheduler(request) : schedulerOf(request))
             .dependsOn(
                 dependencies.stream().map(each -> resolve(each, request).id()).distinct().toList())
             .waitsFor(
@@ -95,6 +96,23 @@ final class JobAdmission {
         .forEach(number -> requireNetwork(caller, JobItems.template(resolved, number)));
     earlier.put(job.name(), job);
     return resolved;
+  }
+
+  private void checkNewUse(JobRequest request, TaskDefinition definition) {
+    if (request.options() != null) {
+      require(ClusterLevel.V0_5, "An option of this job");
+    }
+    if (StoredRequest.variables(request).containsKey(Confinement.VARIABLE)) {
+      throw EcsException.client(
+          "The variable %s is reserved. Choose another name.", Confinement.VARIABLE);
+    }
+    VolumeRows.check(seen, request.cluster(), request.volumeUse(definition), List.of());
+  }
+
+  private void require(ClusterLevel needed, String use) {
+    if (!level.get().includes(needed)) {
+      Versions.require(seen, needed, use);
+    }
   }
 
   /** Returns the request of a team with its share, its limits, and a size for a bare image. */
@@ -141,21 +159,21 @@ final class JobAdmission {
 
   /** Returns the custom scheduler of a job that joins the queue now, or null. */
   @Nullable String customScheduler(JobRequest request) {
-    String name =
-        queues
-            .computeIfAbsent(request.cluster(), cluster -> Queue.of(seen, cluster))
-            .customSchedulerOf(request);
+    String name = schedulerOf(request);
     if (name != null) {
       requirePlans(name);
     }
     return name;
   }
 
+  private @Nullable String schedulerOf(JobRequest request) {
+    return queues
+        .computeIfAbsent(request.cluster(), cluster -> Queue.of(seen, cluster))
+        .customSchedulerOf(request);
+  }
+
   void requirePlans(String scheduler) {
-    if (!allKnowPlans.get()) {
-      throw EcsException.client(
-          "A server of release 0.5.0 would not leave this job to %s. Upgrade it first.", scheduler);
-    }
+    require(ClusterLevel.V0_6, "A job of the scheduler " + scheduler);
   }
 
   static void requireUse(Rights rights, JobRequest request, TaskDefinition definition) {

@@ -3,8 +3,10 @@ package dev.ordinal.batch;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Schedule;
+import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.util.List;
@@ -51,10 +53,19 @@ public record Schedules(Jobs jobs) {
                 "Another cluster has a schedule %s. Choose another name.", name);
           }
           old.ifPresent(each -> jobs.requireOwner("schedule " + name, each.job()));
+          old.ifPresent(each -> checkVolumes(draft, each.job(), checked));
           Schedule next = old.orElse(asked).changed(timing, checked, now);
           draft.put(Schedule.SHELF, name, next);
           return next;
         });
+  }
+
+  private static void checkVolumes(Catalog seen, JobRequest before, JobRequest after) {
+    List<VolumeUse> replaced =
+        seen.definition(before.taskDefinition()).map(before::volumeUse).stream().toList();
+    seen.definition(after.taskDefinition())
+        .ifPresent(
+            next -> VolumeRows.check(seen, after.cluster(), after.volumeUse(next), replaced));
   }
 
   /** Deletes a schedule. Its jobs go on. */

@@ -2,6 +2,7 @@ package dev.ordinal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.terminal.Verb;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,6 +69,7 @@ class OrdinalMainTest {
 
   @Test
   void theVersionIsThatOfTheBuild() throws IOException {
+    assertThat(Verb.VERSION).startsWith("ordinal " + ClusterLevel.OWN_RELEASE);
     assertThat(Files.readString(Path.of("pom.xml")))
         .contains("<version>%s</version>".formatted(Verb.VERSION.substring("ordinal ".length())));
   }

@@ -18,7 +18,8 @@ import org.xbill.DNS.Type;
 /**
  * Answers for the names of the cluster, and passes all others on.
  *
- * @param resolver the address that is asked, which tells the namespace of the container
+ * @param resolver the address that is asked, which tells the namespace and the team of the
+ *     container
  */
 record ClusterZone(String resolver, Supplier<NameIndex> latest, Upstream upstream)
     implements DnsResponder.Zone {
@@ -45,8 +46,13 @@ record ClusterZone(String resolver, Supplier<NameIndex> latest, Upstream upstrea
     } else if (found.isPresent()) {
       ServiceNames.answerWith(found.get(), asked, answer);
     } else {
-      answer.getHeader().setRcode(Rcode.SERVFAIL);
-      return upstream.ask(query).orElse(answer);
+      Optional<Message> outside = upstream.ask(query);
+      Optional<List<Target>> foreign = index.findForeign(resolver, name);
+      if (foreign.isEmpty() || upstream.hasKnown(asked.getName())) {
+        answer.getHeader().setRcode(Rcode.SERVFAIL);
+        return outside.orElse(answer);
+      }
+      ServiceNames.answerWith(foreign.get(), asked, answer);
     }
     return answer;
   }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The DNS servers of a machine's containers: one for each namespace, and one for all others. */
+/** The DNS servers of a machine's containers: one for each scope of names. */
 final class Resolvers implements AutoCloseable {
   private final Upstream upstream;
 

@@ -1,5 +1,7 @@
 package dev.ordinal.agent.network;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import com.google.common.net.InetAddresses;
 import dev.ordinal.agent.network.plan.NameServers;
 import java.io.IOException;
@@ -31,6 +33,12 @@ final class Upstream {
   /** Further queries fail, so that dead servers leave threads for the cluster's own names. */
   private static final int QUERIES_MAX = 128;
 
+  private static final int NAMES_MAX = 10_000;
+
+  /** The names that had records lately. No other team gets them while the servers fail. */
+  private final Cache<Name, Boolean> resolved =
+      CacheBuilder.newBuilder().maximumSize(NAMES_MAX).expireAfterWrite(Duration.ofDays(1)).build();
+
   private final Semaphore free = new Semaphore(QUERIES_MAX);
   private final Supplier<NameServers> settings;
   private final int port;
@@ -50,10 +58,19 @@ final class Upstream {
     }
     try {
       NameServers known = settings.get();
-      return search(query, known).or(() -> lookUp(query, known));
+      Optional<Message> answer = search(query, known).or(() -> lookUp(query, known));
+      answer
+          .filter(Upstream::isFound)
+          .ifPresent(_ -> resolved.put(query.getQuestion().getName(), true));
+      return answer;
     } finally {
       free.release();
     }
+  }
+
+  /** Whether the servers have found this name within a day. */
+  boolean hasKnown(Name name) {
+    return resolved.getIfPresent(name) != null;
   }
 
   /**

@@ -131,6 +131,7 @@ public final class DockerRuntime implements ContainerRuntime {
   public List<Attribute> capabilities() throws InterruptedException {
     List<Attribute> capabilities = new ArrayList<>(Capabilities.ofDocker());
     capabilities.add(Attribute.of(Capabilities.DIRECTORY, null));
+    capabilities.add(Attribute.of(Capabilities.TEAM_NAMES, null));
     if (cgroups().isEmpty()) {
       LOG.atWarn()
           .log(

@@ -19,7 +19,8 @@ class HostsFilesTest {
     return Directory.EMPTY.after(
         new Directory.Update(
             true,
-            Stream.concat(Stream.of(new Listed.Resolver("shop", "10.200.0.2")), Stream.of(aliases))
+            Stream.concat(
+                    Stream.of(new Listed.Resolver("shop", "10.200.0.2", null)), Stream.of(aliases))
                 .toList(),
             List.of()));
   }

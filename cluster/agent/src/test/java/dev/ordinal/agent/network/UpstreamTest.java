@@ -25,8 +25,7 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 class UpstreamTest {
-  private static DnsListener serve(String address, int port, Map<String, String> names)
-      throws IOException {
+  static DnsListener serve(String address, int port, Map<String, String> names) throws IOException {
     return DnsListener.start(
         new InetSocketAddress(InetAddress.ofLiteral(address), port),
         new DnsResponder((query, answer, _) -> {

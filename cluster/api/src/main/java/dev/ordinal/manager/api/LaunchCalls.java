@@ -8,6 +8,7 @@ import dev.ordinal.engine.work.TaskOptions;
 import dev.ordinal.engine.work.TaskTemplate;
 import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Confinements;
@@ -15,10 +16,13 @@ import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.catalog.Premises;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.CapacityProvider;
 import dev.ordinal.manager.model.CapacityProviderStrategy;
 import dev.ordinal.manager.model.ClientToken;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Kept;
@@ -112,7 +116,7 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     TaskTemplate tasks = template(asked, request.rights(), seen);
     List<String> ids = ids(asked, count, request, Archive.including(seen));
     boolean together = isGang(asked);
-    if (mayWait(tasks, seen) && UnplacedRows.isSupported(seen)) {
+    if (mayWait(tasks, seen) && Versions.allow(seen, ClusterLevel.V0_5)) {
       return runOrWait(asked, tasks, ids, together);
     }
     TaskRequests.Started started = requests.start(tasks, ids, together);
@@ -277,6 +281,11 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
     caller.requireMachine(definition, false);
     caller.requireGroup(tasks.rules().group());
     caller.requireUse(Entitlement.OF_REQUEST, tasks.entitlement());
+    VolumeRows.check(
+        seen,
+        cluster,
+        VolumeUse.of(tasks.entitlement().share(), caller.isOfTeam(), definition),
+        List.of());
     return tasks;
   }
 

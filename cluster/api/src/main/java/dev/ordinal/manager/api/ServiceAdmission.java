@@ -3,10 +3,15 @@ package dev.ordinal.manager.api;
 import com.google.common.collect.Sets;
 import dev.ordinal.manager.access.Ownership;
 import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.CloudMapRows;
+import dev.ordinal.manager.catalog.CommonNames;
 import dev.ordinal.manager.catalog.Confinements;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
@@ -17,11 +22,13 @@ import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.CloudMap;
+import dev.ordinal.manager.network.ServiceConnect;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the caller's rights for what a service will run, and confines that of a team. The methods
@@ -63,37 +70,54 @@ public record ServiceAdmission(Catalog seen, Ownership caller) {
     }
   }
 
-  /** Confines a service that a team deploys or lets grow, whoever has created it. */
-  void confine(Draft draft, ManagedService managed) {
+  /** Checks a service that is deployed or grows. A team confines it, whoever has created it. */
+  void confine(Draft draft, ManagedService present, ManagedService managed) {
+    Service before = present.service();
+    List<Tag> stored = ServiceRecords.tags(draft, before);
+    List<Tag> tags = Confinements.addTo(stored, seen, caller);
+    List<VolumeUse> replaced = VolumeRows.uses(draft, before, stored);
     if (caller.isOfTeam()) {
-      List<Tag> tags =
-          Confinements.addTo(ServiceRecords.tags(draft, managed.service()), seen, caller);
       admit(draft, managed, tags);
-      if (lacksLimits(caller.rights(), draft, managed.service())) {
-        requireNoSharedVolume(managed.service(), Confinement.in(tags).orElseThrow());
-      }
-      draft.setTags(
-          ResourceName.ofService(caller.cluster(), managed.service().serviceName()), tags);
+      draft.setTags(ResourceName.ofService(caller.cluster(), before.serviceName()), tags);
+    }
+    checkVolumes(draft, managed.service(), tags, replaced);
+    if (Confinement.in(tags).isPresent()) {
+      CommonNames.freeze(draft, present);
     }
   }
 
-  /** The service would lose its data, because a team's volumes have other names. */
-  private void requireNoSharedVolume(Service service, Confinement confinement) {
-    Optional<String> shared =
-        service.deployments().stream()
-            .flatMap(each -> seen.definition(each.taskDefinition()).stream())
-            .flatMap(definition -> definition.volumes().stream())
-            .filter(each ->
-                each.dockerVolumeConfiguration() != null
-                    && each.dockerVolumeConfiguration().isShared())
-            .map(TaskDefinition.Volume::name)
-            .findFirst();
-    if (shared.isPresent()) {
-      throw EcsException.client(
-          "Service %s has the shared volume %s, and would get the team's %s instead."
-              + " Ask an administrator for this change, or create a new service.",
-          service.serviceName(), shared.get(), confinement.volume(shared.get()));
+  void checkVolumes(Draft draft, Service service, List<Tag> tags, List<VolumeUse> replaced) {
+    VolumeRows.uses(draft, service, tags)
+        .forEach(use -> VolumeRows.check(draft, caller.cluster(), use, replaced));
+  }
+
+  /**
+   * Requires the rights for the namespace and the registries that a deployment adds.
+   *
+   * @param before null: the service is new
+   */
+  void requireNamespaces(
+      Draft draft,
+      @Nullable ManagedService before,
+      ManagedService after,
+      @Nullable ServiceConnect connect) {
+    if (!caller.isOfTeam()) {
+      return;
     }
+    boolean joins =
+        connect != null
+            && (before == null
+                || FeatureRows.connects(draft, before.service())
+                    .noneMatch(each -> each.namespace().equals(connect.namespace())));
+    if (connect != null && joins) {
+      CloudMapRows.namespace(draft, connect.namespace())
+          .ifPresent(space -> caller.requireJoin(space, space));
+    }
+    List<CloudMap.Item> known =
+        before == null ? List.of() : CloudMapRows.registries(draft, before.revision()).toList();
+    CloudMapRows.registries(draft, after.revision())
+        .filter(each -> !known.contains(each))
+        .forEach(each -> caller.requireJoin(each, CloudMapRows.namespaceOf(draft, each)));
   }
 
   /** A second service under the same name in DNS would take a part of the first one's traffic. */

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterCounter;
+import dev.ordinal.manager.catalog.CommonNames;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
@@ -105,11 +106,13 @@ record ServiceCalls(ApiContext site) {
             checkName(fresh, seen);
             ServiceRecords.put(draft, fresh.with(fresh.settings().with(token)));
             TaskDefinition definition = draft.usableDefinition(fresh.service().taskDefinition());
-            beginFeatures(
-                draft,
-                fresh,
+            ServiceConnect connect =
                 ServiceConnectRequest.resolve(
-                    asked.serviceConnectConfiguration(), draft, cluster, definition));
+                    asked.serviceConnectConfiguration(), draft, cluster, definition);
+            admission.requireNamespaces(draft, null, fresh, connect);
+            admission.checkVolumes(draft, fresh.service(), tags, List.of());
+            CommonNames.begin(draft, fresh.service(), tags);
+            beginFeatures(draft, fresh, connect);
             draft.setTags(resource, tags);
             draft.count(cluster, ClusterCounter.SERVICES, 1);
             return fresh;
@@ -292,9 +295,11 @@ record ServiceCalls(ApiContext site) {
     ServiceRules.check(updated, definition);
     boolean grows = updated.service().desiredCount() > present.service().desiredCount();
     if (deploys || (grows && ServiceAdmission.lacksLimits(rights, draft, present.service()))) {
-      new ServiceAdmission(
-              site.store().await(draft.order()), rights.in(present.service().clusterName()))
-          .confine(draft, updated);
+      ServiceAdmission admission =
+          new ServiceAdmission(
+              site.store().await(draft.order()), rights.in(present.service().clusterName()));
+      admission.confine(draft, present, updated);
+      admission.requireNamespaces(draft, present, updated, connect);
     }
     if (deploys) {
       beginFeatures(draft, updated, connect);

@@ -70,10 +70,7 @@ record ServiceConnectRequest(
     String name =
         CloudMapRows.find(seen, text)
             .filter(each -> each.namespace() == null)
-            .or(() ->
-                CloudMapRows.namespaces(seen)
-                    .filter(each -> each.name().equalsIgnoreCase(text))
-                    .findAny())
+            .or(() -> CloudMapRows.namespace(seen, text))
             .map(CloudMap.Item::name)
             .or(() -> Optional.of(text).filter(_ -> text.equals(usual) && text.matches("[^:]+")))
             .orElseThrow(() ->

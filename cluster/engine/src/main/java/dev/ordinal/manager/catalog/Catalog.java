@@ -142,7 +142,7 @@ public class Catalog {
   }
 
   public Optional<ManagerAddress> manager(String id) {
-    return find(Keys.MANAGERS.key(id), ManagerAddress.class).map(Versioned::value);
+    return find(Keys.MANAGERS.key(id), ManagerRow.class).map(row -> row.value().address());
   }
 
   /** The instance with its free resources, tasks and connection. */

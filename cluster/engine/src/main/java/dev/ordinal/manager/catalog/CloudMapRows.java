@@ -3,6 +3,7 @@ package dev.ordinal.manager.catalog;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.ServiceRevision;
 import dev.ordinal.manager.network.CloudMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -38,5 +39,19 @@ public final class CloudMapRows {
     return revision.template().serviceRegistries().stream()
         .flatMap(registry -> find(seen, registry.registryArn()).stream())
         .filter(each -> each.namespace() != null);
+  }
+
+  /** Returns their names in DNS. */
+  public static List<String> dnsNames(Stream<CloudMap.Item> registries) {
+    return registries.flatMap(each -> Stream.ofNullable(each.dnsName())).toList();
+  }
+
+  public static Optional<CloudMap.Item> namespace(Catalog seen, String name) {
+    return namespaces(seen).filter(each -> each.name().equalsIgnoreCase(name)).findAny();
+  }
+
+  /** Returns the namespace of a service, or the namespace itself. */
+  public static CloudMap.Item namespaceOf(Catalog seen, CloudMap.Item item) {
+    return find(seen, item.namespace()).orElse(item);
   }
 }

@@ -2,16 +2,22 @@ package dev.ordinal.manager.catalog;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.access.Ownership;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Entitlement;
+import dev.ordinal.manager.model.ResourceName;
+import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.share.Resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Stores the default sizes of shares, and derives the {@link Confinement} of new work from them.
@@ -20,6 +26,8 @@ import java.util.TreeMap;
 public final class Confinements {
   /** By cluster and share. */
   public static final Shelf<DefaultSize> DEFAULTS = new Shelf<>("default-sizes", DefaultSize.class);
+
+  private static final Pattern SERVICE = Pattern.compile(Service.GROUP + "[\\w-]{1,255}");
 
   private Confinements() {}
 
@@ -50,10 +58,8 @@ public final class Confinements {
   public static Optional<Confinement> of(Catalog seen, Ownership caller, String asked) {
     if (!caller.isOfTeam()) {
       return Optional.empty();
-    } else if (!ManagerRow.allKnowPlans(seen)) {
-      throw EcsException.client(
-          "A server of release 0.5.0 would not limit the work of a team. Upgrade it first.");
     }
+    Versions.require(seen, ClusterLevel.V0_6, "The work of a team");
     String share = caller.shareOf(asked);
     return Optional.of(
         new Confinement(share, defaults(seen, caller.cluster(), share), caller.usesHost()));
@@ -64,5 +70,18 @@ public final class Confinements {
     return of(seen, caller, Entitlement.OF_REQUEST.with(tags).share())
         .map(each -> each.addTo(tags))
         .orElse(tags);
+  }
+
+  /** Whether a task that has no confinement belongs to work that has one. */
+  public static boolean isMissing(Catalog seen, Task task) {
+    String group = task.group();
+    if (SERVICE.matcher(group).matches()) {
+      ResourceName service =
+          ResourceName.ofService(task.clusterName(), group.substring(Service.GROUP.length()));
+      return Confinement.in(seen.tags(service)).isPresent();
+    }
+    return task.overrides().containerOverrides().stream()
+        .flatMap(each -> Stream.ofNullable(each.environment()).flatMap(List::stream))
+        .anyMatch(each -> Confinement.VARIABLE.equals(each.name()));
   }
 }

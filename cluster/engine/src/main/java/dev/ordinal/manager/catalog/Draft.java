@@ -68,6 +68,7 @@ public final class Draft extends Catalog {
       delete(FeatureRows.CLUSTERS, cluster.clusterName());
       PoolRow.deleteAll(this, cluster.clusterName());
       deleteAll(Confinements.DEFAULTS.in(cluster.clusterName()));
+      deleteAll(VolumeRows.SHELF.in(cluster.clusterName()));
       delete(UnplacedRows.ADMITTED, cluster.clusterName());
     }
   }

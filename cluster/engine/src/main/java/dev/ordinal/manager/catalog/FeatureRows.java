@@ -5,8 +5,10 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.ContainerInstance;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.Cidr;
 import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.ClusterNetwork;
@@ -61,6 +63,17 @@ public final class FeatureRows {
 
   public static Optional<ClusterNetwork> network(Catalog seen, String cluster) {
     return seen.on(CLUSTERS, cluster).map(ClusterFeatures::network);
+  }
+
+  /** Returns a task's address in the network, or else that of its machine. */
+  public static Optional<String> addressOf(Catalog seen, Task task) {
+    return !task.isPlaced()
+        ? Optional.empty()
+        : network(seen, task.clusterName())
+            .flatMap(network -> network.addressOf(task))
+            .or(() ->
+                seen.instance(task.clusterName(), task.instanceId())
+                    .flatMap(ContainerInstance::address));
   }
 
   /** Gives a network to all clusters that will be created, unless the store has a cluster. */
@@ -166,7 +179,9 @@ public final class FeatureRows {
       for (Shelf<?> shelf : List.of(REPORTS, PoolRow.ADDRESSES)) {
         sweep(store, shelf.in(cluster), id -> Keys.INSTANCES.key(cluster, id));
       }
-      sweep(store, DEPLOYMENTS.in(cluster), name -> Keys.SERVICES.key(cluster, name));
+      for (Shelf<?> shelf : List.of(DEPLOYMENTS, CommonNames.SHELF)) {
+        sweep(store, shelf.in(cluster), name -> Keys.SERVICES.key(cluster, name));
+      }
       sweepPorts(store, cluster);
     }
   }

@@ -26,7 +26,7 @@ public record PoolRow(Shelf<Pool> shelf, String name, Pool.Terms terms) {
     return new PoolRow(OF_CLUSTERS.in(cluster), "subnets", network.subnets());
   }
 
-  /** Its holders are namespaces. */
+  /** Its holders are the IDs of scopes: namespaces, teams, and teams in namespaces. */
   public static PoolRow resolvers(String cluster) {
     return new PoolRow(OF_CLUSTERS.in(cluster), "resolvers", ClusterNetwork.RESOLVERS);
   }

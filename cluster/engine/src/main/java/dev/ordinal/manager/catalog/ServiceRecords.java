@@ -174,4 +174,20 @@ public final class ServiceRecords {
       caller.requireOwner("service " + service.serviceName(), entitlement(seen, service).share());
     }
   }
+
+  /**
+   * Returns the service's share. Unlike {@link #entitlement}, it accepts tags that are not valid.
+   */
+  @Internal
+  public static String share(Catalog seen, Service service) {
+    List<Tag> tags = tags(seen, service);
+    return Confinement.in(tags)
+        .map(Confinement::team)
+        .or(() ->
+            tags.stream()
+                .filter(tag -> tag.key().equals(Entitlement.SHARE_TAG))
+                .map(Tag::value)
+                .findAny())
+        .orElse(Entitlement.DEFAULT_SHARE);
+  }
 }

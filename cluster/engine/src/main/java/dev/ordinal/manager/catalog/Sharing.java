@@ -4,12 +4,12 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.common.Internal;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.manager.share.SharingPolicy;
 import dev.ordinal.manager.waiting.WaitReason;
 import dev.ordinal.manager.waiting.WaitWords;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Reads the quotas, pauses and usage counters of a cluster. */
 @Internal
@@ -31,16 +31,9 @@ public final class Sharing {
     return change.others().stream().filter(POLICIES::contains).map(Keys::last).toList();
   }
 
-  /** Whether every listed manager knows precedence, reservations and quotas. */
+  /** Whether every manager knows precedence, reservations and quotas. */
   public static boolean isSupported(Catalog seen) {
-    return oldManagers(seen).findAny().isEmpty();
-  }
-
-  public static Stream<ManagerAddress> oldManagers(Catalog seen) {
-    return seen.documents()
-        .readable(seen.view().scan(Keys.MANAGERS.under()), ManagerAddress.class)
-        .map(Versioned::value)
-        .filter(manager -> !manager.knowsSharing());
+    return Versions.allow(seen, ClusterLevel.V0_4);
   }
 
   /**

@@ -38,13 +38,6 @@ public final class UnplacedRows {
 
   private UnplacedRows() {}
 
-  /** Whether every listed manager would describe and stop a task that waits. */
-  public static boolean isSupported(Catalog seen) {
-    return seen.documents()
-        .readable(seen.view().scan(Keys.MANAGERS.under()), ManagerAddress.class)
-        .allMatch(manager -> manager.value().knowsWaiting());
-  }
-
   /** Finds a task, whether it has an instance or not. */
   public static Optional<Versioned<Task>> anyTask(Catalog seen, String cluster, String id) {
     return seen.task(cluster, id).or(() -> find(seen, cluster, id).map(UnplacedRows::taskOf));

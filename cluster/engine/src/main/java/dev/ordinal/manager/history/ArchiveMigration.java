@@ -13,6 +13,8 @@ import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.StoreErrors;
 import dev.ordinal.manager.catalog.TaskRemoval;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
@@ -109,11 +111,14 @@ public final class ArchiveMigration {
     }
   }
 
-  /** A manager of 0.4.0 that was just killed is listed until its lease ends. */
+  /**
+   * A manager of 0.4.0 that was just killed is listed until its lease ends. Recorded versions do
+   * not count, because this manager has yet to replace its own.
+   */
   private boolean awaitSupport() {
     try {
       for (int second = 0; second < LEASE_SECONDS_MAX; second++) {
-        if (Archiver.isSupported(store.current())) {
+        if (Versions.levelOfRunning(store.current()).includes(ClusterLevel.V0_5)) {
           return true;
         }
         client.host().sleep(Duration.ofSeconds(1));

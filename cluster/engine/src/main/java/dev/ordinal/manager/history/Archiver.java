@@ -12,7 +12,8 @@ import dev.ordinal.manager.catalog.EndedTask;
 import dev.ordinal.manager.catalog.OutcomeRetention;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.TaskRemoval;
-import dev.ordinal.manager.catalog.UnplacedRows;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Moment;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -65,8 +66,8 @@ public final class Archiver {
     EarlyDeletion.shrink(store, bytesMax);
   }
 
-  /** Returns whether every manager reads the archive. It came in one release with waiting tasks. */
+  /** Returns whether every manager reads the archive. */
   public static boolean isSupported(Catalog seen) {
-    return UnplacedRows.isSupported(seen);
+    return Versions.allow(seen, ClusterLevel.V0_5);
   }
 }

@@ -18,8 +18,12 @@ final class ConfinedPayloads {
 
   private ConfinedPayloads() {}
 
-  /** {@code payload} has the size of the confined definition. */
-  static PayloadMessage.OfTask of(PayloadMessage.OfTask payload, Confinement confinement) {
+  /**
+   * {@code payload} has the size of the confined definition.
+   *
+   * @param onMachine returns the name that a shared volume has for the team
+   */
+  static PayloadMessage.OfTask of(PayloadMessage.OfTask payload, UnaryOperator<String> onMachine) {
     ObjectNode task = MAPPER.valueToTree(payload);
     Set<String> shared =
         payload.volumes().stream()
@@ -28,7 +32,7 @@ final class ConfinedPayloads {
                     && each.dockerVolumeConfiguration().isShared())
             .map(PayloadMessage.OfVolume::name)
             .collect(Collectors.toSet());
-    UnaryOperator<String> volume = name -> shared.contains(name) ? confinement.volume(name) : name;
+    UnaryOperator<String> volume = name -> shared.contains(name) ? onMachine.apply(name) : name;
     rename(task.path("volumes"), "name", volume);
     for (JsonNode container : task.required("containers")) {
       rename(container.path("mountPoints"), "sourceVolume", volume);

@@ -3,9 +3,12 @@ package dev.ordinal.manager.agents;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.quota.ChargeCheck;
+import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
+import dev.ordinal.manager.catalog.Confinements;
+import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.directory.Rendezvous;
 import dev.ordinal.manager.directory.TaskProvisions;
 import dev.ordinal.manager.directory.Withheld;
@@ -38,6 +41,8 @@ record TaskMessages(
 
   private static final String NO_GPUS =
       "the task needs GPUs and was placed without any; upgrade the scheduler that started it";
+  private static final String NO_LIMITS =
+      "the task was placed without the limits of its team, which need a scheduler of 0.6.0";
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of
@@ -58,9 +63,26 @@ record TaskMessages(
     if (definition == null) {
       return withoutDefinition(task);
     }
-    return of(task, definition)
-        .map(payload ->
-            Confinement.in(tags).map(each -> ConfinedPayloads.of(payload, each)).orElse(payload));
+    Confinement confinement = Confinement.in(tags).orElse(null);
+    boolean isToStart = !task.isRunning() && !task.progress().isToStop();
+    if (confinement == null && isToStart && Confinements.isMissing(catalog, task)) {
+      fail(task, NO_LIMITS, now -> !now.isRunning());
+      return Optional.empty();
+    }
+    Optional<PayloadMessage.OfTask> message = of(task, definition);
+    String cluster = task.clusterName();
+    if (isToStart && message.isPresent()) {
+      VolumeRows.note(
+          store,
+          cluster,
+          VolumeUse.of(task.entitlement().share(), confinement != null, definition));
+    }
+    return confinement == null
+        ? message
+        : message.map(payload ->
+            ConfinedPayloads.of(
+                payload,
+                name -> VolumeRows.of(catalog, cluster, name).nameFor(confinement.team())));
   }
 
   private Optional<PayloadMessage.OfTask> of(Task task, TaskDefinition definition) {

@@ -54,30 +54,20 @@ public final class AwsServices {
     forReaders("secretsmanager:ListSecrets", AwsProtocol.JSON, (call, _) -> taggedSecrets(call));
     operations.put(
         "sts:GetCallerIdentity", new Operation(AwsProtocol.QUERY, (_, rights) -> identity(rights)));
-    addCloudMap(new CloudMapCalls(site));
+    addCloudMap();
     new ScalingCalls(site)
         .operations()
         .forEach(
             (name, body) -> forReaders("application-autoscaling:" + name, AwsProtocol.JSON, body));
   }
 
-  private void addCloudMap(CloudMapCalls calls) {
-    String service = "servicediscovery:";
-    calls
-        .reads()
-        .forEach((name, body) ->
-            forReaders(service + name, AwsProtocol.JSON, (call, _) -> body.apply(call)));
-    calls
-        .changes()
-        .forEach((name, body) ->
-            operations.put(
-                service + name,
-                new Operation(
-                    AwsProtocol.JSON,
-                    (call, rights) -> {
-                      rights.requireAll(true);
-                      return body.apply(call);
-                    })));
+  private void addCloudMap() {
+    for (String name : new CloudMapCalls(site, Rights.ALL).names()) {
+      operations.put(
+          "servicediscovery:" + name,
+          new Operation(
+              AwsProtocol.JSON, (call, rights) -> new CloudMapCalls(site, rights).answer(call)));
+    }
   }
 
   private void forReaders(

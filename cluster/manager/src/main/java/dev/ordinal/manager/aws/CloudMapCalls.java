@@ -1,54 +1,85 @@
 package dev.ordinal.manager.aws;
 
+import com.google.common.collect.Sets;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Ownership;
+import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.api.ApiContext;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CloudMapRows;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
-import dev.ordinal.manager.catalog.ServiceRecords;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Kept;
-import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Tags;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.CloudMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The calls of Cloud Map that Terraform makes. An operation is done when its call returns. */
-record CloudMapCalls(ApiContext site) {
+record CloudMapCalls(ApiContext site, Rights rights) {
   private static final int ITEMS_MAX = 2_000;
   private static final int CALL_LENGTH_MAX = 32_768;
   private static final int PAGE_MAX = 100;
   private static final String OPERATION = "op-";
   private static final String TOKEN = "CreatorRequestId";
 
+  /** Returns the names of all calls. */
+  Set<String> names() {
+    return Sets.union(changes().keySet(), reads().keySet());
+  }
+
+  /** Answers one of them. {@link Ownership} decides what a team may change. */
+  Map<String, ?> answer(AwsCall call) {
+    Function<AwsCall, Map<String, ?>> read = reads().get(call.operation());
+    if (read != null) {
+      rights.requireSome(ClusterRight.READ_CLUSTER);
+      return read.apply(call);
+    } else if (rights.teams().isEmpty()) {
+      rights.requireAll(true);
+    }
+    return Objects.requireNonNull(changes().get(call.operation())).apply(call);
+  }
+
   /** Returns the calls that change something, by name. */
-  Map<String, Function<AwsCall, Map<String, ?>>> changes() {
+  private Map<String, Function<AwsCall, Map<String, ?>>> changes() {
     return Map.of(
         "CreatePrivateDnsNamespace",
-            call ->
-                createNamespace(fields(call, "Name", TOKEN, "Description", "Tags", "Vpc"), true),
+        call -> createNamespace(fields(call, "Name", TOKEN, "Description", "Tags", "Vpc"), true),
         "CreateHttpNamespace",
-            call -> createNamespace(fields(call, "Name", TOKEN, "Description", "Tags"), false),
+        call -> createNamespace(fields(call, "Name", TOKEN, "Description", "Tags"), false),
         "UpdatePrivateDnsNamespace",
-            call ->
-                update(fields(call, "Id", "UpdaterRequestId", "Namespace"), CloudMapKind.NAMESPACE),
-        "DeleteNamespace", call -> operation(delete(call, CloudMapKind.NAMESPACE)),
-        "CreateService", this::createService,
-        "UpdateService", call -> update(fields(call, "Id", "Service"), CloudMapKind.SERVICE),
-        "DeleteService", call -> operation(delete(call, CloudMapKind.SERVICE)),
-        "TagResource", call -> retag(fields(call, "ResourceARN", "Tags")),
-        "UntagResource", call -> retag(fields(call, "ResourceARN", "TagKeys")));
+        call -> update(fields(call, "Id", "UpdaterRequestId", "Namespace"), CloudMapKind.NAMESPACE),
+        "DeleteNamespace",
+        call -> operation(delete(call, CloudMapKind.NAMESPACE)),
+        "CreateService",
+        this::createService,
+        "UpdateService",
+        call -> update(fields(call, "Id", "Service"), CloudMapKind.SERVICE),
+        "DeleteService",
+        call -> operation(delete(call, CloudMapKind.SERVICE)),
+        "DeregisterInstance",
+        this::deregister,
+        "TagResource",
+        call -> retag(fields(call, "ResourceARN", "Tags")),
+        "UntagResource",
+        call -> retag(fields(call, "ResourceARN", "TagKeys")));
   }
 
   /** Returns the others. */
-  Map<String, Function<AwsCall, Map<String, ?>>> reads() {
+  private Map<String, Function<AwsCall, Map<String, ?>>> reads() {
     return Map.of(
         "GetOperation", CloudMapCalls::getOperation,
         "GetNamespace", call -> get(call, CloudMapKind.NAMESPACE),
@@ -81,8 +112,15 @@ record CloudMapCalls(ApiContext site) {
     }
     CloudMap.Item item =
         new CloudMap.Item(
-            id, name, null, hasDns ? domain : null, new Kept(fields), Tags.checked(tags(asked)));
-    return operation(site.change(draft -> create(draft, CloudMapKind.NAMESPACE, item)));
+            id,
+            name,
+            null,
+            hasDns ? domain : null,
+            new Kept(fields),
+            Tags.checked(tags(asked)),
+            List.of());
+    Optional<String> team = Ownership.ofNewNamespace(rights, name);
+    return operation(site.change(draft -> create(draft, CloudMapKind.NAMESPACE, item, team)));
   }
 
   private Map<String, ?> createService(AwsCall call) {
@@ -106,6 +144,7 @@ record CloudMapCalls(ApiContext site) {
     CloudMap.Item created =
         site.change(draft -> {
           CloudMap.Item space = CloudMapKind.NAMESPACE.require(draft, parent);
+          Optional<String> team = Ownership.ofNewName(rights, space);
           if (hasDns && space.dnsName() == null) {
             throw AwsException.invalid(
                 "The namespace %s has the type HTTP. Leave out DnsConfig.", space.name());
@@ -121,7 +160,9 @@ record CloudMapCalls(ApiContext site) {
                   space.id(),
                   hasDns ? whole : null,
                   new Kept(fields),
-                  Tags.checked(tags(asked))));
+                  Tags.checked(tags(asked)),
+                  List.of()),
+              team);
         });
     return Map.of("Service", created.fields());
   }
@@ -148,7 +189,10 @@ record CloudMapCalls(ApiContext site) {
   }
 
   /** Returns the new item, or the one that an earlier copy of the request has made. */
-  private static CloudMap.Item create(Draft draft, CloudMapKind kind, CloudMap.Item item) {
+  private static CloudMap.Item create(
+      Draft draft, CloudMapKind kind, CloudMap.Item asked, Optional<String> team) {
+    team.ifPresent(_ -> Versions.require(draft, ClusterLevel.V0_7, "A team's name in Cloud Map"));
+    CloudMap.Item item = team.map(asked::createdBy).orElse(asked);
     List<CloudMap.Item> all = kind.all(draft).toList();
     for (CloudMap.Item other : all) {
       boolean isSame =
@@ -177,7 +221,7 @@ record CloudMapCalls(ApiContext site) {
     checkRecords(change);
     return operation(
         site.change(draft -> {
-          CloudMap.Item item = kind.require(draft, asked.text("Id"));
+          CloudMap.Item item = owned(draft, kind.require(draft, asked.text("Id")));
           ObjectNode fields = (ObjectNode) item.fields().json();
           fields.remove("Description");
           for (String name : change.propertyNames()) {
@@ -199,8 +243,14 @@ record CloudMapCalls(ApiContext site) {
     // Not read in the transaction, where any event of any service would be a conflict.
     Catalog seen = site.store().current();
     return site.change(draft -> {
-      CloudMap.Item item = kind.require(draft, id);
-      if (isUsed(seen, item)
+      CloudMap.Item item = owned(draft, kind.require(draft, id));
+      if (kind == CloudMapKind.SERVICE
+          && !new CloudMapInstances(seen, item).registered().isEmpty()) {
+        throw new AwsException(
+            "ResourceInUse",
+            "%s has instances. Stop or deregister those tasks first, as force_destroy does.",
+            item.name());
+      } else if ((kind == CloudMapKind.NAMESPACE && isJoined(seen, item))
           || CloudMapRows.services(draft).anyMatch(each -> item.id().equals(each.namespace()))) {
         throw new AwsException(
             "ResourceInUse", "A service uses %s. Delete or change that first.", item.name());
@@ -210,31 +260,45 @@ record CloudMapCalls(ApiContext site) {
     });
   }
 
-  private static boolean isUsed(Catalog seen, CloudMap.Item item) {
-    return seen.clusters().stream()
-        .flatMap(each -> seen.services(each.clusterName()))
-        .filter(Service::isActive)
-        .anyMatch(service ->
-            item.namespace() == null
-                ? FeatureRows.connects(seen, service)
-                    .anyMatch(each -> each.namespace().equalsIgnoreCase(item.name()))
-                : CloudMapRows.registries(seen, ServiceRecords.joined(seen, service).revision())
-                    .anyMatch(each -> each.id().equals(item.id())));
+  private CloudMap.Item owned(Catalog seen, CloudMap.Item item) {
+    Ownership.requireName(rights, item, CloudMapRows.namespaceOf(seen, item));
+    return item;
   }
 
-  /** Terraform asks before a forced deletion, to deregister each instance. Only ECS may do that. */
+  private static boolean isJoined(Catalog seen, CloudMap.Item space) {
+    return CloudMapInstances.activeServices(seen)
+        .flatMap(service -> FeatureRows.connects(seen, service))
+        .anyMatch(each -> each.namespace().equalsIgnoreCase(space.name()));
+  }
+
   private Map<String, ?> listInstances(AwsCall call) {
+    JsonFields asked = fields(call, "ServiceId", "MaxResults", "NextToken");
     Catalog seen = site.store().current();
-    CloudMap.Item item =
-        CloudMapKind.SERVICE.require(
-            seen, fields(call, "ServiceId", "MaxResults").text("ServiceId"));
-    if (isUsed(seen, item)) {
-      throw new AwsException(
-          "ResourceInUse",
-          "The instances of %s are the tasks of a service. Use ListTasks of ECS.",
-          item.name());
-    }
-    return Map.of("Instances", List.of());
+    CloudMapInstances instances =
+        new CloudMapInstances(seen, CloudMapKind.SERVICE.require(seen, asked.text("ServiceId")));
+    return page(
+        asked,
+        "Instances",
+        instances.registered().stream()
+            .filter(task -> rights.has(ClusterRight.READ_CLUSTER, task.clusterName())),
+        Task::id,
+        instances::described);
+  }
+
+  private Map<String, ?> deregister(AwsCall call) {
+    JsonFields asked = fields(call, "ServiceId", "InstanceId");
+    return operation(
+        site.change(draft -> {
+          CloudMap.Item item =
+              owned(draft, CloudMapKind.SERVICE.require(draft, asked.text("ServiceId")));
+          Versions.require(draft, ClusterLevel.V0_7, "DeregisterInstance");
+          draft.put(
+              CloudMapRows.SHELF,
+              item.id(),
+              new CloudMapInstances(site.store().await(draft.order()), item)
+                  .without(asked.text("InstanceId")));
+          return item;
+        }));
   }
 
   private static Map<String, ?> operation(CloudMap.Item item) {
@@ -266,19 +330,31 @@ record CloudMapCalls(ApiContext site) {
 
   private Map<String, ?> list(AwsCall call, CloudMapKind kind) {
     JsonFields asked = fields(call, "Filters", "MaxResults", "NextToken");
+    Predicate<CloudMap.Item> isWanted =
+        asked.list("Filters").map(CloudMapCalls::filter).reduce(_ -> true, Predicate::and);
+    return page(
+        asked,
+        kind.word() + "s",
+        kind.all(site.store().current()).filter(isWanted),
+        CloudMap.Item::id,
+        CloudMap.Item::fields);
+  }
+
+  /** {@code all} is sorted by ID. */
+  private static <T> Map<String, ?> page(
+      JsonFields asked,
+      String field,
+      Stream<T> all,
+      Function<T, String> id,
+      Function<T, Object> shown) {
     String after = asked.copy().path("NextToken").asString("");
     int most = asked.number("MaxResults", PAGE_MAX, 1, PAGE_MAX);
-    List<CloudMap.Item> found =
-        kind.all(site.store().current())
-            .filter(each -> each.id().compareTo(after) > 0)
-            .filter(
-                asked.list("Filters").map(CloudMapCalls::filter).reduce(_ -> true, Predicate::and))
-            .limit(most + 1L)
-            .toList();
-    List<Kept> page = found.stream().limit(most).map(CloudMap.Item::fields).toList();
+    List<T> found =
+        all.filter(each -> id.apply(each).compareTo(after) > 0).limit(most + 1L).toList();
+    List<Object> page = found.stream().limit(most).map(shown).toList();
     return found.size() > most
-        ? Map.of(kind.word() + "s", page, "NextToken", found.get(most - 1).id())
-        : Map.of(kind.word() + "s", page);
+        ? Map.of(field, page, "NextToken", id.apply(found.get(most - 1)))
+        : Map.of(field, page);
   }
 
   private static Predicate<CloudMap.Item> filter(JsonNode filter) {
@@ -304,7 +380,7 @@ record CloudMapCalls(ApiContext site) {
     List<String> removed = asked.list("TagKeys").map(key -> key.asString("")).toList();
     site.store()
         .update(draft -> {
-          CloudMap.Item item = tagged(draft, asked);
+          CloudMap.Item item = owned(draft, tagged(draft, asked));
           draft.put(
               CloudMapRows.SHELF,
               item.id(),

@@ -2,6 +2,7 @@ package dev.ordinal.manager.directory;
 
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.CloudMapRows;
+import dev.ordinal.manager.catalog.CommonNames;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.InstanceState;
 import dev.ordinal.manager.catalog.PoolRow;
@@ -20,14 +21,15 @@ import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.ClusterNetwork;
 import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.manager.network.Listed;
+import dev.ordinal.manager.network.NameScope;
 import dev.ordinal.manager.network.Pool;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Derives the entries of a cluster's directory from one state of the store. */
 record DirectoryEntries(Catalog seen, String cluster) {
@@ -48,11 +50,20 @@ record DirectoryEntries(Catalog seen, String cluster) {
               subnets.numberOf(state.id()).map(network::subnet).orElse(null),
               FeatureRows.report(seen, cluster, state.id()).hasJoined(network)));
     }
+    Map<String, String> hosts = new HashMap<>();
+    CloudMapRows.namespaces(seen)
+        .forEach(each ->
+            each.creator()
+                .ifPresent(team -> hosts.put(each.name().toLowerCase(Locale.ROOT), team)));
     PoolRow.resolvers(cluster)
         .read(seen)
         .held()
-        .forEach(
-            (name, number) -> all.add(new Listed.Resolver(name, network.range().address(number))));
+        .forEach((name, number) ->
+            all.add(
+                new Listed.Resolver(
+                    name,
+                    network.range().address(number),
+                    hosts.get(NameScope.of(name).namespace()))));
     PoolRow.aliases(cluster)
         .read(seen)
         .held()
@@ -84,9 +95,7 @@ record DirectoryEntries(Catalog seen, String cluster) {
 
   private List<Listed> of(ManagedService managed, ClusterNetwork network) {
     Service service = managed.service();
-    List<Listed> all =
-        new ArrayList<>(
-            List.of(new Listed.Names(service.serviceName(), discovery(managed.revision()))));
+    List<Listed> all = new ArrayList<>(List.of(names(managed)));
     Map<String, Target> targets = new HashMap<>();
     seen.targets(service).forEach(target -> targets.put(target.task(), target));
     // Without a successor, a draining task serves until it stops. The service would be down
@@ -123,7 +132,7 @@ record DirectoryEntries(Catalog seen, String cluster) {
                         task.instanceId(),
                         reached,
                         target != null && (target.isRegistered() || needsDraining),
-                        lacksAddress(task, network) ? List.of() : discovery(revision),
+                        lacksAddress(task, network) ? List.of() : discovery(revision, task),
                         ports.routes(features.connect()))));
       }
     }
@@ -142,9 +151,16 @@ record DirectoryEntries(Catalog seen, String cluster) {
         .map(address -> new Target(task.id(), address, 0, null));
   }
 
-  private List<String> discovery(ServiceRevision revision) {
-    return CloudMapRows.registries(seen, revision)
-        .flatMap(each -> Stream.ofNullable(each.dnsName()))
-        .toList();
+  private Listed names(ManagedService managed) {
+    return new Listed.Names(
+        managed.service().serviceName(),
+        CloudMapRows.dnsNames(CloudMapRows.registries(seen, managed.revision())),
+        CommonNames.claim(seen, managed));
+  }
+
+  private List<String> discovery(ServiceRevision revision, Task task) {
+    return CloudMapRows.dnsNames(
+        CloudMapRows.registries(seen, revision)
+            .filter(each -> !each.deregistered().contains(task.id())));
   }
 }

@@ -12,10 +12,12 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Service;
 import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.ClusterNetwork;
+import dev.ordinal.manager.network.NameScope;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.network.ServiceConnect;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Makes the pools and the instances of a cluster agree with its features. Every manager does that,
@@ -72,9 +74,15 @@ public record FeatureUpkeep(ClusterStore store, String cluster) {
     boolean _ =
         PoolRow.aliases(cluster)
             .assign(store, seen, connects.stream().flatMap(ServiceConnect::aliasIds).toList());
+    PoolRow resolvers = PoolRow.resolvers(cluster);
+    // TaskResolvers adds and frees those of teams.
+    Stream<String> ofTeams =
+        resolvers.read(seen).held().keySet().stream().filter(id -> NameScope.of(id).hasTeam());
     boolean _ =
-        PoolRow.resolvers(cluster)
-            .assign(store, seen, connects.stream().map(ServiceConnect::namespace).toList());
+        resolvers.assign(
+            store,
+            seen,
+            Stream.concat(connects.stream().map(ServiceConnect::namespace), ofTeams).toList());
   }
 
   private void mark(Catalog seen, boolean hasMembers) {

@@ -4,7 +4,6 @@ import com.google.common.collect.Maps;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
-import dev.ordinal.manager.catalog.PoolRow;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.ContainerInstance;
@@ -16,7 +15,6 @@ import dev.ordinal.manager.network.DeploymentFeatures;
 import dev.ordinal.manager.network.FileSource;
 import dev.ordinal.manager.network.Provided;
 import dev.ordinal.manager.network.Provisions;
-import dev.ordinal.manager.network.ServiceConnect;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +22,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the {@link Provisions} of a task. A running task is never withheld. */
 public record TaskProvisions(ClusterStore store, Task task, TaskDefinition definition) {
@@ -44,9 +41,7 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
       }
       return Provisions.NONE;
     }
-    Matcher group = GROUP.matcher(task.group());
-    Optional<Service> service =
-        group.matches() ? seen.service(task.clusterName(), group.group(1)) : Optional.empty();
+    Optional<Service> service = serviceOf(seen, task);
     DeploymentFeatures features =
         service
             .map(each -> FeatureRows.of(seen, each, task.startedBy()))
@@ -63,7 +58,10 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     String address = definition.isAwsvpc() ? leases.address(task, network).orElse(null) : null;
     return new Provisions(
         address,
-        resolver(seen, network, features.connect()),
+        new TaskResolvers(store, task.clusterName())
+            .number(task, instance)
+            .map(network.range()::address)
+            .orElse(network.plainResolver()),
         address == null || network.publishesAll() ? null : balancedPorts(seen, service),
         fileSystems,
         digests);
@@ -82,16 +80,9 @@ public record TaskProvisions(ClusterStore store, Task task, TaskDefinition defin
     }
   }
 
-  private String resolver(Catalog seen, ClusterNetwork network, @Nullable ServiceConnect connect)
-      throws Withheld {
-    Optional<Integer> number =
-        Optional.ofNullable(connect)
-            .flatMap(each ->
-                PoolRow.resolvers(task.clusterName()).read(seen).numberOf(each.namespace()));
-    if (connect != null && number.isEmpty() && !task.isRunning()) {
-      throw Withheld.forNow();
-    }
-    return number.map(network.range()::address).orElse(network.plainResolver());
+  static Optional<Service> serviceOf(Catalog seen, Task task) {
+    Matcher group = GROUP.matcher(task.group());
+    return group.matches() ? seen.service(task.clusterName(), group.group(1)) : Optional.empty();
   }
 
   private List<Integer> balancedPorts(Catalog seen, Optional<Service> service) {

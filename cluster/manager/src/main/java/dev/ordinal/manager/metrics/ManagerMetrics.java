@@ -8,10 +8,13 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Submissions;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.catalog.Touched;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.catalog.VolumeRows;
 import dev.ordinal.manager.channel.TaskUsage;
 import dev.ordinal.manager.history.ArchiveLimit;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.inspect.JobWaits;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.usage.TaskTotals;
@@ -148,6 +151,16 @@ public final class ManagerMetrics {
         "manager_submissions",
         Submissions.count(store.latest()),
         "Rows in the queues of your own schedulers.");
+    page.gauge(
+        "manager_older_managers",
+        Versions.all(store.latest()).stream()
+            .filter(each -> each.level() != ClusterLevel.OWN)
+            .count(),
+        "Servers and managers that hold the feature level back.");
+    page.gauge(
+        "manager_volume_records",
+        VolumeRows.count(store.latest()),
+        "Shared Docker volumes whose users are recorded.");
   }
 
   /** The sums of use by a further label. */

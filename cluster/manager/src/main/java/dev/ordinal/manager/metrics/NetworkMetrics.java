@@ -25,6 +25,7 @@ final class NetworkMetrics {
     if (network != null) {
       pool("subnets", Stream.of(PoolRow.subnets(cluster, network)), seen, page);
       pool("aliases", Stream.of(PoolRow.aliases(cluster)), seen, page);
+      pool("resolvers", Stream.of(PoolRow.resolvers(cluster)), seen, page);
       pool(
           "addresses",
           findings.machines().stream().map(each -> PoolRow.addresses(cluster, each.id())),
@@ -65,6 +66,6 @@ final class NetworkMetrics {
                 .gauge(
                     "cluster_network_free",
                     free,
-                    "Free subnets, aliases, or addresses of the fullest instance."));
+                    "Free subnets, aliases, resolvers, or addresses of the fullest instance."));
   }
 }

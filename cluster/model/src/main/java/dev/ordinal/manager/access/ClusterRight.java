@@ -28,7 +28,9 @@ public enum ClusterRight {
   /** Only teams need it; see {@link Baseline}. */
   USE_HOST("host", true, "reach the machines of cluster"),
   /** Only teams need it. */
-  USE_FILE_SYSTEM("file-system", true, "mount the file system");
+  USE_FILE_SYSTEM("file-system", true, "mount the file system"),
+  /** Only teams need it. */
+  USE_NAMESPACE("namespace", true, "use the namespace");
 
   static final String ROOT = "ecs/rights/";
 
@@ -72,12 +74,23 @@ public enum ClusterRight {
     }
     boolean isSecret = this == USE_SECRET;
     String name = isSecret ? pattern.replaceFirst("^/+", "") : pattern;
-    if (!name.matches(isSecret ? "(?!arn:)[^*]*[^/]" : "[\\w-]*[\\w*-]")) {
+    String form = isSecret ? "(?!arn:)[^*]*[^/]" : "[\\w-]*[\\w*-]";
+    if (this == USE_NAMESPACE) {
+      name = name.toLowerCase(Locale.ROOT);
+      form = "[\\w.-]*[\\w*-]";
+    }
+    if (!name.matches(form)) {
       throw new IllegalArgumentException(
           "%s takes a name, or the start of names followed by '*', not '%s'"
               .formatted(option(), pattern));
     }
     return name.endsWith("*") ? folder + name.substring(0, name.length() - 1) : path(name);
+  }
+
+  /** The inverse of {@link #prefix}. */
+  String pattern(String prefix) {
+    String name = prefix.substring(folder.length());
+    return name.endsWith("/") ? name.substring(0, name.length() - 1) : name + "*";
   }
 
   String folder() {

@@ -8,8 +8,10 @@ import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Tag;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.model.TaskDefinition;
+import dev.ordinal.manager.network.CloudMap;
 import dev.ordinal.manager.network.Provided;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -136,6 +138,86 @@ public record Ownership(Rights rights, String cluster) {
                 .formatted(definition.name(), String.join(", ", fields)));
       }
     }
+  }
+
+  /**
+   * Returns the team that owns a new namespace; empty: the caller is an administrator. All clusters
+   * share Cloud Map, so a team of any cluster counts.
+   */
+  public static Optional<String> ofNewNamespace(Rights rights, String name) {
+    if (isAdministratorOfNames(rights)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        rights.teams().stream()
+            .filter(team -> team.ownsNamespace(name))
+            .findFirst()
+            .map(Team::share)
+            .orElseThrow(() ->
+                new EcsException(
+                    EcsException.Kind.ACCESS_DENIED,
+                    "%s may not create the namespace %s. Choose a name of its team,"
+                        + " such as %s.local or %3$s-shop.local.",
+                    rights.identity(),
+                    name,
+                    rights.teams().getFirst().share())));
+  }
+
+  /** The same for a new service of Cloud Map in a namespace. */
+  public static Optional<String> ofNewName(Rights rights, CloudMap.Item space) {
+    if (isAdministratorOfNames(rights)) {
+      return Optional.empty();
+    }
+    return ownerAmong(rights, space)
+        .or(() -> {
+          requireNamespace(rights, space);
+          return Optional.of(rights.teams().getFirst().share());
+        });
+  }
+
+  /** Requires the right to change {@code item}, which is {@code space} or a service in it. */
+  public static void requireName(Rights rights, CloudMap.Item item, CloudMap.Item space) {
+    if (!isAdministratorOfNames(rights) && !ownsName(rights, item, space)) {
+      throw rights
+          .in(rights.teams().getFirst().cluster())
+          .denied("change " + item.name() + " in Cloud Map");
+    }
+  }
+
+  /** Requires the right to put tasks there. What no team has created is open to all. */
+  public void requireJoin(CloudMap.Item item, CloudMap.Item space) {
+    if (isOfTeam()
+        && item.creator().or(space::creator).isPresent()
+        && !ownsName(rights, item, space)) {
+      requireNamespace(rights, space);
+    }
+  }
+
+  /** Refuses a caller that is neither that nor in a team. */
+  private static boolean isAdministratorOfNames(Rights rights) {
+    if (rights.teams().isEmpty()) {
+      rights.requireAll(true);
+    }
+    return rights.hasAll(true);
+  }
+
+  private static boolean ownsName(Rights rights, CloudMap.Item item, CloudMap.Item space) {
+    return ownerAmong(rights, item).or(() -> ownerAmong(rights, space)).isPresent();
+  }
+
+  /** A namespace that no team has created belongs to the team whose name it has. */
+  private static Optional<String> ownerAmong(Rights rights, CloudMap.Item item) {
+    return rights.teams().stream()
+        .filter(team ->
+            item.creator()
+                .map(team.share()::equals)
+                .orElseGet(() -> item.namespace() == null && team.ownsNamespace(item.name())))
+        .map(Team::share)
+        .findFirst();
+  }
+
+  private static void requireNamespace(Rights rights, CloudMap.Item space) {
+    rights.require(ClusterRight.USE_NAMESPACE, space.name().toLowerCase(Locale.ROOT));
   }
 
   public boolean usesHost() {

@@ -140,7 +140,7 @@ public record Rights(
         || teams.stream().anyMatch(team -> team.impliesSome(right));
   }
 
-  private static boolean overlap(String prefix, String other) {
+  static boolean overlap(String prefix, String other) {
     return prefix.startsWith(other) || other.startsWith(prefix);
   }
 

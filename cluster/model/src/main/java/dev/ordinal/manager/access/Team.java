@@ -70,12 +70,26 @@ public record Team(String cluster, String share, List<String> longerNames) {
       case READ_FAMILY -> owns(name) || OF_IMAGE.matcher(name).matches();
       case WRITE_FAMILY, USE_FILE_SYSTEM -> owns(name);
       case USE_SECRET -> name.startsWith(share + "/");
-      case WRITE_CLUSTER, EXEC, AGENT, USE_SHARE, USE_PRECEDENCE, SCHEDULE, TEAM, USE_HOST -> false;
+      case WRITE_CLUSTER,
+          EXEC,
+          AGENT,
+          USE_SHARE,
+          USE_PRECEDENCE,
+          SCHEDULE,
+          TEAM,
+          USE_HOST,
+          USE_NAMESPACE ->
+          false;
     };
   }
 
   boolean impliesSome(ClusterRight right) {
     return Stream.of(cluster, share, share + "/").anyMatch(name -> implies(right, name));
+  }
+
+  /** The first label of a namespace follows the rule of families. */
+  boolean ownsNamespace(String name) {
+    return owns(name.replaceFirst("\\..*", ""));
   }
 
   private boolean owns(String name) {

@@ -47,6 +47,9 @@ public final class Capabilities {
   /** The agent follows its cluster's directory, and applies the provisions of tasks. */
   @Internal public static final String DIRECTORY = NEW + "ordinal.directory";
 
+  /** The agent answers each team with its own names. */
+  @Internal public static final String TEAM_NAMES = NEW + "ordinal.team-names";
+
   /** The attribute with the name of the machine that runs the tasks. */
   public static final String HOSTNAME = "ecs.ordinal.hostname";
 

@@ -23,6 +23,9 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
   /** Marks a service that a team has created. Its healthy minimum gives way to guarantees. */
   public static final Tag CREATED_BY_TEAM = new Tag("aws:ordinal:created-by", "team");
 
+  /** Holds a copy in the row of a job or schedule, which older programs keep. */
+  public static final String VARIABLE = "ORDINAL_TEAM_LIMITS";
+
   private static final String TAG = "aws:ordinal:team";
   private static final Pattern VALUE =
       Pattern.compile("([\\w-]+) cpu=(\\d{1,10}) memory=(\\d{1,10}) host=(true|false)");
@@ -30,10 +33,20 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
   public static Optional<Confinement> in(List<Tag> tags) {
     for (Tag tag : tags) {
       if (tag.key().equals(TAG)) {
-        return VALUE.matcher(tag.value()).results().findFirst().map(Confinement::of);
+        return parse(tag.value());
       }
     }
     return Optional.empty();
+  }
+
+  /** Reads what {@link #text} has written. */
+  public static Optional<Confinement> parse(String text) {
+    return VALUE.matcher(text).results().findFirst().map(Confinement::of);
+  }
+
+  public String text() {
+    return "%s cpu=%s memory=%s host=%s"
+        .formatted(team, defaults.cpu(), defaults.memory(), usesHost);
   }
 
   private static Confinement of(MatchResult parts) {
@@ -45,9 +58,7 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
 
   /** Returns the tags with this confinement in place of any other. */
   public List<Tag> addTo(List<Tag> tags) {
-    String value =
-        "%s cpu=%s memory=%s host=%s".formatted(team, defaults.cpu(), defaults.memory(), usesHost);
-    return Tags.merged(tags, List.of(new Tag(TAG, value)));
+    return Tags.merged(tags, List.of(new Tag(TAG, text())));
   }
 
   /** Applies the confinement that these tags carry, if any. */
@@ -95,10 +106,5 @@ public record Confinement(String team, DefaultSize defaults, boolean usesHost) {
     return containers > 1
         ? List.of(Instance.CONTAINERS, Capabilities.TASK_LIMITS)
         : List.of(Instance.CONTAINERS);
-  }
-
-  /** Returns the name that a shared volume of the team has on a machine. */
-  public String volume(String name) {
-    return "team." + team + "." + name;
   }
 }

@@ -3,8 +3,10 @@ package dev.ordinal.manager.network;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.Tag;
+import dev.ordinal.manager.model.Tags;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class CloudMap {
   private static final Pattern DNS_NAME =
       Pattern.compile("(?=.{1,127}$)\\w[\\w-]{0,62}(\\.\\w[\\w-]{0,62})*");
+
+  /** No request can set or remove this tag, and release 0.6.0 keeps it. */
+  private static final String CREATOR_TAG = "aws:ordinal:owner";
 
   private CloudMap() {}
 
@@ -21,6 +26,7 @@ public final class CloudMap {
    * @param namespace the ID of a service's namespace; null: this is a namespace
    * @param dnsName its whole name in lower case; null: it has no DNS records
    * @param fields all that the API returns about it
+   * @param deregistered the IDs of the tasks that its name no longer leads to
    */
   public record Item(
       String id,
@@ -28,13 +34,28 @@ public final class CloudMap {
       @Nullable String namespace,
       @Nullable String dnsName,
       Kept fields,
-      List<Tag> tags) {
+      List<Tag> tags,
+      List<String> deregistered) {
     public Item {
       tags = List.copyOf(tags);
+      deregistered = deregistered == null ? List.of() : List.copyOf(deregistered);
+    }
+
+    /** Returns the team that has created it, if one has. */
+    public Optional<String> creator() {
+      return tags.stream().filter(tag -> tag.key().equals(CREATOR_TAG)).map(Tag::value).findAny();
+    }
+
+    public Item createdBy(String team) {
+      return with(fields, Tags.merged(tags, List.of(new Tag(CREATOR_TAG, team))));
+    }
+
+    public Item withDeregistered(List<String> tasks) {
+      return new Item(id, name, namespace, dnsName, fields, tags, tasks);
     }
 
     public Item with(Kept otherFields, List<Tag> otherTags) {
-      return new Item(id, name, namespace, dnsName, otherFields, otherTags);
+      return new Item(id, name, namespace, dnsName, otherFields, otherTags, deregistered);
     }
   }
 

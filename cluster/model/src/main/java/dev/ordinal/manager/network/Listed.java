@@ -1,5 +1,6 @@
 package dev.ordinal.manager.network;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.ordinal.manager.model.Target;
@@ -33,7 +34,7 @@ public sealed interface Listed {
     return switch (this) {
       case Settings _ -> OF_CLUSTER;
       case Member member -> OF_CLUSTER + "member/" + member.instance();
-      case Resolver resolver -> OF_CLUSTER + "resolver/" + resolver.namespace();
+      case Resolver resolver -> OF_CLUSTER + "resolver/" + resolver.scope();
       case Alias alias -> OF_CLUSTER + "alias/" + alias.id();
       case Names names -> ofService(names.service());
       case Endpoint endpoint -> ofService(endpoint.service()) + endpoint.target().task();
@@ -52,8 +53,14 @@ public sealed interface Listed {
   record Member(String instance, @Nullable String address, @Nullable Cidr subnet, boolean hasJoined)
       implements Listed {}
 
-  /** The address at which the tasks of a namespace ask for names. */
-  record Resolver(String namespace, String address) implements Listed {}
+  /**
+   * The address at which some tasks ask for names.
+   *
+   * @param scope see {@link NameScope#id}
+   * @param host the team that has created their namespace, if one has
+   */
+  record Resolver(@JsonProperty("namespace") String scope, String address, @Nullable String host)
+      implements Listed {}
 
   /**
    * The address of a name of Service Connect.
@@ -66,10 +73,25 @@ public sealed interface Listed {
    * An active service.
    *
    * @param discovery its names in Cloud Map
+   * @param claim null from a manager of release 0.6.0
    */
-  record Names(String service, List<String> discovery) implements Listed {
+  record Names(String service, List<String> discovery, @Nullable Claim claim) implements Listed {
     public Names {
       discovery = List.copyOf(discovery);
+    }
+  }
+
+  /**
+   * Whose names those of a service are.
+   *
+   * @param names its bare name if that leads anywhere, the IDs of its aliases, and its names in
+   *     Cloud Map
+   * @param common the names that have their usual rank for other shares too; null: all have
+   */
+  record Claim(String share, List<String> names, @Nullable List<String> common) {
+    /** Whether a name comes after everything else for the tasks of a team. */
+    public boolean isForeign(String name, String team) {
+      return common != null && !common.contains(name) && !share.equals(team);
     }
   }
 

@@ -19,6 +19,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * The row of one run of a job: equal tasks that run to completion. {@link JobState} has all its
@@ -42,7 +44,10 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record Job(
     String name,
-    @JsonProperty("wish") JobRequest request,
+    @JsonProperty("wish")
+        @JsonSerialize(converter = StoredRequest.Writing.class)
+        @JsonDeserialize(converter = StoredRequest.Reading.class)
+        JobRequest request,
     Moment submittedAt,
     int position,
     List<JobTask> parts,

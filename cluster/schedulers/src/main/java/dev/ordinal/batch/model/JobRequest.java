@@ -2,10 +2,12 @@ package dev.ordinal.batch.model;
 
 import dev.ordinal.common.Internal;
 import dev.ordinal.engine.work.WorkOptions;
+import dev.ordinal.manager.access.VolumeUse;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.Released;
+import dev.ordinal.manager.model.TaskDefinition;
 import dev.ordinal.manager.model.TaskLimits;
 import dev.ordinal.manager.model.WorkOption;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -216,5 +218,9 @@ public record JobRequest(
   /** Returns the limits of a team's job. */
   public Optional<Confinement> confinement() {
     return Optional.ofNullable(optionsOrNone().confinement());
+  }
+
+  public VolumeUse volumeUse(TaskDefinition definition) {
+    return VolumeUse.of(share, confinement().isPresent(), definition);
   }
 }

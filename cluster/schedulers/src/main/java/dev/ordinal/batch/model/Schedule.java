@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonDeserialize;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * Holds a job that runs again and again. The transaction that submits a run also moves {@code next}
@@ -21,7 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 @RecordBuilder
 public record Schedule(
-    String name, Timing timing, JobRequest job, Moment next, Log log, boolean vixie)
+    String name,
+    Timing timing,
+    @JsonSerialize(converter = StoredRequest.Writing.class)
+        @JsonDeserialize(converter = StoredRequest.Reading.class)
+        JobRequest job,
+    Moment next,
+    Log log,
+    boolean vixie)
     implements ScheduleBuilder.With {
   public static final Shelf<Schedule> SHELF = new Shelf<>("schedules", Schedule.class);
 

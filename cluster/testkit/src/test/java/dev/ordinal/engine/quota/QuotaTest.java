@@ -160,7 +160,8 @@ class QuotaTest {
               Keys.MANAGERS.key("old"),
               Value.of("{\"id\":\"old\",\"url\":\"http://old\",\"publicKey\":\"\"}")));
       assertThat(Sharing.isSupported(shared.cluster().catalog())).isFalse();
-      assertThatThrownBy(() -> shared.limit("a", 1)).hasMessageContaining("http://old");
+      assertThatThrownBy(() -> shared.limit("a", 1))
+          .hasMessageContaining("at old has release 0.3.0");
       assertThatThrownBy(() -> shared.cluster().shares().setPreemption(true))
           .hasMessageContaining("Upgrade");
       shared.cluster().shares().setPreemption(false);

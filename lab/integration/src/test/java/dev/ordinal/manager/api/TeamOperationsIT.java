@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -154,6 +155,10 @@ class TeamOperationsIT {
         assertThat(answer).as(line.toString()).doesNotContain("Exception");
         remember("$JOB", "jobId", answer);
         remember("$TARGET", "ScalableTargetARN", answer);
+        Pattern.compile("(ns|srv)-\\w{16}")
+            .matcher(answer)
+            .results()
+            .forEach(id -> names.put("$" + id.group(1).toUpperCase(Locale.ROOT), id.group()));
       }
     }
     names.put("$TASK", running(cluster, "job:train").taskArn());

@@ -7,6 +7,11 @@ import dev.ordinal.batch.BatchMain;
 import dev.ordinal.batch.BatchScheduler;
 import dev.ordinal.manager.ClusterMain;
 import dev.ordinal.manager.Manager;
+import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.access.Rights;
+import dev.ordinal.manager.api.ApiContext;
+import dev.ordinal.manager.api.ApiRequest;
+import dev.ordinal.manager.api.EcsApi;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.PoolRow;
@@ -40,11 +45,14 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -473,5 +481,39 @@ class DirectoryIT {
           .isEqualTo(places.computeIfAbsent(told.get(GangVariables.MAIN_TASK), _ -> at));
     }
     assertThat(places.values()).hasSize(2).doesNotHaveDuplicates();
+  }
+
+  private void callAs(String team, String operation, String json) {
+    List<String> granted =
+        List.of(
+            ClusterRight.TEAM.prefix("default/" + team), ClusterRight.READ_FAMILY.prefix("web"));
+    String _ =
+        new EcsApi(new ApiContext(store, manager.realm(), InstantSource.system(), 1))
+            .answer(
+                operation,
+                json.replace('\'', '"'),
+                new ApiRequest(
+                    UUID.randomUUID().toString(), "", 0, new Rights(team, granted, granted)));
+  }
+
+  @Test
+  void aTeamsTasksGetItsResolverAndItsVolumesUntilTheResolverIsUnusedAndNeeded() {
+    ScriptedAgent agent = join(1);
+    define("", "'volumes': [{'name': 'v', 'dockerVolumeConfiguration': {'scope': 'shared'}}],");
+    verb("volume v --team speech");
+    callAs("vision", "CreateService", service("web", 1, CONNECT));
+    assertThat(task(agent, 0).volumes().getFirst().name()).isEqualTo("team.vision.v");
+    PoolRow pool = PoolRow.resolvers("default");
+    List<String> full = new ArrayList<>(List.of("shop", "shop@vision"));
+    IntStream.range(1, TaskResolvers.OF_TEAMS_MAX).forEach(each -> full.add("@gone" + each));
+    await().until(() -> pool.assign(store, store.current(), full));
+
+    callAs("speech", "RunTask", "{'taskDefinition': 'web'}");
+
+    assertThat(task(agent, 1).volumes().getFirst().name()).isEqualTo("v");
+    Map<String, Integer> held = pool.read(store.current()).held();
+    assertThat(held).containsOnlyKeys("shop", "shop@vision", "@speech");
+    assertThat(task(agent, 0).provisions().resolver()).endsWith("." + held.get("shop@vision"));
+    assertThat(task(agent, 1).provisions().resolver()).endsWith("." + held.get("@speech"));
   }
 }

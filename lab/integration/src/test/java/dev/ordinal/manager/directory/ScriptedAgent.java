@@ -45,6 +45,7 @@ final class ScriptedAgent implements WebSocket.Listener {
   ScriptedAgent(EcsClient ecs, int number) {
     List<Attribute> attributes = new ArrayList<>(Capabilities.ofDocker());
     attributes.add(Attribute.of(Capabilities.DIRECTORY, null));
+    attributes.add(Attribute.of(Capabilities.TEAM_NAMES, null));
     attributes.add(Attribute.of(Attribute.ADDRESS, Cidr.of("192.168.0.0/16").address(number)));
     this.arn =
         ecs.call(

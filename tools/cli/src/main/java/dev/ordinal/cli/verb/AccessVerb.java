@@ -6,7 +6,9 @@ import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AccessRules;
 import dev.ordinal.client.Key;
+import dev.ordinal.manager.access.VoidingRights;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -166,7 +168,31 @@ public final class AccessVerb {
                   "Identities of certificates, tokens or access keys; '*' is everybody."
                       + " Put one with a comma in double quotes.")
           @Nullable List<String> to) {
-    return change(role, role.rules(to), List.of());
+    List<AccessRule> rules = role.rules(to);
+    return change(
+        role,
+        access -> {
+          AccessChange done = access.apply(rules, List.of());
+          if (role.clusters.namesTeam()) {
+            voiding(access, role.role).forEach(role::say);
+          }
+          return done;
+        });
+  }
+
+  private static List<String> voiding(AccessControl access, String role) {
+    VoidingRights all = new VoidingRights();
+    for (AccessRule rule : access.rules().rules()) {
+      if (rule instanceof AccessRule.Grant(String holder, AccessRule.Right right, Key prefix)) {
+        all.addGrant(
+            holder,
+            right.name(),
+            prefix == null ? "" : new String(prefix.toBytes(), StandardCharsets.UTF_8));
+      } else if (rule instanceof AccessRule.Member(String holder, String member)) {
+        all.addMember(holder, member);
+      }
+    }
+    return all.ofRole(role);
   }
 
   @Command(

@@ -87,6 +87,16 @@ final class ClusterRightOptions {
       description = "A team may mount this file system.")
   private List<String> useFileSystem = List.of();
 
+  @Option(
+      names = "--use-namespace",
+      paramLabel = "NAME",
+      description = "A team may join this namespace of Cloud Map, and add services to it.")
+  private List<String> useNamespace = List.of();
+
+  boolean namesTeam() {
+    return !team.isEmpty();
+  }
+
   List<AccessRule> grantsTo(String role) {
     List<AccessRule> grants = new ArrayList<>();
     for (ClusterRight right : ClusterRight.values()) {
@@ -113,6 +123,7 @@ final class ClusterRightOptions {
       case TEAM -> team;
       case USE_HOST -> useHost;
       case USE_FILE_SYSTEM -> useFileSystem;
+      case USE_NAMESPACE -> useNamespace;
     };
   }
 }

@@ -11,6 +11,8 @@ import dev.ordinal.common.MachineRows;
 import dev.ordinal.http.HttpListener;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.SnapshotCatalog;
+import dev.ordinal.manager.catalog.StoreErrors;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.node.backup.BackupDuty;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
@@ -22,6 +24,7 @@ import dev.ordinal.node.registry.Machine;
 import dev.ordinal.node.registry.MachineIdentity;
 import dev.ordinal.node.registry.Machines;
 import dev.ordinal.node.registry.Profiles;
+import dev.ordinal.node.registry.Upgrades;
 import dev.ordinal.server.data.Succession;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,6 +153,7 @@ final class ServerDuties implements AutoCloseable {
       var _ = new Administrators(server.client()).replace(own.name());
       return Duration.ZERO;
     }
+    publishVersions(own);
     if (!member.isDone()) {
       var _ = write(view);
       member.complete(true);
@@ -166,6 +170,17 @@ final class ServerDuties implements AutoCloseable {
       var _ = store.change(new MemberChange.Promote(own.replica()));
     }
     return replica.filter(Voters::votes).isPresent() ? PAUSE : own.joining() ? SOON : LEARNER_PAUSE;
+  }
+
+  /** A full store must not keep the server from starting. */
+  private void publishVersions(Machine own) {
+    try {
+      new Upgrades(server.client()).publish(own.name());
+    } catch (EcsException failure) {
+      if (!StoreErrors.isFull(failure)) {
+        throw failure;
+      }
+    }
   }
 
   /** A recovery has taken them out of the store. This ends their rights, instances and rows. */

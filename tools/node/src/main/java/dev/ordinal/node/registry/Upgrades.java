@@ -4,8 +4,14 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.TransactionView;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.ManagerVersion;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
+import dev.ordinal.node.folder.Port;
 import java.lang.module.ModuleDescriptor.Version;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +46,39 @@ public record Upgrades(OrdinalClient client) {
             TURN.delete(view, RESTART);
           }
         });
+  }
+
+  /**
+   * Copies the versions of all servers to where managers and schedulers read them. The server
+   * {@code own} counts with this release before it has announced that, and one that is joining only
+   * once its version is known.
+   */
+  public void publish(String own) {
+    boolean _ =
+        new DirectStore(client)
+            .change(draft -> {
+              List<ManagerVersion> servers = new ArrayList<>();
+              for (Machine each : Machines.servers(draft.view())) {
+                Optional<String> version =
+                    VERSIONS.get(draft.view(), each.name()).map(Entry::version);
+                if (each.name().equals(own)
+                    && version
+                        .filter(known -> known.startsWith(ClusterLevel.OWN_RELEASE))
+                        .isEmpty()) {
+                  version = Optional.of(ClusterLevel.OWN_RELEASE);
+                  VERSIONS.put(draft.writes(), own, new Entry(own, ClusterLevel.OWN_RELEASE));
+                }
+                if (version.isPresent() || !each.joining()) {
+                  servers.add(
+                      new ManagerVersion(
+                          each.endpoints().address(Port.MANAGER),
+                          each.name(),
+                          version.orElse(SILENT)));
+                }
+              }
+              Versions.putServers(draft, servers);
+              return true;
+            });
   }
 
   /** Gives the server the turn, unless another has it. Returns the name of its holder. */

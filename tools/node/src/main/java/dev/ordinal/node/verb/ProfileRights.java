@@ -1,5 +1,6 @@
 package dev.ordinal.node.verb;
 
+import dev.ordinal.common.Printable;
 import dev.ordinal.manager.access.Team;
 import dev.ordinal.node.registry.Grants;
 import java.util.Optional;
@@ -35,9 +36,11 @@ final class ProfileRights {
     if (isAdmin) {
       grants.makeAdministrator(name);
     } else if (own != null) {
+      String role = grants.addTo(own, name);
       System.out.printf(
           "It has the role %s: the share %s, the families %2$s-* and the secrets %2$s/*.%n",
-          grants.addTo(own, name), own.share());
+          role, own.share());
+      grants.voiding(role, name).stream().map(Printable::line).forEach(System.err::println);
     } else {
       System.out.printf("'ordinal access grant ROLE ... --to %s' gives it rights.%n", name);
     }

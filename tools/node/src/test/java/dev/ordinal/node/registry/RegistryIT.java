@@ -8,6 +8,9 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.common.MachineRows;
 import dev.ordinal.embedded.EmbeddedStore;
+import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.node.folder.Endpoints;
 import dev.ordinal.node.folder.KeyBundle;
 import dev.ordinal.node.folder.NodeFolder;
@@ -171,6 +174,22 @@ class RegistryIT {
       upgrades.started(name, "0.10.0");
     }
     assertThat(nextUpgrade()).isEmpty();
+  }
+
+  @Test
+  void theOldestServerSetsTheFeatureLevelUntilItIsRemoved() {
+    Upgrades upgrades = new Upgrades(client);
+    DirectStore clusters = new DirectStore(client);
+    machines.markJoined(machines.add(server("a", "a", "a")));
+    Machine idle = machines.add(server("b", "b", "b"));
+    upgrades.started("b", "0.5.0-SNAPSHOT");
+    upgrades.publish("a");
+    assertThatThrownBy(() -> Versions.require(clusters.current(), ClusterLevel.V0_6, "It"))
+        .hasMessageContaining("server b has release 0.5.0");
+
+    machines.remove(idle, NOW);
+    upgrades.publish("a");
+    assertThat(Versions.level(clusters.current())).isEqualTo(ClusterLevel.OWN);
   }
 
   private Optional<String> nextUpgrade() {

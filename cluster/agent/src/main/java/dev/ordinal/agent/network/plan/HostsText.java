@@ -4,7 +4,6 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.ordinal.manager.network.Directory;
 import dev.ordinal.manager.network.Listed;
-import dev.ordinal.manager.network.ServiceConnect;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,15 +19,17 @@ public final class HostsText {
 
   /** Returns the addresses of aliases by their names, for the address of each resolver. */
   public static Map<String, SortedMap<String, String>> aliases(Directory directory) {
-    List<Listed.Alias> all = directory.all(Listed.Alias.class).toList();
+    NameClaims claims = new NameClaims(directory);
     Map<String, SortedMap<String, String>> byResolver = new TreeMap<>();
-    for (Listed.Resolver resolver : directory.all(Listed.Resolver.class).toList()) {
-      String prefix = ServiceConnect.aliasId(resolver.namespace(), "");
+    for (String resolver : claims.resolvers()) {
       SortedMap<String, String> own = new TreeMap<>();
-      all.stream()
-          .filter(each -> each.id().startsWith(prefix))
-          .forEach(each -> own.put(each.id().substring(prefix.length()), each.address()));
-      byResolver.put(resolver.address(), own);
+      for (String name : claims.aliasNames(resolver)) {
+        List<Listed.Alias> found = claims.first(resolver, name);
+        if (found.size() == 1) {
+          own.put(name, found.getFirst().address());
+        }
+      }
+      byResolver.put(resolver, own);
     }
     return byResolver;
   }

@@ -37,10 +37,10 @@ class OverlayTest {
         new Listed.Settings("default", ClusterFeatures.NONE.with(NETWORK)),
         member("a", "10.0.0.2", 8),
         member("b", "10.0.0.3", 9),
-        new Listed.Resolver("shop", SHOP),
-        new Listed.Resolver("staging", "10.200.0.3"),
+        new Listed.Resolver("shop", SHOP, null),
+        new Listed.Resolver("staging", "10.200.0.3", null),
         new Listed.Alias("shop/db", "10.200.1.0"),
-        new Listed.Names("db", List.of("db.shop.local")),
+        new Listed.Names("db", List.of("db.shop.local"), null),
         endpoint("db", "a", "10.200.8.2", true),
         endpoint("db", "b", "10.200.9.2", true));
   }
