@@ -241,6 +241,10 @@ class LoginIT {
         Visitor blue = loggedIn("blue")) {
       await().until(() -> blue.status("service?cluster=default&name=web") == 200);
       assertThat(blue.post("act", scale).body()).contains("FORBIDDEN", "belongs to share red");
+      assertThat(blue.view("pulse").path("owned").valueStream().map(JsonNode::asString))
+          .containsExactly("default/blue");
+      assertThat(blue.view("service?cluster=default&name=web").at("/service/share").asString())
+          .isEqualTo("red");
       assertThat(blue.status("logs?cluster=default&name=" + task)).isEqualTo(403);
       assertThat(blue.status("key?key=ecs/services/default/web")).isEqualTo(403);
       assertThat(blue.status("services?cluster=other")).isEqualTo(403);

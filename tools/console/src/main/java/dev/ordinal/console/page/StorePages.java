@@ -29,6 +29,7 @@ record StorePages(Sources sources) {
   /**
    * What the frame of every page shows. A page reads its view again when this changes.
    *
+   * @param owned what it may change: {@code *}, {@code CLUSTER/*} or {@code CLUSTER/SHARE}
    * @param leader 0 for none
    * @param historyId when it changes, all that a page has read is void
    * @param clusters those that the viewer may read
@@ -38,6 +39,7 @@ record StorePages(Sources sources) {
       String identity,
       boolean administrator,
       boolean changesClusters,
+      List<String> owned,
       boolean answered,
       int leader,
       long replicasDown,
@@ -72,10 +74,12 @@ record StorePages(Sources sources) {
     StoreSample sample = sources.monitor().last();
     StoreContents contents = sources.contents();
     Timeline.Span retained = contents.retained();
+    List<String> owned = owned(viewer);
     return new Pulse(
         viewer.identity(),
         viewer.isAdministrator(),
-        viewer.may(Right.WRITE, StoreContents.CLUSTERS) || !viewer.rights().teams().isEmpty(),
+        !owned.isEmpty(),
+        owned,
         sample.isAnswered(),
         sample.leader().map(ReplicaLine::node).orElse(0),
         sample.replicas().stream().filter(replica -> replica.status() == null).count(),
@@ -86,6 +90,16 @@ record StorePages(Sources sources) {
         retained == null ? null : When.of(retained.latest()),
         clusters(viewer),
         history(viewer).orElse(null));
+  }
+
+  private static List<String> owned(Viewer viewer) {
+    Rights rights = viewer.rights();
+    return viewer.may(Right.WRITE, StoreContents.CLUSTERS)
+        ? List.of("*")
+        : rights.teams().stream()
+            .map(team ->
+                rights.in(team.cluster()).isOfTeam() ? team.toString() : team.cluster() + "/*")
+            .toList();
   }
 
   private List<String> clusters(Viewer viewer) {

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record JobLine(
     String name,
     String group,
+    String share,
     String definition,
     String state,
     int count,
@@ -73,6 +74,7 @@ public record JobLine(
     return new JobLine(
         job.name(),
         job.group(),
+        job.request().share(),
         TaskLine.definition(job.request().taskDefinition()),
         state.status().name(),
         job.request().count(),

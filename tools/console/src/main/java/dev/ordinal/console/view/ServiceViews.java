@@ -6,16 +6,22 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import dev.ordinal.console.view.Comparison.Fact;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.CloudMapRows;
+import dev.ordinal.manager.catalog.FeatureRows;
+import dev.ordinal.manager.catalog.ScalingRows;
 import dev.ordinal.manager.catalog.ServiceRecords;
 import dev.ordinal.manager.catalog.WaitRecords;
 import dev.ordinal.manager.diagnosis.ServiceStanding;
+import dev.ordinal.manager.dns.ServiceNames;
 import dev.ordinal.manager.model.Deployment;
 import dev.ordinal.manager.model.ManagedService;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.RolloutStatus;
 import dev.ordinal.manager.model.Service;
+import dev.ordinal.manager.scaling.ScalableTarget;
 import dev.ordinal.manager.waiting.WaitWords;
 import dev.ordinal.manager.waiting.Waiting;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -38,6 +44,7 @@ public final class ServiceViews {
   /** A service in a list. Tasks that are stopping or lost do not count. */
   public record Line(
       String name,
+      String share,
       String definition,
       boolean daemon,
       ServiceStanding.State state,
@@ -64,7 +71,9 @@ public final class ServiceViews {
       Service.DeploymentConfiguration limits,
       List<Rollout> deployments,
       List<Service.Event> events,
-      List<String> waiting) {}
+      List<String> waiting,
+      List<String> addresses,
+      List<String> scaling) {}
 
   /** All services that were not deleted, by name. */
   public static List<Line> lines(Catalog catalog, String cluster, TaskIndex index) {
@@ -95,7 +104,45 @@ public final class ServiceViews {
         service.events().stream().limit(EVENTS_MAX).toList(),
         WaitRecords.find(catalog, cluster, Waiting.Kind.SERVICE, line.name())
             .map(found -> WaitWords.sentences(found.reason()))
-            .orElse(List.of()));
+            .orElse(List.of()),
+        addresses(catalog, managed),
+        ScalingRows.of(catalog, service).map(ServiceViews::scaling).orElse(List.of()));
+  }
+
+  /** Returns its aliases, its names in Cloud Map, and its name in the cluster's domain. */
+  private static List<String> addresses(Catalog catalog, ManagedService managed) {
+    Service service = managed.service();
+    List<String> all = new ArrayList<>();
+    FeatureRows.connects(catalog, service)
+        .forEach(connect ->
+            connect
+                .aliases()
+                .forEach(alias ->
+                    all.add(
+                        "%s:%s in %s".formatted(alias.name(), alias.port(), connect.namespace()))));
+    all.addAll(CloudMapRows.dnsNames(CloudMapRows.registries(catalog, managed.revision())));
+    if (managed.revision().template().hasTargets()) {
+      all.add(String.join(".", service.serviceName(), service.clusterName(), ServiceNames.DOMAIN));
+    }
+    return all.stream().distinct().toList();
+  }
+
+  private static List<String> scaling(ScalableTarget target) {
+    ScalableTarget.Bounds bounds = target.bounds();
+    List<String> all =
+        new ArrayList<>(List.of("%s to %s tasks".formatted(bounds.min(), bounds.max())));
+    target
+        .policies()
+        .forEach(each ->
+            all.add(
+                "%s at %s %%".formatted(each.goal().metric().word(), each.goal().percentText())));
+    if (bounds.suspended().out()) {
+      all.add("growth suspended");
+    }
+    if (bounds.suspended().in()) {
+      all.add("shrinking suspended");
+    }
+    return all;
   }
 
   /** The difference between the services of two moments. */
@@ -128,6 +175,7 @@ public final class ServiceViews {
             count(tasks, TaskLine.State.PENDING));
     return new Line(
         service.serviceName(),
+        ServiceRecords.share(catalog, service),
         TaskLine.definition(service.taskDefinition()),
         service.isDaemon(),
         standing.state(),

@@ -2,6 +2,7 @@ package dev.ordinal.console.view;
 
 import dev.ordinal.manager.catalog.Archive;
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.UnplacedRows;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.Container;
@@ -19,6 +20,8 @@ public record TaskDetail(
     TaskLine task,
     String arn,
     String key,
+    String share,
+    @Nullable String address,
     @Nullable String startedBy,
     @Nullable String cpu,
     @Nullable String memory,
@@ -43,6 +46,8 @@ public record TaskDetail(
                 TaskLine.of(task, catalog),
                 task.taskArn(),
                 Archive.keyOf(live, task).text(),
+                task.entitlement().share(),
+                FeatureRows.addressOf(catalog, task).orElse(null),
                 task.startedBy(),
                 task.cpu(),
                 task.memory(),

@@ -111,7 +111,8 @@ class ViewsTest {
   void eachTroubleOfAClusterIsNamed() {
     List<ServiceViews.Line> services =
         Stream.of(ServiceStanding.State.values())
-            .map(state -> new ServiceViews.Line("s", "s:1", false, state, 2, 1, 0, new Moment(0)))
+            .map(state ->
+                new ServiceViews.Line("s", "default", "s:1", false, state, 2, 1, 0, new Moment(0)))
             .toList();
     Tile.Use none = new Tile.Use(0, 0);
 

@@ -61,6 +61,7 @@ export function JobPage({ cluster, params, pulse }) {
       !at && !lacksScheduler && !job.end && h(Diagnosis, { cluster, name: job.group }),
       card({}, div({ class: 'stack' }, progress(job), facts([
         ['Definition', job.definition],
+        ['Owner', job.share],
         ['CPU of a task', size.cpu && `${number(size.cpu)} units`],
         ['Memory of a task', size.memory && `${number(size.memory)} MiB`],
         ['GPUs of a task', size.gpus],

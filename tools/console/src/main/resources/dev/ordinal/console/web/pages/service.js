@@ -5,7 +5,7 @@ import { useView } from '../core/view.js';
 import { Action } from '../ui/action.js';
 import { Diagnosis, problemNotice } from '../ui/diagnosis.js';
 import { Logs } from '../ui/logs.js';
-import { Heading, badge, bar, card } from '../ui/parts.js';
+import { Heading, badge, bar, card, facts } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
 import { TaskList } from '../ui/task-list.js';
 import { TimeBar } from '../ui/time-bar.js';
@@ -43,10 +43,11 @@ export function ServicePage(page) {
   return [
     h(Heading, { title: name, parent: ['Services', link('/services')], state: service?.state, about },
       service && !service.daemon
-        && h(Action, { name: 'Scale', request: { action: 'scale', cluster, id: name, count: service.desired }, page })),
+        && h(Action, { name: 'Scale', request: { action: 'scale', cluster, id: name, count: service.desired }, share: service.share, page })),
     h(TimeBar, { cluster, params, pulse }),
-    loaded(view, ({ group, limits, deployments, events, waiting }) => [
+    loaded(view, ({ group, limits, deployments, events, waiting, addresses, scaling }) => [
       at ? problemNotice(waiting) : h(Diagnosis, { cluster, name: group }),
+      card({}, facts([['Owner', service.share], ['Address', addresses.join(', ')], ['Scaling', scaling.join(', ')]])),
       div({ class: 'grid two' },
         card({
           title: 'Deployments',

@@ -22,6 +22,7 @@ const COLUMNS = [
   ['Service', serviceLink, 'text'],
   ['State', (service) => badge(service.state)],
   ['Tasks', tasks, 'gauge'],
+  ['Owner', (service) => service.share, 'wide text'],
   ['Definition', (service) => service.definition, 'wide text'],
   ['Kind', (service) => (service.daemon ? 'Daemon' : 'Replica'), 'wide'],
   ['Deployed', (service) => time(service.deployedAt), 'wide number'],

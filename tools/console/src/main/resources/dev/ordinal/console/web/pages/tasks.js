@@ -52,14 +52,16 @@ export function TaskPage(page) {
   return [
     h(Heading, { title: `Task ${shortId(id)}`, parent: ['Tasks', link('/tasks')], state },
       (state === 'RUNNING' || state === 'PENDING')
-        && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, isDangerous: true, page })),
+        && h(Action, { name: 'Stop', request: { action: 'stop', cluster, id }, share: view.data.share, isDangerous: true, page })),
     h(TimeBar, { cluster, params, pulse }),
-    loaded(view, ({ task, key, startedBy, gpus, containers }) => [
+    loaded(view, ({ task, key, share, address, startedBy, gpus, containers }) => [
       !at && h(Diagnosis, { cluster, name: `task:${id}` }),
       card({}, facts([
         ['Definition', task.definition],
         ['Group', groupLink(task.group)],
+        ['Owner', share],
         ['Instance', instanceLink(task)],
+        ['Address', address],
         ...sizeFacts(task, useOf(task)),
         ['GPUs', gpus],
         ['Health', health(task.health)],

@@ -50,10 +50,11 @@ function Question({ request, isDangerous, onClose }) {
         button({ class: isDangerous ? 'danger' : 'primary', disabled: !isReady || isSent }, (isValid && data?.button) || 'Confirm'))));
 }
 
-/** Shown only in the present, and only to viewers who may change clusters. */
-export function Action({ name, request, isDangerous, page: { pulse, params } }) {
+/** Shown only in the present, and only to viewers who may change the work of `share`, or else the whole cluster. */
+export function Action({ name, request, share, isDangerous, page: { pulse, params } }) {
   const [isOpen, setOpen] = useState(false);
-  if (!pulse.changesClusters || params.at) return null;
+  const isAllowed = ['*', `${request.cluster}/*`, share && `${request.cluster}/${share}`].some((each) => pulse.owned.includes(each));
+  if (!isAllowed || params.at) return null;
   return [
     button({ onClick: () => setOpen(true) }, `${name}…`),
     isOpen && h(Question, { request, isDangerous, onClose: () => setOpen(false) }),
