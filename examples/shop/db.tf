@@ -11,7 +11,7 @@ resource "aws_service_discovery_service" "db" {
 }
 
 resource "aws_ecs_task_definition" "db" {
-  family       = "shop-db"
+  family       = "${local.prefix}shop-db"
   network_mode = "awsvpc"
   container_definitions = jsonencode([{
     name        = "db"
@@ -25,14 +25,14 @@ resource "aws_ecs_task_definition" "db" {
   volume {
     name = "data"
     efs_volume_configuration {
-      file_system_id = "fs-shop"
+      file_system_id = local.of_team ? "${local.prefix}shop" : "fs-shop"
       root_directory = "/db"
     }
   }
 }
 
 resource "aws_ecs_service" "db" {
-  name            = "db"
+  name            = "${local.prefix}db"
   cluster         = "default"
   task_definition = aws_ecs_task_definition.db.arn
   desired_count   = 1

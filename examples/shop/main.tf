@@ -9,14 +9,25 @@ variable "release" {
   default     = "1"
 }
 
+variable "team" {
+  description = "The team whose profile applies this. Its name then begins all others."
+  default     = ""
+}
+
+locals {
+  of_team   = var.team != ""
+  prefix    = local.of_team ? "${var.team}-" : ""
+  namespace = "${local.prefix}shop.local"
+}
+
 resource "aws_service_discovery_private_dns_namespace" "shop" {
-  name = "shop.local"
+  name = local.namespace
   vpc  = "vpc-1"
 }
 
 resource "aws_ecs_task_definition" "app" {
   for_each     = toset(["web", "api"])
-  family       = "shop-${each.key}"
+  family       = "${local.prefix}shop-${each.key}"
   network_mode = "awsvpc"
   container_definitions = jsonencode([{
     name    = each.key
@@ -25,7 +36,7 @@ resource "aws_ecs_task_definition" "app" {
     memory  = 32
     command = ["sh", "-c", file("${path.module}/serve.sh")]
     environment = [
-      { name = "PAGE", value = file("${path.module}/${each.key}.sh") },
+      { name = "PAGE", value = replace(file("${path.module}/${each.key}.sh"), "shop.local", local.namespace) },
       { name = "RELEASE", value = var.release },
     ]
     portMappings    = [{ name = "http", containerPort = 8080 }]
@@ -37,11 +48,14 @@ resource "aws_ecs_task_definition" "app" {
 # Service Connect leads http://web and http://api to port 8080 of their tasks.
 resource "aws_ecs_service" "app" {
   for_each                      = aws_ecs_task_definition.app
-  name                          = each.key
+  name                          = "${local.prefix}${each.key}"
   cluster                       = "default"
   task_definition               = each.value.arn
   desired_count                 = 2
   availability_zone_rebalancing = "ENABLED"
+
+  # At the ceiling of a team, a new task needs the room of an old one.
+  deployment_minimum_healthy_percent = local.of_team ? 50 : 100
 
   # scaling.tf owns the count from here on.
   lifecycle {

@@ -1,4 +1,5 @@
 # Traefik takes requests at port 80 of every worker. It finds web by its alias, so it needs no key and no manager.
+# A team may take neither a fixed port nor every worker, so it runs two tasks at free ports.
 locals {
   routes = yamlencode({
     http = {
@@ -16,7 +17,7 @@ locals {
 }
 
 resource "aws_ecs_task_definition" "traefik" {
-  family       = "shop-traefik"
+  family       = "${local.prefix}shop-traefik"
   network_mode = "bridge"
   container_definitions = jsonencode([{
     name         = "traefik"
@@ -24,15 +25,16 @@ resource "aws_ecs_task_definition" "traefik" {
     memory       = 256
     entryPoint   = ["sh", "-c", "echo \"$ROUTES\" >/routes.yml; exec ${local.traefik}"]
     environment  = [{ name = "ROUTES", value = local.routes }]
-    portMappings = [{ containerPort = 80, hostPort = 80 }]
+    portMappings = [{ containerPort = 80, hostPort = local.of_team ? 0 : 80 }]
   }])
 }
 
 resource "aws_ecs_service" "traefik" {
-  name                = "traefik"
+  name                = "${local.prefix}traefik"
   cluster             = "default"
   task_definition     = aws_ecs_task_definition.traefik.arn
-  scheduling_strategy = "DAEMON"
+  scheduling_strategy = local.of_team ? "REPLICA" : "DAEMON"
+  desired_count       = local.of_team ? 2 : null
 
   service_connect_configuration {
     enabled   = true

@@ -4,7 +4,6 @@ import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.compatibility.Lan.Computer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,11 +68,11 @@ class ApplicationIT {
       Computer second = shop.worker(true);
       shop.askAt(List.of(first));
 
-      setState(shop, second, "DRAINING");
+      shop.setState(second, "DRAINING");
       eventually(() -> assertThat(Shop.containers(second, "")).isEmpty());
       shop.assertNoneFailed("a drain of the database's worker");
       second.run("docker network prune -f");
-      setState(shop, second, "ACTIVE");
+      shop.setState(second, "ACTIVE");
       awaitOneWebOnEach(shop);
       shop.assertNoneFailed("the rebalancing");
 
@@ -183,13 +182,6 @@ class ApplicationIT {
     }
     eventually(() -> assertThat(shop.type("ordinal cluster why db")).doesNotContain("broken"));
     shop.recover("broken paths");
-  }
-
-  private static void setState(Shop shop, Computer worker, String state) throws Exception {
-    shop.type(
-        ("aws ecs update-container-instances-state --query failures"
-                + " --status %s --container-instances %s")
-            .formatted(state, Files.readString(worker.file("agent/instance")).strip()));
   }
 
   private static void awaitOneWebOnEach(Shop shop) {

@@ -94,10 +94,16 @@ final class Lan implements AutoCloseable {
     private final String name;
     private final int number;
     private Optional<Process> holder = Optional.empty();
+    private Path home = Archive.home();
 
     private Computer(String name, int number) {
       this.name = name;
       this.number = number;
+    }
+
+    /** Its next commands are those of this installation. */
+    void use(Path installation) {
+      home = installation;
     }
 
     String address() {
@@ -164,7 +170,7 @@ final class Lan implements AutoCloseable {
           .putAll(
               Map.of(
                   "PATH",
-                  Archive.home() + ":" + System.getenv("PATH"),
+                  home + ":" + System.getenv("PATH"),
                   "HOME",
                   folder.toString(),
                   "ORDINAL_NODE_DIR",
@@ -173,6 +179,9 @@ final class Lan implements AutoCloseable {
                   "true"));
       // The machines share /tmp, where JVMs name a file by their process ID.
       shell.environment().putAll(Ordinal.variables("-XX:-UsePerfData"));
+      if (!home.equals(Archive.home())) {
+        shell.environment().remove("ORDINAL_PROGRAMS_JAVA_OPTS"); // It names this build's cache.
+      }
       System.out.printf("%s %s$ %s%n", Instant.now(), name, script);
       String said = Program.run(code, shell);
       System.out.print(said);

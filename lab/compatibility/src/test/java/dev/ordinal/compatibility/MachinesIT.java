@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("machines")
 @Tag("heavy")
 class MachinesIT {
-  private static final String SMALL = " --replica memory=512m --timeout 5m";
+  static final String SMALL = " --replica memory=512m --timeout 5m";
   static final String INIT = "ordinal node init --address 10.0.0.1" + SMALL;
   private static final String JOIN = "ordinal node join 10.0.0.1 --token ";
 

@@ -2,6 +2,7 @@ package dev.ordinal.compatibility;
 
 import dev.ordinal.local.Launcher;
 import dev.ordinal.server.ServerMain;
+import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.PlainJvm;
 import dev.ordinal.testbed.Program;
 import java.io.File;
@@ -121,6 +122,27 @@ record Release(String name, Path folder) {
   /** Unpacks what {@link PastNodes} recorded, with the permissions of its keys. */
   void unpackNodes(Path target) throws IOException, InterruptedException {
     Program.run(0, Program.of(target, "tar", "-xzf", folder.resolve(NODES).toString()));
+  }
+
+  /** Installs a release since 0.6.0 in a new folder, with the JVM and libraries of this build. */
+  Path install(Path home) throws IOException, InterruptedException {
+    String script =
+        """
+        tar -xzf "$0/launcher.tgz"
+        ln -s "$1/runtime" "$1/native" .
+        ln -s "$0"/programs/*.jar lib
+        find "$1/lib" -name '*.jar' ! -name 'ordinal-*' -exec ln -s -t lib {} +
+        """;
+    Program.run(
+        0,
+        Program.of(
+            Files.createDirectory(home),
+            "sh",
+            "-ec",
+            script,
+            folder.toString(),
+            Archive.home().toString()));
+    return home;
   }
 
   private void unpack(String archive, Path target) throws IOException {

@@ -8,13 +8,20 @@ import dev.ordinal.agent.runtime.ContainerLifetime;
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.batch.Jobs;
 import dev.ordinal.batch.model.End;
+import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
+import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.manager.Manager;
 import dev.ordinal.manager.catalog.DirectStore;
+import dev.ordinal.manager.catalog.Documents;
 import dev.ordinal.manager.client.ManagerClient;
+import dev.ordinal.manager.json.Times;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Realm;
 import dev.ordinal.testbed.Http;
@@ -24,6 +31,7 @@ import dev.ordinal.testbed.Program;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +44,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The jobs, dependencies and schedules that release 0.5.0 has stored go on under this build. */
 @Tag("upgrade")
@@ -111,5 +121,43 @@ class ReleasedJobsIT {
     List<String> command = new ArrayList<>(batch.command(List.of(words)));
     command.add("--addresses=" + store.addresses().getFirst());
     Program.run(0, new ProcessBuilder(command).redirectErrorStream(true));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "baeb13f2, Job",
+    "2788363f, Job",
+    "2788363f, Schedule",
+    "d8edac7b, Job",
+    "d8edac7b, Schedule"
+  })
+  void aTeamsLimitsSurviveWhenAReleaseWritesTheRowAgain(String release, String kind)
+      throws Exception {
+    JobRequest request =
+        JobRequest.builder("default", "ml")
+            .share("ml")
+            .options(
+                JobOptions.NONE.withConfinement(new Confinement("ml", DefaultSize.USUAL, false)))
+            .build();
+    Schedule.Timing daily =
+        new Schedule.Timing("0 0 * * *", "UTC", Schedule.Missed.ALL, Schedule.Overlap.SKIP);
+    Object row =
+        kind.equals("Job")
+            ? Job.submitted("a", request, new Moment(0), 0)
+            : Schedule.created("a", daily, request, new Moment(0));
+    try (URLClassLoader old = Release.named(release).classLoader()) {
+      Class<?> times = old.loadClass(Times.class.getName());
+      Object mapper = times.getMethod("mapper").invoke(times.getField("MILLIS").get(null));
+      Object read =
+          mapper
+              .getClass()
+              .getMethod("readValue", String.class, Class.class)
+              .invoke(mapper, Documents.write(row).text(), old.loadClass(row.getClass().getName()));
+      Object written =
+          mapper.getClass().getMethod("writeValueAsString", Object.class).invoke(mapper, read);
+      Object back = Times.MILLIS.mapper().readValue(written.toString(), row.getClass());
+      assertThat(back instanceof Job job ? job.request() : ((Schedule) back).job())
+          .isEqualTo(request);
+    }
   }
 }

@@ -1,28 +1,20 @@
 package dev.ordinal.compatibility;
 
-import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.compatibility.Lan.Computer;
+import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.Program;
 import dev.ordinal.testbed.Tofu;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.awaitility.Awaitility;
 
-/**
- * The application of examples/shop on a server and two workers, with a client that keeps asking.
- */
+/** The application of examples/shop on servers and two workers, with a client that keeps asking. */
 final class Shop {
-  private static final Pattern ANSWER = Pattern.compile("web \\d, api \\d, visit (\\d+)");
-  private static final String FAILED = "failed";
 
   /** The images get the programs of this machine. Redis acts by the name that it is called by. */
   private static final String IMAGES =
@@ -41,13 +33,17 @@ final class Shop {
   final Computer server;
   final List<Computer> workers;
   final Computer client;
-  private final Path answers;
+  final List<Computer> servers = new ArrayList<>();
+  private final Customers customers;
   private final String tofu;
-  private int checked;
-  private long visits;
 
   /** Follows the tutorial. */
   Shop(Lan lan, Path folder) throws Exception {
+    this(lan, folder, Archive.home(), 1);
+  }
+
+  /** The same with the programs of an installation, and with so many servers. */
+  Shop(Lan lan, Path folder, Path installation, int serverCount) throws Exception {
     LabScript.requireFolder("TOFU_PLUGINS", "ORDINAL_TERRAFORM");
 
     this.tofu =
@@ -57,12 +53,26 @@ final class Shop {
     this.server = lan.add("s1");
     this.workers = List.of(lan.add("w1"), lan.add("w2"));
     this.client = lan.add("client");
-    this.answers = Files.createFile(folder.resolve("answers"));
-    String join = MachinesIT.command(server.run(MachinesIT.INIT), "worker");
+    this.customers = new Customers(client, folder, "[12]", "\\d{1,6}");
+    server.use(installation);
+    servers.add(server);
+    String invitation = server.run(MachinesIT.INIT);
+    while (servers.size() < serverCount) {
+      Computer next = lan.add("s" + (servers.size() + 1));
+      next.use(installation);
+      next.run(MachinesIT.command(invitation, "server") + MachinesIT.SMALL);
+      servers.add(next);
+    }
+    String join = MachinesIT.command(invitation, "worker");
     for (Computer worker : workers) {
+      worker.use(installation);
       prepare(worker);
       worker.run(
-          join + " --" + Lan.IN_DOCKER + " --attribute ecs.availability-zone=" + worker.address());
+          join
+              + " --"
+              + Lan.IN_DOCKER
+              + " --cpu 4096 --attribute ecs.availability-zone="
+              + worker.address());
     }
     server.run(
         ("cp -r '%1$s/examples/shop' .; sed /^variable/d"
@@ -117,60 +127,21 @@ final class Shop {
 
   /** Lets the client ask these workers in turn, once they answer. */
   void askAt(List<Computer> fronts) throws Exception {
-    for (Computer front : fronts) {
-      eventually(() -> client.run("curl -fsS -m 20 " + front.address()));
-    }
-    client.run(
-        """
-        echo %2$s >fronts.new; mv fronts.new fronts
-        mkdir asking 2>/dev/null || exit 0
-        for i in $(seq 20000); do
-          sleep 0.2
-          for at in $(cat fronts); do
-            curl -fs -m 120 $at | grep . || echo "%1$s at $at, $(date +%%T)"
-          done
-        done >>answers 2>/dev/null &
-        """
-            .formatted(
-                FAILED, fronts.stream().map(Computer::address).collect(Collectors.joining(" "))));
+    customers.askAt(fronts.stream().map(Computer::address).toList());
   }
 
-  /** Waits for twenty more answers, and checks that no request has failed since the last check. */
   void assertNoneFailed(String event) throws IOException {
-    assertThat(recover(event)).as("failures during " + event).isEmpty();
+    customers.assertNoneFailed(event);
   }
 
-  /**
-   * Waits for twenty more answers in a row, and returns the failures since the last check. Each
-   * answer must have passed all three services, and no visit may be forgotten.
-   */
-  List<String> recover(String event) throws IOException {
-    int wanted = Files.readAllLines(answers).size() + 20;
-    List<String> all =
-        Awaitility.await(event)
-            .atMost(Duration.ofMinutes(6))
-            .pollInterval(Duration.ofSeconds(1))
-            .until(
-                () -> Files.readAllLines(answers),
-                lines ->
-                    lines.size() >= wanted
-                        && lines.reversed().stream()
-                            .limit(20)
-                            .noneMatch(line -> line.startsWith(FAILED)));
-    List<String> failures = new ArrayList<>();
-    for (String line : all.subList(checked, all.size())) {
-      Matcher answer = ANSWER.matcher(line);
-      if (answer.matches()) {
-        assertThat(Long.parseLong(answer.group(1))).isGreaterThan(visits);
-        visits = Long.parseLong(answer.group(1));
-      } else {
-        assertThat(line).as("the answer of a wrong service").startsWith(FAILED);
-        failures.add(line);
-      }
-    }
-    System.out.printf(
-        "RESULT %s: %d of %d requests failed%n", event, failures.size(), all.size() - checked);
-    checked = all.size();
-    return failures;
+  void recover(String event) throws IOException {
+    List<String> _ = customers.recover(event);
+  }
+
+  void setState(Computer worker, String state) throws Exception {
+    type(
+        ("aws ecs update-container-instances-state --query failures"
+                + " --status %s --container-instances %s")
+            .formatted(state, Files.readString(worker.file("agent/instance")).strip()));
   }
 }
