@@ -39,6 +39,7 @@ public final class VolumeRows {
   public static List<VolumeUse> uses(Catalog seen, Service service, List<Tag> tags) {
     return service.deployments().stream()
         .flatMap(each -> seen.definition(each.taskDefinition()).stream())
+        .filter(definition -> !VolumeUse.volumesOf(definition).isEmpty())
         .map(definition ->
             VolumeUse.of(
                 Entitlement.of(service).with(tags).share(),

@@ -1,12 +1,12 @@
 package dev.ordinal.manager.access;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.model.EcsException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ public record SharedVolume(
   private static SortedSet<String> plus(SortedSet<String> some, String more) {
     return some.size() >= USERS_MAX
         ? some
-        : ImmutableSortedSet.copyOf(Sets.union(some, Set.of(more)));
+        : ImmutableSortedSet.copyOf(Iterables.concat(some, List.of(more)));
   }
 
   public SharedVolume handedTo(String team) {

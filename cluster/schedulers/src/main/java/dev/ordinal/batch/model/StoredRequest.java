@@ -1,6 +1,7 @@
 package dev.ordinal.batch.model;
 
 import dev.ordinal.manager.model.Confinement;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -17,7 +18,8 @@ public final class StoredRequest {
   private StoredRequest() {}
 
   public static Map<String, String> variables(JobRequest request) {
-    return Objects.requireNonNullElse(request.settingsOrNone().environment(), Map.of());
+    return Objects.requireNonNullElse(
+        request.settingsOrNone().environment(), Collections.emptySortedMap());
   }
 
   private static JobRequest withCopy(JobRequest request, @Nullable String copy) {
