@@ -36,6 +36,8 @@ resource "aws_ecs_service" "traefik" {
   scheduling_strategy = local.of_team ? "REPLICA" : "DAEMON"
   desired_count       = local.of_team ? 2 : null
 
+  deployment_minimum_healthy_percent = local.of_team ? 50 : null
+
   service_connect_configuration {
     enabled   = true
     namespace = aws_service_discovery_private_dns_namespace.shop.arn

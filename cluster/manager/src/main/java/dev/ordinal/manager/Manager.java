@@ -164,7 +164,7 @@ public final class Manager implements AutoCloseable {
     Manager manager = new Manager(settings, client, Optional.empty());
     try {
       Catalog _ = manager.core.store().currentAtStart();
-      manager.core.recordVersions(manager.url);
+      manager.core.recordVersions(manager.url, true);
       manager.jobs = new SchedulerOnDemand(manager.core.store(), settings.realm());
       return manager;
     } catch (EcsException unreachable) {
@@ -176,7 +176,9 @@ public final class Manager implements AutoCloseable {
   /** Begins on the client and the mirror of {@code shared}, which it leaves open. */
   @Internal
   public static Manager on(ClusterStore shared, Settings settings) {
-    return new Manager(settings, shared.client(), Optional.of(shared));
+    Manager manager = new Manager(settings, shared.client(), Optional.of(shared));
+    manager.core.recordVersions(manager.url, false);
+    return manager;
   }
 
   /** The port that it listens on. */

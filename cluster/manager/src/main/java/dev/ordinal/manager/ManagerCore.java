@@ -165,11 +165,17 @@ public final class ManagerCore implements AutoCloseable {
         logging("old records of changes could not be deleted", () -> log.retention().run()));
   }
 
-  /** Records this separate manager, now and later. A node records its servers itself. */
-  void recordVersions(URI url) {
-    Runnable chore = logging("the versions could not be recorded", new VersionRecorder(store, url));
-    chore.run();
-    repeat("versions", REPAIR_PAUSE, chore);
+  /**
+   * Records the older managers, and this one if it is separate. A node records its servers itself.
+   * It begins late, because a restored store still lists the managers of lost servers.
+   */
+  void recordVersions(URI url, boolean isSeparate) {
+    Runnable chore =
+        logging("the versions could not be recorded", new VersionRecorder(store, url, isSeparate));
+    if (isSeparate) {
+      chore.run();
+    }
+    repeat("versions", isSeparate ? REPAIR_PAUSE : SWEEP_PAUSE, chore);
   }
 
   /** Records the volumes of the work that older releases have started, now and later. */

@@ -41,12 +41,17 @@ final class VolumeVerb extends StoreVerb {
       description = "New tasks of this team get the common volume in place of their own.")
   private @Nullable String team;
 
+  @Option(
+      names = "--own",
+      description = "With --team: it gets its own volume, even if its share has used the other.")
+  private boolean isOwn;
+
   @Option(names = "--remove", description = "Forget its users and its owner. No file is deleted.")
   private boolean removes;
 
   @Option(
       names = "--force",
-      description = "Do it even if a team then gets another volume than it has used.")
+      description = "Go on if a team gets another volume than it has used, or data of others.")
   private boolean isForced;
 
   @Mixin private JsonOption json = new JsonOption();
@@ -68,6 +73,7 @@ final class VolumeVerb extends StoreVerb {
     Preconditions.checkArgument(
         changes() <= (named == null ? 0 : 1), "give a name, and one of --team and --remove");
     Preconditions.checkArgument(!isForced || changes() > 0, "--force needs --team or --remove");
+    Preconditions.checkArgument(!isOwn || team != null, "--own needs --team");
     if (named != null && changes() > 0) {
       Preconditions.checkArgument(
           named.matches("[\\w.-]{1,255}"),
@@ -86,7 +92,13 @@ final class VolumeVerb extends StoreVerb {
   private void change(Draft draft, String cluster, SharedVolume before) {
     String next = team == null ? null : Team.parse(cluster + "/" + team).share();
     String owner = before.owner();
-    if (owner != null && !owner.equals(next)) {
+    if (next != null && isOwn) {
+      if (next.equals(owner)) {
+        requireForce(next, before);
+      }
+      draft.put(VolumeRows.SHELF.in(cluster), before.name(), before.withOwnOf(next));
+      return;
+    } else if (owner != null && !owner.equals(next)) {
       requireForce(owner, before);
     }
     if (next == null) {
@@ -94,6 +106,11 @@ final class VolumeVerb extends StoreVerb {
       return;
     } else if (before.teams().contains(next)) {
       requireForce(next, before);
+    }
+    if (!isForced && !next.equals(owner) && !before.users().stream().allMatch(next::equals)) {
+      throw EcsException.client(
+          "The volume %s has data of %s. If the team %s may have all that, add --force.",
+          before.name(), listed(before.users()), next);
     }
     Versions.require(draft, ClusterLevel.V0_7, "Handing a volume over");
     draft.put(VolumeRows.SHELF.in(cluster), before.name(), before.handedTo(next));

@@ -2,7 +2,6 @@ package dev.ordinal.compatibility;
 
 import dev.ordinal.local.Launcher;
 import dev.ordinal.server.ServerMain;
-import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.PlainJvm;
 import dev.ordinal.testbed.Program;
 import java.io.File;
@@ -124,8 +123,8 @@ record Release(String name, Path folder) {
     Program.run(0, Program.of(target, "tar", "-xzf", folder.resolve(NODES).toString()));
   }
 
-  /** Installs a release since 0.6.0 in a new folder, with the JVM and libraries of this build. */
-  Path install(Path home) throws IOException, InterruptedException {
+  /** Installs a release since 0.6.0 in a new folder, with the JVM and libraries of another. */
+  Path install(Path home, Path current) throws IOException, InterruptedException {
     String script =
         """
         tar -xzf "$0/launcher.tgz"
@@ -141,7 +140,7 @@ record Release(String name, Path folder) {
             "-ec",
             script,
             folder.toString(),
-            Archive.home().toString()));
+            current.toString()));
     return home;
   }
 

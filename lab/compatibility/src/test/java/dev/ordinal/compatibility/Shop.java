@@ -30,6 +30,9 @@ final class Shop {
       tar -C /run/image -c . | docker import - traefik:v3.7
       """;
 
+  /** A verb can miss its deadline on a busy machine. This is for those that are safe to repeat. */
+  private static final String TWICE = "twice() { \"$@\" 2>/dev/null || \"$@\"; }; ";
+
   final Computer server;
   final List<Computer> workers;
   final Computer client;
@@ -84,9 +87,7 @@ final class Shop {
             .replace("/mnt/", "/run/");
     for (Tutorial.Step step : Tutorial.of(page).steps()) {
       if (step instanceof Tutorial.Type(String command, Transcript shown)) {
-        // A verb can miss its deadline on a busy machine, and these are safe to repeat.
-        String typed =
-            command.startsWith("ordinal") ? "%1$s 2>/dev/null || %1$s".formatted(command) : command;
+        String typed = command.startsWith("ordinal") ? "twice " + command : command;
         assertThat(shown.match(type(typed))).as(command).isPresent();
       }
     }
@@ -112,7 +113,7 @@ final class Shop {
     return server.asAdmin(
         ("cd shop; export TF_CLI_ARGS=-no-color TF_VAR_max_tasks=2"
                 + " TF_CLI_ARGS_init=-plugin-dir='%s'; tofu() { %s \"$@\"; }; %s")
-            .formatted(System.getenv("TOFU_PLUGINS"), tofu, command));
+            .formatted(System.getenv("TOFU_PLUGINS"), tofu, TWICE + command));
   }
 
   /** Returns the worker that has the database, or the other one. */

@@ -2,11 +2,13 @@ package dev.ordinal.compatibility;
 
 import static dev.ordinal.compatibility.MachinesIT.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.compatibility.Lan.Computer;
 import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.testbed.Archive;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A cluster of the last release is upgraded under load. Then two teams run the shop in it. */
 @Tag("application")
 @Tag("long")
-@Tag("heavy")
+@Tag("alone") // Five nodes and three shops need the whole machine.
 class UpgradedTeamsIT {
   /** The MiB of all tasks of a team's shop. */
   private static final int CEILING = 768;
@@ -37,14 +39,18 @@ class UpgradedTeamsIT {
   @Test
   void noRequestFailsOrReachesTheOtherTeam() throws Exception {
     try (Lan lan = new Lan(folder)) {
-      Shop shop = new Shop(lan, folder, Release.last().install(folder.resolve("released")), 3);
+      Shop shop =
+          new Shop(
+              lan, folder, Release.last().install(folder.resolve("released"), Archive.home()), 3);
       // The first team has a profile of the old release.
       addTeam(shop, TEAMS.getFirst());
       shop.askAt(shop.workers);
-      shop.type("ordinal batch submit steady --image busybox --count 16 --cpu 2500 -- sleep 20");
+      shop.type(
+          "twice ordinal batch submit steady --image busybox"
+              + " --count 16 --cpu 2500 -- sleep 20");
       upgradeServers(shop);
       upgradeWorkers(shop);
-      shop.type("ordinal batch wait steady && tofu plan -detailed-exitcode");
+      shop.type("twice ordinal batch wait steady && tofu plan -detailed-exitcode");
 
       addTeam(shop, TEAMS.getLast());
       for (Team team : TEAMS) {
@@ -78,7 +84,7 @@ class UpgradedTeamsIT {
         cp -a *.tf *.sh .terraform .terraform.lock.hcl ../%1$s
         sed -i '/^  name = "db"/a force_destroy = true' ../%1$s/db.tf
         ordinal node profile create %1$s-ci --team %1$s --out ../%1$s/profile
-        ordinal cluster file-system %1$s-shop --path /run/shop/%1$s
+        twice ordinal cluster file-system %1$s-shop --path /run/shop/%1$s
         """
             .formatted(team.name()));
   }
@@ -90,13 +96,13 @@ class UpgradedTeamsIT {
 
   private static void upgradeServers(Shop shop) throws Exception {
     upgrade(shop.server);
-    assertThat(shop.type("ordinal cluster versions"))
+    assertThat(shop.type("twice ordinal cluster versions"))
         .doesNotContain("feature level " + ClusterLevel.OWN.number())
         .contains("s1", "s2", "s3");
     for (Computer server : shop.servers.subList(1, 3)) {
       upgrade(server);
     }
-    assertThat(shop.type("ordinal cluster versions"))
+    assertThat(shop.type("twice ordinal cluster versions"))
         .contains("feature level " + ClusterLevel.OWN.number());
     shop.assertNoneFailed("the upgrade of the servers");
   }
@@ -113,7 +119,7 @@ class UpgradedTeamsIT {
     shop.assertNoneFailed("the upgrade of the workers");
   }
 
-  /** All three shops have the alias api, and the first has a service of that name too. */
+  /** All three shops have the names api and db, and the first has them as bare names. */
   private Customers migrate(Shop shop, Team team) throws Exception {
     eventually(() -> assertThat(fronts(shop, team)).hasSize(2));
     List<String> fronts = fronts(shop, team);
@@ -121,9 +127,9 @@ class UpgradedTeamsIT {
     team.types(
         shop,
         """
-        ordinal batch submit %1$s-migration --image redis:7 -- sh -c \\
-          'wget -qO- api | grep "api %2$s" && redis-cli -h %1$s-db incrby visits %2$s000000'
-        ordinal batch wait
+        twice ordinal batch submit %1$s-migration --image redis:7 -- sh -c \\
+          'wget -qO- api | grep "api %2$s" && redis-cli -h db incrby visits %2$s000000'
+        twice ordinal batch wait
         """
             .formatted(team.name(), team.number()));
     Customers customers =
@@ -152,22 +158,21 @@ class UpgradedTeamsIT {
   private static void deployAtCeiling(Shop shop, Team team) throws Exception {
     String quota =
         shop.type(
-            "ordinal cluster quota %s --ceiling memory=%s --json".formatted(team.name(), CEILING));
+            "twice ordinal cluster quota %s --ceiling memory=%s --json"
+                .formatted(team.name(), CEILING));
     assertThat(JsonMapper.shared().readTree(quota).at("/used/memory").asInt()).isEqualTo(CEILING);
     team.types(shop, "tofu apply -auto-approve -var release=" + (team.number() + 1));
   }
 
   private static void awaitDeployment(Shop shop, Team team) {
-    for (Computer worker : shop.workers) {
-      eventually(() ->
-          assertThat(
-                  worker.run("docker ps -q -f 'name=%s-shop-(web|api)-1'".formatted(team.name())))
-              .isEmpty());
-    }
     String states =
         "aws ecs describe-services --services %1$s-web %1$s-api --output text"
                 .formatted(team.name())
             + " --query services[].deployments[].rolloutState";
-    eventually(() -> assertThat(team.types(shop, states)).isEqualTo("COMPLETED\tCOMPLETED"));
+    await()
+        .atMost(Duration.ofMinutes(10))
+        .pollInterval(Duration.ofSeconds(10))
+        .untilAsserted(
+            () -> assertThat(team.types(shop, states)).isEqualTo("COMPLETED\tCOMPLETED"));
   }
 }

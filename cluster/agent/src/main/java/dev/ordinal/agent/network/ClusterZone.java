@@ -48,7 +48,7 @@ record ClusterZone(String resolver, Supplier<NameIndex> latest, Upstream upstrea
     } else {
       Optional<Message> outside = upstream.ask(query);
       Optional<List<Target>> foreign = index.findForeign(resolver, name);
-      if (foreign.isEmpty() || upstream.hasKnown(asked.getName())) {
+      if (foreign.isEmpty() || !upstream.lacks(query, outside)) {
         answer.getHeader().setRcode(Rcode.SERVFAIL);
         return outside.orElse(answer);
       }

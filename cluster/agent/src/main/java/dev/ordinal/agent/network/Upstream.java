@@ -1,12 +1,11 @@
 package dev.ordinal.agent.network;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import com.google.common.net.InetAddresses;
 import dev.ordinal.agent.network.plan.NameServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -33,18 +32,14 @@ final class Upstream {
   /** Further queries fail, so that dead servers leave threads for the cluster's own names. */
   private static final int QUERIES_MAX = 128;
 
-  private static final int NAMES_MAX = 10_000;
-
-  /** The names that had records lately. No other team gets them while the servers fail. */
-  private final Cache<Name, Boolean> resolved =
-      CacheBuilder.newBuilder().maximumSize(NAMES_MAX).expireAfterWrite(Duration.ofDays(1)).build();
-
   private final Semaphore free = new Semaphore(QUERIES_MAX);
   private final Supplier<NameServers> settings;
   private final int port;
 
   /** The server that answered last is asked first. */
   private volatile int preferred;
+
+  private volatile boolean hasAnswered;
 
   Upstream(Supplier<NameServers> settings, int port) {
     this.settings = settings;
@@ -58,19 +53,38 @@ final class Upstream {
     }
     try {
       NameServers known = settings.get();
-      Optional<Message> answer = search(query, known).or(() -> lookUp(query, known));
-      answer
-          .filter(Upstream::isFound)
-          .ifPresent(_ -> resolved.put(query.getQuestion().getName(), true));
-      return answer;
+      return search(query, known).or(() -> lookUp(query, known));
     } finally {
       free.release();
     }
   }
 
-  /** Whether the servers have found this name within a day. */
-  boolean hasKnown(Name name) {
-    return resolved.getIfPresent(name) != null;
+  /**
+   * Whether the site lacks a name for which {@link #ask} has returned this. A failure does not
+   * tell, unless no server has ever answered, as in a site without DNS.
+   */
+  boolean lacks(Message query, Optional<Message> answer) {
+    if (answer.isEmpty()) {
+      return !hasAnswered;
+    } else if (isFound(answer.get())) {
+      return false;
+    }
+    Record asked = query.getQuestion();
+    return completions(asked, settings.get()).stream()
+        .allMatch(full ->
+            ask(Message.newQuery(asked.withName(full))).filter(each -> !isFound(each)).isPresent());
+  }
+
+  private static List<Name> completions(Record asked, NameServers known) {
+    List<Name> all = new ArrayList<>();
+    for (String name : isShort(asked.getName()) ? known.search() : List.<String>of()) {
+      try {
+        all.add(Name.fromString(asked.getName().toString(true) + "." + name, Name.root));
+      } catch (TextParseException tooLong) {
+        // No server can have it.
+      }
+    }
+    return all;
   }
 
   /**
@@ -78,13 +92,7 @@ final class Upstream {
    */
   private Optional<Message> search(Message query, NameServers known) {
     Record asked = query.getQuestion();
-    for (String domain : isShort(asked.getName()) ? known.search() : List.<String>of()) {
-      Name full;
-      try {
-        full = Name.fromString(asked.getName().toString(true) + "." + domain, Name.root);
-      } catch (TextParseException tooLong) {
-        continue;
-      }
+    for (Name full : completions(asked, known)) {
       Optional<Message> answer = lookUp(Message.newQuery(asked.withName(full)), known);
       if (answer.isEmpty() || isFound(answer.get())) {
         return answer.map(found -> asAlias(query, full, found));
@@ -149,6 +157,7 @@ final class Upstream {
       Optional<Message> answer = ask(servers.get(index), query, PATIENCE);
       if (answer.isPresent()) {
         preferred = index;
+        hasAnswered = true;
         return answer;
       }
     }

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -41,21 +40,19 @@ class TeamNamesTest {
   private static final List<String> SCOPES =
       List.of("@vision", "@speech", "open@speech", "vision.local@speech");
 
-  private final Map<String, String> site =
-      new ConcurrentHashMap<>(Map.of("files", SITE, "files.vision.test", SITE));
+  private final Map<String, String> site = Map.of("files", SITE, "files.vision.test", SITE);
 
   /** The service or alias at each address. */
   private final Map<String, String> owners = new HashMap<>(Map.of(SITE, "the site"));
 
   @AutoClose private final DnsListener server;
   private final Upstream upstream;
+  private List<String> servers = List.of("127.0.0.1");
   private Directory directory = Directory.EMPTY;
 
   TeamNamesTest() throws IOException {
     server = UpstreamTest.serve("127.0.0.1", 0, site);
-    upstream =
-        new Upstream(
-            () -> new NameServers(List.of("127.0.0.1"), List.of(), List.of()), server.port());
+    upstream = new Upstream(() -> new NameServers(servers, List.of(), List.of()), server.port());
     put(new Listed.Settings("default", ClusterFeatures.NONE.with(NETWORK)));
     put(new Listed.Member("a", "10.0.0.2", NETWORK.subnet(8), true));
     SCOPES.forEach(id ->
@@ -144,8 +141,8 @@ class TeamNamesTest {
     }
     assertThat(ask("open@speech", "api")).isEqualTo("open/api");
     assertThat(ask("@vision", "files")).isEqualTo("files");
-    site.clear();
-    assertThat(ask("@speech", "files")).as("while the site lacks it").isEmpty();
+    servers = List.of("failed");
+    assertThat(ask("@speech", "files")).as("while the site fails").isEmpty();
   }
 
   @Test
@@ -153,5 +150,15 @@ class TeamNamesTest {
     add("vision", false, "files", "open/files");
     assertThat(ask("@speech", "files")).isEqualTo("files");
     assertThat(ask("open@speech", "files")).isEqualTo("open/files");
+  }
+
+  @Test
+  void aTeamsServiceOfCloudMapComesBeforeAnothersBareName() throws IOException {
+    add("default", false, "db", "db.shop.local");
+    add("speech", true, "speech-db", "db.speech-shop.local");
+    assertThat(ask("@speech", "db")).isEqualTo("speech-db");
+    assertThat(ask("", "db")).isEqualTo("db");
+    add("speech", true, "speech-test", "db.speech-test.local");
+    assertThat(ask("@speech", "db")).isEmpty();
   }
 }

@@ -42,7 +42,8 @@ record TaskMessages(
   private static final String NO_GPUS =
       "the task needs GPUs and was placed without any; upgrade the scheduler that started it";
   private static final String NO_LIMITS =
-      "the task was placed without the limits of its team, which need a scheduler of 0.6.0";
+      "the task was placed without the limits of its team: before it had them,"
+          + " or by a scheduler older than 0.6.0";
 
   /**
    * The message for {@code task}. A task that lacks a secret to start, its definition, or a part of

@@ -10,6 +10,7 @@ import dev.ordinal.manager.catalog.CloudMapRows;
 import dev.ordinal.manager.catalog.Draft;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Versions;
+import dev.ordinal.manager.model.Cluster;
 import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Kept;
 import dev.ordinal.manager.model.Tag;
@@ -120,6 +121,12 @@ record CloudMapCalls(ApiContext site, Rights rights) {
             Tags.checked(tags(asked)),
             List.of());
     Optional<String> team = Ownership.ofNewNamespace(rights, name);
+    if (team.isPresent() && existsOutside(site.store().current(), item)) {
+      throw new AwsException(
+          "NamespaceAlreadyExists",
+          "A cluster has the namespace %s for all. Choose another name.",
+          name);
+    }
     return operation(site.change(draft -> create(draft, CloudMapKind.NAMESPACE, item, team)));
   }
 
@@ -263,6 +270,18 @@ record CloudMapCalls(ApiContext site, Rights rights) {
   private CloudMap.Item owned(Catalog seen, CloudMap.Item item) {
     Ownership.requireName(rights, item, CloudMapRows.namespaceOf(seen, item));
     return item;
+  }
+
+  /** The default namespace of a cluster need not be in Cloud Map. */
+  private static boolean existsOutside(Catalog seen, CloudMap.Item space) {
+    return CloudMapRows.namespace(seen, space.name()).isEmpty()
+        && (isJoined(seen, space)
+            || seen.clusters().stream()
+                .filter(Cluster::isActive)
+                .flatMap(each ->
+                    Stream.ofNullable(seen.settings(each.clusterName()).serviceConnectDefaults()))
+                .anyMatch(each ->
+                    space.name().equalsIgnoreCase(each.json().path("namespace").asString(""))));
   }
 
   private static boolean isJoined(Catalog seen, CloudMap.Item space) {

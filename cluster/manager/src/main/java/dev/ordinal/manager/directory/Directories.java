@@ -11,6 +11,7 @@ import dev.ordinal.manager.catalog.Keys;
 import dev.ordinal.manager.catalog.PoolRow;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.model.Cluster;
+import dev.ordinal.manager.model.Realm;
 import dev.ordinal.manager.network.ClusterFeatures;
 import dev.ordinal.manager.network.Listed;
 import java.util.List;
@@ -32,6 +33,9 @@ public final class Directories implements AutoCloseable {
           FeatureRows.REPORTS.range(),
           FeatureRows.DEPLOYMENTS.range(),
           PoolRow.OF_CLUSTERS.range());
+
+  /** They say whose names those of a service are. */
+  private static final KeyRange TAGS_OF_SERVICES = Keys.TAGS.under(Realm.Kind.SERVICE.word());
 
   private final ClusterStore store;
   private final SortedMap<String, Running> running = new TreeMap<>();
@@ -103,6 +107,8 @@ public final class Directories implements AutoCloseable {
     for (Key key : touched.others()) {
       if (OF_CLUSTERS.stream().anyMatch(range -> range.contains(key))) {
         outdate(Keys.parts(key).get(2), Listed.OF_CLUSTER);
+      } else if (TAGS_OF_SERVICES.contains(key) && Keys.parts(key).size() > 4) {
+        outdate(Keys.parts(key).get(3), Listed.ofService(Keys.last(key)));
       }
     }
   }

@@ -12,11 +12,13 @@ import java.util.List;
 public final class VersionRecorder implements Runnable {
   private final ClusterStore store;
   private final ManagerVersion own;
+  private final boolean isSeparate;
 
   /** Each counts once, because its row outlasts it by some seconds. */
   private List<ManagerRow> recorded = List.of();
 
-  public VersionRecorder(ClusterStore store, URI url) {
+  public VersionRecorder(ClusterStore store, URI url, boolean isSeparate) {
+    this.isSeparate = isSeparate;
     this.store = store;
     this.own = ManagerVersion.at(url.toString(), ClusterLevel.OWN_RELEASE);
   }
@@ -26,9 +28,11 @@ public final class VersionRecorder implements Runnable {
     List<ManagerRow> older =
         ManagerRow.all(store.latest()).filter(each -> each.release() == null).toList();
     older.stream()
-        .filter(each -> !recorded.contains(each))
+        .filter(each -> !recorded.contains(each) && !each.version().address().equals(own.address()))
         .forEach(each -> Versions.putManager(store, each.version()));
     recorded = older;
-    Versions.putManager(store, own);
+    if (isSeparate) {
+      Versions.putManager(store, own);
+    }
   }
 }

@@ -149,10 +149,7 @@ public record Ownership(Rights rights, String cluster) {
       return Optional.empty();
     }
     return Optional.of(
-        rights.teams().stream()
-            .filter(team -> team.ownsNamespace(name))
-            .findFirst()
-            .map(Team::share)
+        namesake(rights, name)
             .orElseThrow(() ->
                 new EcsException(
                     EcsException.Kind.ACCESS_DENIED,
@@ -163,12 +160,16 @@ public record Ownership(Rights rights, String cluster) {
                     rights.teams().getFirst().share())));
   }
 
-  /** The same for a new service of Cloud Map in a namespace. */
+  /**
+   * The same for a new service. A team may also add one to an administrator's namespace of its
+   * name.
+   */
   public static Optional<String> ofNewName(Rights rights, CloudMap.Item space) {
     if (isAdministratorOfNames(rights)) {
       return Optional.empty();
     }
     return ownerAmong(rights, space)
+        .or(() -> namesake(rights, space.name()).filter(_ -> space.creator().isEmpty()))
         .or(() -> {
           requireNamespace(rights, space);
           return Optional.of(rights.teams().getFirst().share());
@@ -205,15 +206,15 @@ public record Ownership(Rights rights, String cluster) {
     return ownerAmong(rights, item).or(() -> ownerAmong(rights, space)).isPresent();
   }
 
-  /** A namespace that no team has created belongs to the team whose name it has. */
   private static Optional<String> ownerAmong(Rights rights, CloudMap.Item item) {
+    return item.creator().filter(rights.teams().stream().map(Team::share).toList()::contains);
+  }
+
+  private static Optional<String> namesake(Rights rights, String namespace) {
     return rights.teams().stream()
-        .filter(team ->
-            item.creator()
-                .map(team.share()::equals)
-                .orElseGet(() -> item.namespace() == null && team.ownsNamespace(item.name())))
-        .map(Team::share)
-        .findFirst();
+        .filter(team -> team.ownsNamespace(namespace))
+        .findFirst()
+        .map(Team::share);
   }
 
   private static void requireNamespace(Rights rights, CloudMap.Item space) {

@@ -57,6 +57,11 @@ public record SharedVolume(
         : ImmutableSortedSet.copyOf(Iterables.concat(some, List.of(more)));
   }
 
+  /** Returns it after the decision that a team uses its own volume. */
+  public SharedVolume withOwnOf(String team) {
+    return new SharedVolume(name, users, plus(teams, team), team.equals(owner) ? null : owner);
+  }
+
   public SharedVolume handedTo(String team) {
     return new SharedVolume(name, users, Sets.filter(teams, each -> !each.equals(team)), team);
   }
@@ -85,7 +90,8 @@ public record SharedVolume(
         wanted,
         former.equals(name)
             ? "An administrator can hand it over: 'ordinal cluster volume %s --team %s'."
-                .formatted(name, use.share())
+                    .formatted(name, use.share())
+                + " With --own, the team's new work gets the other."
             : "Use a profile of that team, or call the volume %s.".formatted(former));
   }
 

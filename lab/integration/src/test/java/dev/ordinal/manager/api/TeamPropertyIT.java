@@ -224,7 +224,7 @@ class TeamPropertyIT {
         .update(draft ->
             draft.put(
                 running, "old", new ManagerAddress("old", "http://old.invalid:1", "", true, true)));
-    new VersionRecorder(cluster.store(), URI.create("http://new.invalid:1")).run();
+    new VersionRecorder(cluster.store(), URI.create("http://new.invalid:1"), true).run();
     assertThat(cluster.call("admin", "cluster versions", "--remove old.invalid:1"))
         .contains("still runs");
     cluster.store().update(draft -> draft.delete(running, "old"));
@@ -258,5 +258,38 @@ class TeamPropertyIT {
     Task task = awaitTask("stripped", each -> each.progress().isStopped());
     assertThat(task.toString()).contains("without the limits of its team");
     assertThat(task.progress().startedAt()).isNull();
+  }
+
+  @Test
+  void aTeamOnlyAddsToANamespaceThatHasItsNameButIsNotItsOwn() throws Exception {
+    String space =
+        id("ns", ok("admin", "servicediscovery:CreateHttpNamespace", "'Name':'vision.site'"));
+    String create = "'NamespaceId':'%s','Name':".formatted(space);
+    String registry = id("srv", ok("admin", "servicediscovery:CreateService", create + "'db'"));
+    ok("vision", "servicediscovery:CreateService", create + "'own'");
+    assertThat(
+            cluster.call(
+                "vision", "servicediscovery:DeleteService", "'Id':'%s'".formatted(registry)))
+        .contains("may not");
+    ok(
+        "admin",
+        "CreateCluster",
+        "'clusterName':'b','serviceConnectDefaults':{'namespace':'vision.all'}");
+    assertThat(
+            cluster.call("vision", "servicediscovery:CreateHttpNamespace", "'Name':'vision.all'"))
+        .contains("NamespaceAlreadyExists");
+  }
+
+  @Test
+  void anAdministratorDecidesAboutAVolumeOfTheDefaultShare() throws Exception {
+    define("vision-lab", "lab");
+    String run = "'taskDefinition':'vision-lab'";
+    ok("admin", "RunTask", run);
+    Task _ = awaitTask("family:vision-lab", Task::isRunning);
+    assertThat(cluster.call("vision", "RunTask", run)).contains("--own");
+    assertThat(cluster.call("admin", "cluster volume", "lab --team vision"))
+        .contains("has data of family:vision-lab");
+    ok("admin", "cluster volume", "lab --team vision --own");
+    ok("vision", "RunTask", run);
   }
 }

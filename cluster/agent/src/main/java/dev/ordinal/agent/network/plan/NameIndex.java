@@ -7,6 +7,7 @@ import com.google.common.collect.SetMultimap;
 import dev.ordinal.manager.model.Target;
 import dev.ordinal.manager.network.Directory;
 import dev.ordinal.manager.network.Listed;
+import dev.ordinal.manager.network.NameScope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,7 +91,10 @@ public final class NameIndex {
     }
     BiPredicate<String, String> counts =
         (service, its) -> !claims.isForeign(resolver, service, its);
-    return discovered(name, counts).or(() -> host(name)).or(() -> bare(resolver, name, counts));
+    return discovered(name, counts)
+        .or(() -> host(name))
+        .or(() -> ownRegistry(resolver, name, counts))
+        .or(() -> bare(resolver, name, counts));
   }
 
   /** Finds the names that {@link #find} leaves out. They come after those of the site. */
@@ -98,6 +102,26 @@ public final class NameIndex {
     return discovered(name, (_, _) -> true)
         .or(() -> claims.inNamespace(resolver, name).flatMap(this::at))
         .or(() -> bare(resolver, name, (_, _) -> true));
+  }
+
+  /** A team finds its services of Cloud Map without their namespace, unless that is ambiguous. */
+  private Optional<List<Target>> ownRegistry(
+      String resolver, String name, BiPredicate<String, String> counts) {
+    NameScope scope = claims.scope(resolver);
+    if (!scope.hasTeam() || name.contains(".") || claims.isOwn(resolver, name)) {
+      return Optional.empty();
+    }
+    String start = name + ".";
+    List<String> own =
+        registered.keySet().stream()
+            .filter(each -> each.startsWith(start) && claims.isOwn(resolver, each))
+            .toList();
+    if (own.contains(start + scope.namespace())) {
+      return instances(start + scope.namespace(), counts);
+    }
+    return own.size() > 1
+        ? Optional.of(List.of())
+        : own.stream().findAny().flatMap(each -> instances(each, counts));
   }
 
   private Optional<List<Target>> host(String name) {
