@@ -81,7 +81,7 @@ public final class Confinements {
       return Confinement.in(seen.tags(service)).isPresent();
     }
     return task.overrides().containerOverrides().stream()
-        .flatMap(each -> Stream.ofNullable(each.environment()).flatMap(List::stream))
+        .flatMap(each -> each.environment() == null ? Stream.empty() : each.environment().stream())
         .anyMatch(each -> Confinement.VARIABLE.equals(each.name()));
   }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A service scales and is deployed while ceilings, rivals and lost machines take its room. */
 @Tag("cluster")
 class ShortOfRoomIT {
-  private enum Shortage {
+  enum Shortage {
     CEILING,
     PREEMPTION,
     LOST_MACHINE
