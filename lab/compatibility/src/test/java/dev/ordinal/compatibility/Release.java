@@ -123,6 +123,27 @@ record Release(String name, Path folder) {
     Program.run(0, Program.of(target, "tar", "-xzf", folder.resolve(NODES).toString()));
   }
 
+  /** Installs a release since 0.6.0 in a new folder, with the JVM and libraries of another. */
+  Path install(Path home, Path current) throws IOException, InterruptedException {
+    String script =
+        """
+        tar -xzf "$0/launcher.tgz"
+        ln -s "$1/runtime" "$1/native" .
+        ln -s "$0"/programs/*.jar lib
+        find "$1/lib" -name '*.jar' ! -name 'ordinal-*' -exec ln -s -t lib {} +
+        """;
+    Program.run(
+        0,
+        Program.of(
+            Files.createDirectory(home),
+            "sh",
+            "-ec",
+            script,
+            folder.toString(),
+            current.toString()));
+    return home;
+  }
+
   private void unpack(String archive, Path target) throws IOException {
     try (InputStream file = Files.newInputStream(folder.resolve(archive));
         ZipInputStream zip = new ZipInputStream(file)) {

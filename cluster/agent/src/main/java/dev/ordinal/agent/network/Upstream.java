@@ -5,6 +5,7 @@ import dev.ordinal.agent.network.plan.NameServers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -38,6 +39,8 @@ final class Upstream {
   /** The server that answered last is asked first. */
   private volatile int preferred;
 
+  private volatile boolean hasAnswered;
+
   Upstream(Supplier<NameServers> settings, int port) {
     this.settings = settings;
     this.port = port;
@@ -57,17 +60,39 @@ final class Upstream {
   }
 
   /**
+   * Whether the site lacks a name for which {@link #ask} has returned this. A failure does not
+   * tell, unless no server has ever answered, as in a site without DNS.
+   */
+  boolean lacks(Message query, Optional<Message> answer) {
+    if (answer.isEmpty()) {
+      return !hasAnswered;
+    } else if (isFound(answer.get())) {
+      return false;
+    }
+    Record asked = query.getQuestion();
+    return completions(asked, settings.get()).stream()
+        .allMatch(full ->
+            ask(Message.newQuery(asked.withName(full))).filter(each -> !isFound(each)).isPresent());
+  }
+
+  private static List<Name> completions(Record asked, NameServers known) {
+    List<Name> all = new ArrayList<>();
+    for (String name : isShort(asked.getName()) ? known.search() : List.<String>of()) {
+      try {
+        all.add(Name.fromString(asked.getName().toString(true) + "." + name, Name.root));
+      } catch (TextParseException tooLong) {
+        // No server can have it.
+      }
+    }
+    return all;
+  }
+
+  /**
    * Completes a short name. Containers ask for it as it is, and musl then tries no search domain.
    */
   private Optional<Message> search(Message query, NameServers known) {
     Record asked = query.getQuestion();
-    for (String domain : isShort(asked.getName()) ? known.search() : List.<String>of()) {
-      Name full;
-      try {
-        full = Name.fromString(asked.getName().toString(true) + "." + domain, Name.root);
-      } catch (TextParseException tooLong) {
-        continue;
-      }
+    for (Name full : completions(asked, known)) {
       Optional<Message> answer = lookUp(Message.newQuery(asked.withName(full)), known);
       if (answer.isEmpty() || isFound(answer.get())) {
         return answer.map(found -> asAlias(query, full, found));
@@ -132,6 +157,7 @@ final class Upstream {
       Optional<Message> answer = ask(servers.get(index), query, PATIENCE);
       if (answer.isPresent()) {
         preferred = index;
+        hasAnswered = true;
         return answer;
       }
     }
