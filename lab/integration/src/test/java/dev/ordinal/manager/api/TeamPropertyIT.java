@@ -59,7 +59,8 @@ class TeamPropertyIT {
 
   private void define(String family, String volume) throws Exception {
     String shared =
-        "{'name':'%s','dockerVolumeConfiguration':{'scope':'shared','autoprovision':true}}";
+        "{'name':'%s','dockerVolumeConfiguration':{'scope':'shared','autoprovision':true}}"
+            .formatted(volume);
     ok(
         "admin",
         "RegisterTaskDefinition",
@@ -67,7 +68,7 @@ class TeamPropertyIT {
         'family':'%s','volumes':[%s],'containerDefinitions':[{'name':'c','image':'i','memory':8,
         'portMappings':[{'name':'p','containerPort':80}]}]
         """
-            .formatted(family, volume.isEmpty() ? "" : shared.formatted(volume)));
+            .formatted(family, volume.isEmpty() ? "" : shared));
   }
 
   private static String service(String name, String family, int count) {
