@@ -26,16 +26,21 @@ public final class Pool {
     String[] found = lastNames;
     long[] parsed = numbers(bytes, found);
     if (parsed == null) {
-      found =
-          Stream.of(text.toStringUtf8().split(" ", -1))
-              .filter(term -> term.contains("/"))
-              .map(term -> term.substring(0, term.indexOf('=')))
-              .toArray(String[]::new);
-      lastNames = found;
+      found = rememberNames(text);
       parsed = Objects.requireNonNull(numbers(bytes, found), "the text of a pool");
     }
     this.names = found;
     this.numbers = parsed;
+  }
+
+  private static String[] rememberNames(ByteString text) {
+    String[] names =
+        Stream.of(text.toStringUtf8().split(" ", -1))
+            .filter(term -> term.contains("/"))
+            .map(term -> term.substring(0, term.indexOf('=')))
+            .toArray(String[]::new);
+    lastNames = names;
+    return names;
   }
 
   /** Returns null if the pool has other dimensions than {@code names}. */
@@ -51,9 +56,11 @@ public final class Pool {
         }
         at += name.length() + 1;
       }
+      long number = 0;
       for (; at < text.length && text[at] >= '0'; at++) {
-        numbers[i] = 10 * numbers[i] + text[at] - '0';
+        number = 10 * number + text[at] - '0';
       }
+      numbers[i] = number;
       boolean isUse = at < text.length && text[at++] == '/';
       if (isUse != (i % 2 == 0 && !isCount)) {
         return null;

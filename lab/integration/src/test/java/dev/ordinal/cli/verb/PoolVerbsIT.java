@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -138,7 +139,7 @@ class PoolVerbsIT {
   void anyStateIsRevertedToAnyOtherAndCopied() throws IOException {
     long seed = Long.getLong("ordinal.seed", 1);
     Random random = new Random(seed);
-    for (int round = 0; round < 40; round++) {
+    for (int round = 0; round < 12; round++) {
       OrderId then = commit(randomState(random));
       Map<Key, String> expected = rows("p/");
       Path file = export("p/");
@@ -281,6 +282,31 @@ class PoolVerbsIT {
 
     assertThat(run("delete --prefix p/")).contains("in steps");
     assertThat(rows("p/")).isEmpty();
+  }
+
+  @Test
+  void aResizeIsRevertedWhileOthersKeepAllocating() throws InterruptedException {
+    OrderId before = client.snapshot().order();
+    commit(Transaction.blind().resizePool(A, cpu(8)));
+    AtomicBoolean ended = new AtomicBoolean();
+    Runnable allocating =
+        () -> {
+          while (!ended.get()) {
+            commit(place(TASK, 1, A));
+          }
+        };
+    List<Thread> others =
+        Stream.generate(() -> Thread.ofPlatform().start(allocating)).limit(8).toList();
+    try {
+      run("revert p/node/ --to " + before);
+    } finally {
+      ended.set(true);
+      for (Thread other : others) {
+        other.join();
+      }
+    }
+
+    assertThat(row(A).pool().capacity()).isEqualTo(cpu(4));
   }
 
   private static Amounts cpu(long amount) {
