@@ -6,13 +6,13 @@ add_replica_flags() {
   add_flags replica
   if is_java_25; then add_flags replica.java25; fi
   add_memory_flags "$@"
-  if [ "${ORDINAL_BRIEF:-}" != 1 ]; then
-    if is_java_25; then add_flags long-running.java25; fi
-    add_flags replica-jit
-  fi
   if [ "${ORDINAL_OF_NODE:-}" = 1 ]; then
     add_flags node
     map_at_fixed_address
+  fi
+  if [ "${ORDINAL_BRIEF:-}" != 1 ]; then
+    if is_java_25; then add_flags long-running.java25; fi
+    add_flags replica-jit
   fi
   # The malloc of glibc keeps the memory that RocksDB frees. This returns it to the system every 10 s.
   if [[ $OSTYPE == linux-gnu* ]]; then flags+=(-XX:TrimNativeHeapInterval=10000); fi
