@@ -109,7 +109,8 @@ class ThinClientIT {
         "cluster audit --cluster other"
       })
   void theOutputAndTheExitCodeAreThoseOfTheWholeProgram(String command) {
-    assertThat(thin(command)).isEqualTo(whole(command));
+    // The job may start, or its age may change, between the two calls.
+    await().untilAsserted(() -> assertThat(thin(command)).isEqualTo(whole(command)));
   }
 
   @ParameterizedTest
