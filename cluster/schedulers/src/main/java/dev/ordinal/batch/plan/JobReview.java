@@ -157,13 +157,20 @@ public record JobReview(
     } else if (first.cancellation() != null
         || (!state.job().isOpen() && ends.stream().noneMatch(JobReview::isOwnFailure))) {
       return new Reviewed(gang.stream().map(part -> part.in(State.FAILED)));
-    } else if (ends.stream().noneMatch(JobReview::isOwnFailure)
-        || first.attempts().total() >= first.starts()) {
-      // The gang may have been stopped for a victim that had already succeeded.
+    } else if (isBlameless(gang, ends) || first.attempts().total() >= first.starts()) {
       // Release 0.4.0 has counted a failure before it stopped the others.
       return new Reviewed(gang.stream().map(part -> part.waiting(first.attempts(), null)));
     }
     return judge(gang, AttemptEnd.ofGang(ends), now);
+  }
+
+  /**
+   * A gang may have been stopped for a victim that had already ended. But the scheduler stops none
+   * for nothing: if all its tasks have that reason, a user has given it.
+   */
+  private static boolean isBlameless(List<JobTask> gang, List<AttemptEnd> ends) {
+    return ends.stream().noneMatch(JobReview::isOwnFailure)
+        && (ends.size() < gang.size() || ends.stream().anyMatch(AttemptEnd::isSuccess));
   }
 
   private Reviewed judge(List<JobTask> gang, AttemptEnd end, Moment now) {
