@@ -1,5 +1,6 @@
 package dev.ordinal.client.tls;
 
+import dev.ordinal.common.Internal;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -10,6 +11,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /** TLS for one blocking connection to an HTTP port. Such a port asks for no certificate. */
+@Internal
 public final class SocketTls {
   private SocketTls() {}
 
