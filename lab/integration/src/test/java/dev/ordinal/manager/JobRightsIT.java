@@ -173,7 +173,8 @@ class JobRightsIT {
               .contains("owner may not ");
           if (!verb.matches(
               ".* (list|explain|wait|queue|schedule(r?)s|audit|dry-run"
-                  + "|history|settings|limits|preemption|quota|network|file-system|volume|versions)")) {
+                  + "|history|settings|limits|preemption|quota"
+                  + "|network|file-system|volume|versions)")) {
             assertThat(run(READER, verb, arguments(verb))).contains("reader may not ");
           }
         });
