@@ -7,16 +7,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns sealed {@link DirtyKeys} into rows of the database: about two for a key, however often it
  * changed. It reads only to preserve an old value that is stored nowhere but in its row, and to
- * look up the versions that a restart left unread.
+ * look up the versions that a restart left unread. It also brings the index up to date.
  */
 final class Checkpoint {
   private final StateDatabase database;
+  private final VersionIndex index;
   private final Generations generations;
   private final ValueLayout layout;
   private final RowBatch newest = new RowBatch();
   private long referencedBytes;
 
-  Checkpoint(StateDatabase database, Generations generations, ValueLayout layout) {
+  Checkpoint(
+      StateDatabase database, VersionIndex index, Generations generations, ValueLayout layout) {
+    this.index = index;
     this.database = database;
     this.generations = generations;
     this.layout = layout;
@@ -78,8 +81,10 @@ final class Checkpoint {
     byte[] after = history.row(last);
     if (StateBytes.exists(after)) {
       newest.put(StateFamily.NEWEST, key.bytes(), after);
+      index.put(key, StateBytes.withoutValue(after));
     } else if (orders[0] != 0) {
       newest.delete(StateFamily.NEWEST, key.bytes());
+      index.put(key, StateBytes.NONE);
     }
     referencedBytes += referencedBytes(after) - referencedBytes(before);
   }

@@ -112,8 +112,17 @@ final class DirtyKeys {
     return removable;
   }
 
+  /** The last row of {@code key}; null if it was not written here. For the thread that adds. */
+  byte @Nullable [] newest(Key key) {
+    int position = keys == 0 ? 0 : (int) positions.find(key);
+    return position == 0 ? null : log.content(log.link(position));
+  }
+
   /** The row of {@code key} at {@code order}; null if it was not written here by then. */
   byte @Nullable [] at(Key key, long order) {
+    if (order < firstOrder) {
+      return null;
+    }
     int position;
     synchronized (this) {
       position = (int) positions.find(key);

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fills the {@link VersionIndex} from the database in small steps, while slots are applied. A row
- * may be outdated when it is read. But then the apply thread has written its key, and the index
- * refuses the row.
+ * may be outdated when it is read. But then a checkpoint has put its key, and the index refuses the
+ * row.
  */
 final class IndexLoader {
   private final StateDatabase database;

@@ -41,8 +41,8 @@ final class KeyReader {
   /** See {@link StateStore#get}. */
   @Nullable Version get(Key key, long wanted) {
     long order = applied(wanted);
-    byte[] indexed = index.find(key);
-    byte[] row = indexed != null && isCurrent(indexed, order) ? indexed : row(key, order);
+    byte[] known = rowInMemory(key, order);
+    byte[] row = known != null ? known : versions.at(key, order);
     if (row == null || !StateBytes.exists(row)) {
       return null;
     }
@@ -53,8 +53,8 @@ final class KeyReader {
 
   /** See {@link StateStore#isInMemory}. */
   boolean isInMemory(Key key, long order) {
-    byte[] row = index.find(key);
-    if (row == null || !isCurrent(row, order)) {
+    byte[] row = rowInMemory(key, order);
+    if (row == null || !StateBytes.exists(row)) {
       return false;
     }
     return !ReferenceBytes.isReference(row)
@@ -62,9 +62,16 @@ final class KeyReader {
         || writer.unsaved().record(StateBytes.order(row)) != null;
   }
 
-  /** Whether a key's row in the index is its version at {@code order}. */
-  private static boolean isCurrent(byte[] indexed, long order) {
-    return StateBytes.exists(indexed) && StateBytes.order(indexed) <= order;
+  /** The row of {@code key} at {@code order}; null if only the database knows it. */
+  private byte @Nullable [] rowInMemory(Key key, long order) {
+    byte[] dirty = writer.unsaved().at(key, order);
+    if (dirty != null) {
+      return dirty;
+    }
+    byte[] indexed = index.find(key);
+    return indexed != null && StateBytes.exists(indexed) && StateBytes.order(indexed) <= order
+        ? indexed
+        : null;
   }
 
   private @Nullable Value inMemory(Key key, byte[] row, ReferenceBytes.Reference reference) {

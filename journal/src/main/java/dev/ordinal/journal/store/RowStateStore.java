@@ -61,8 +61,8 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
   RowStateStore(StateDatabase database, StateMemory memory, IntFunction<ByteBuffer> indexMemory) {
     this.database = database;
     this.journal = new JournalReader(database);
-    this.writer = new StateWriter(database, new SavePolicy(memory.checkpointBytes()));
     this.index = new VersionIndex(memory.indexBytes(), indexMemory);
+    this.writer = new StateWriter(database, index, new SavePolicy(memory.checkpointBytes()));
     int stepRows = Math.clamp(memory.indexBytes() / INDEX_BYTES_PER_ROW, 1, LOADED_ROWS_MAX);
     this.loader = new IndexLoader(database, index, stepRows);
     this.cache = new ValueCache(memory.cacheBytes());
@@ -83,13 +83,17 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   /**
    * The index is still empty, and a lookup for each key would delay the start by seconds. So the
-   * next checkpoint makes them, in the background. Only format 4 left tombstones to be looked up.
+   * next checkpoint makes them, in the background.
    */
   private byte[] replacedInReplay(Effect effect) {
-    if (effect.priorOrder() != 0) {
-      return StateBytes.unread(effect.priorOrder());
-    }
-    return writer.generations().format4Through() == 0 ? StateBytes.NONE : newest(effect.key());
+    return effect.priorOrder() != 0 ? StateBytes.unread(effect.priorOrder()) : replaced(effect);
+  }
+
+  /** A new key needs no lookup, unless format 4 may have left a tombstone for it. */
+  private byte[] replaced(Effect effect) {
+    return effect.priorOrder() == 0 && writer.generations().format4Through() == 0
+        ? StateBytes.NONE
+        : newest(effect.key());
   }
 
   /** The state before the first slot, in a {@link MemoryDatabase}: for one thread only. */
@@ -123,7 +127,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
         () -> {
           Delta delta = writer.unsaved().delta();
           for (JournalRecord each : changes.records()) {
-            addVersions(each, delta.rowFirst(each.order()), effect -> newest(effect.key()));
+            addVersions(each, delta.rowFirst(each.order()), this::replaced);
           }
         });
   }
@@ -136,7 +140,6 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
       Version version = effect.version(record.order());
       byte[] header = StateBytes.withoutValue(version, places[i]);
       writer.unsaved().keys().add(effect, writer.layout().row(version, header), replaced);
-      index.put(effect.key(), effect.state().exists() ? header : StateBytes.NONE);
       if (effect.state() instanceof KeyState.Stored(Value value, _)) {
         cache.refresh(effect.key(), record.order(), value);
       }
@@ -145,6 +148,11 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   /** The newest row of {@code key} without its value. It may be a tombstone. Apply thread only. */
   private byte[] newest(Key key) {
+    byte[] dirty = writer.unsaved().newest(key);
+    if (dirty != null) {
+      return StateBytes.exists(dirty) ? StateBytes.withoutValue(dirty) : StateBytes.NONE;
+    }
+    // No checkpoint writes a key that is not dirty, so its row cannot change meanwhile.
     byte[] row = index.find(key);
     if (row == null) {
       byte[] found = reader.row(key, Long.MAX_VALUE);

@@ -35,6 +35,7 @@ final class StateWriter {
   private static final long ROOM_CHECK_NANOS = 1_000_000;
 
   private final StateDatabase database;
+  private final VersionIndex index;
   private final Format4Cleaner format4;
   private final SavePolicy policy;
   private final ValueMover mover;
@@ -89,7 +90,8 @@ final class StateWriter {
   private final LongAdder removed = new LongAdder();
   private volatile long longestWaitNanos;
 
-  StateWriter(StateDatabase database, SavePolicy policy) {
+  StateWriter(StateDatabase database, VersionIndex index, SavePolicy policy) {
+    this.index = index;
     this.mover = new ValueMover(database, policy.checkpointBytes());
     this.layout = ValueLayout.decode(database.get(StateFamily.META, MetaBytes.LAYOUT_ROW));
     this.policy = policy;
@@ -327,7 +329,7 @@ final class StateWriter {
   /** Writes the sealed keys. A generation may end only if {@code through} gives their head. */
   private void writeCheckpoint(long order, @Nullable Head through) {
     DirtyKeys keys = unsaved.sealedKeys();
-    Checkpoint checkpoint = new Checkpoint(database, generations, layout);
+    Checkpoint checkpoint = new Checkpoint(database, index, generations, layout);
     checkpoint.writeSuperseded(keys, policy.checkpointBytes() / PIECES, this::saveDuringCheckpoint);
     Generations after = generations.writing(order, keys.removable());
     deletedBytes += keys.deletedBytes();

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * background after a start, and evicts keys when it is full. Where it holds all keys, it also knows
  * that a key does not exist.
  *
- * <p>Only the apply thread calls {@link #put}, and it does so for every write. So an entry is never
- * stale. Any thread may call the other methods.
+ * <p>A checkpoint puts its keys before they stop being dirty. So an entry is stale only while the
+ * {@link DirtyKeys} have its key, and callers look there first. A hot or short-lived key thus costs
+ * the index almost nothing. Thread-safe.
  */
 final class VersionIndex {
   /** Longer keys are not indexed: a few of them would fill a page. */
@@ -75,7 +76,7 @@ final class VersionIndex {
   }
 
   /**
-   * Adds a row of the database, unless the key may have been written since the store was opened.
+   * Adds a row of the database, unless a checkpoint may have put its key since the start.
    * Returns false if there is no room for it.
    */
   boolean offer(byte[] key, byte[] row) {

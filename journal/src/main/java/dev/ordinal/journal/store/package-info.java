@@ -10,10 +10,10 @@
  *   ---------------  -----------------------  --------------  -------  --------------------------
  * 1 WriteSet         uncommitted writes       apply thread    apply    when the transaction ends
  * 2 SlotView         commits of this slot     apply thread    apply    when the slot ends
- * 3 VersionIndex     newest versions,         apply thread,   any      write-through; evicted
- *                    without values           IndexLoader              when it is full
- * 4 DirtyKeys        all versions since the   apply thread    any      after a checkpoint has
+ * 3 DirtyKeys        all versions since the   apply thread    any      after a checkpoint has
  *     (two of them)  last checkpoint                                   written them
+ * 4 VersionIndex     newest versions of 5,    checkpoints,    any      by a checkpoint; evicted
+ *                    without values           misses, loader           when it is full
  * 5 RocksDB          newest and superseded    the holder of   any      by garbage collection,
  *                    versions                 the write lock           below the floor
  * 6 ModificationLog  order ID of each write   apply thread    apply,   when the horizon passes
@@ -24,13 +24,13 @@
  *
  * <pre>
  *   guards and operations, while applying   1, 2, 3, 4, 5   the first hit wins
- *   range deletions, while applying         1, 2, 4, 5      merged in key order
+ *   range deletions, while applying         1, 2, 3, 5      merged in key order
  *   conflict checks                         6               a miss means "unchanged"
- *   a client's read of a key                3               if that version is too new: 4, 5
- *   a client's scan                         4, 5            merged in key order
+ *   a client's read of a key                3, 4, 5         the first that is old enough
+ *   a client's scan                         3, 5            merged in key order
  * </pre>
  *
- * <p>{@link WriteBuffer} has the two instances of table 4. The active one takes new slots and is
+ * <p>{@link WriteBuffer} has the two instances of table 3. The active one takes new slots and is
  * searched first. The sealed one is being written by a checkpoint.
  *
  * <p>These lookups give a row. If that is a reference and the value is wanted, {@link KeyReader}
@@ -41,12 +41,12 @@
  * <p>Readers do not take the write lock. They rely on the order of a checkpoint's steps:
  *
  * <ol>
- *   <li>It writes the superseded versions.
+ *   <li>It writes the superseded versions, and puts the newest ones into the index.
  *   <li>It writes the newest versions. A reader that finds one too new will find the older one.
  *   <li>It drops the sealed dirty keys. A reader that misses them finds the new rows.
  * </ol>
  *
- * <p>The index gets a slot's versions before the head shows that slot. A value is always asked for
+ * <p>The dirty keys get a slot's versions before the head shows that slot. A value is always asked for
  * by the order ID that wrote it, so a wrong one cannot be found.
  *
  * <h2>Why a value is never lost</h2>
