@@ -36,14 +36,18 @@ public abstract class KeyIndex {
   /** Returns the position of {@code key}, or 0 if it is absent. */
   public final long find(Key key) {
     byte[] bytes = key.bytes();
-    return positionAt(table, slot(hash(bytes, 0, bytes.length), bytes));
+    return positionAt(table, slot(hash(bytes, 0, bytes.length), bytes, 0, bytes.length));
   }
 
   /** Maps {@code key} to {@code position}. */
   public final void put(Key key, long position) {
-    byte[] bytes = key.bytes();
-    int hash = hash(bytes, 0, bytes.length);
-    int slot = slot(hash, bytes);
+    put(key.bytes(), 0, key.length(), position);
+  }
+
+  /** The same for a key that is a part of {@code bytes}. */
+  public final void put(byte[] bytes, int from, int length, long position) {
+    int hash = hash(bytes, from, length);
+    int slot = slot(hash, bytes, from, length);
     boolean isNew = positionAt(table, slot) == 0;
     set(slot, hash, position);
     if (isNew && ++size > (mask + 1) / 2) {
@@ -64,11 +68,11 @@ public abstract class KeyIndex {
   }
 
   /** The slot of the key, or the free one where it belongs. */
-  private int slot(int hash, byte[] bytes) {
+  private int slot(int hash, byte[] bytes, int from, int length) {
     int slot = hash & mask;
     while (positionAt(table, slot) != 0
         && (hashAt(table, slot) != hash
-            || !matches(positionAt(table, slot), bytes, 0, bytes.length))) {
+            || !matches(positionAt(table, slot), bytes, from, length))) {
       slot = next(slot);
     }
     return slot;

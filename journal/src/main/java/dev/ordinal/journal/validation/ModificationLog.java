@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log of writes in commit order, with a hash index of the last write of each key.
  *
+ * <p>Only a read set needs that index, so it catches up when it is asked. Blind and conditional
+ * writes then cost no hashing, and no cache miss.
+ *
  * <p>Entries are numbered consecutively and stored in blocks of {@value #BLOCK}. A full block is
  * sorted by key after a few range queries. A range query then costs a binary search in each block
  * newer than the reader's snapshot, and a linear scan of the newest block. Blocks are reusable
@@ -19,6 +22,9 @@ final class ModificationLog {
   private static final int BLOCK_BITS = 10;
   static final int BLOCK = 1 << BLOCK_BITS;
 
+  /** Bounds the pause of a lookup, at about 20 ms. A small horizon never has more entries. */
+  static final int UNINDEXED_MAX = 1 << 17;
+
   /** A ring, indexed by block number. Its length is a power of two. */
   private @Nullable Block[] blocks = new Block[4];
 
@@ -27,6 +33,9 @@ final class ModificationLog {
 
   /** The number of the next one. */
   private long next = BLOCK;
+
+  /** The number of the first entry that {@link #last} lacks. It is not below {@link #first}. */
+  private long indexedUntil = BLOCK;
 
   private final KeyIndex last =
       new KeyIndex() {
@@ -42,8 +51,18 @@ final class ModificationLog {
       open();
     }
     block(next).add(key, modification);
-    last.put(key, next);
     next++;
+    if (next - indexedUntil > UNINDEXED_MAX + BLOCK) {
+      indexUntil(next - UNINDEXED_MAX);
+    }
+  }
+
+  private void indexUntil(long until) {
+    for (; indexedUntil < until; indexedUntil++) {
+      Block block = block(indexedUntil);
+      int at = at(indexedUntil);
+      last.put(block.keys, block.start(at), block.length(at), indexedUntil);
+    }
   }
 
   private void open() {
@@ -90,7 +109,11 @@ final class ModificationLog {
       Block block = block(first);
       int at = at(first);
       int length = block.length(at);
-      last.remove(block.keys, block.start(at), length, first);
+      if (first < indexedUntil) {
+        last.remove(block.keys, block.start(at), length, first);
+      } else {
+        indexedUntil++;
+      }
       bytes += Horizon.Limits.bytesOf(length);
       first++;
     }
@@ -99,6 +122,7 @@ final class ModificationLog {
 
   /** The last modification of {@code key}; null: there is none. */
   @Nullable Modification lastOf(Key key) {
+    indexUntil(next);
     long number = last.find(key);
     return number == 0 ? null : block(number).modification(at(number));
   }

@@ -63,6 +63,24 @@ final class ModificationLogTest {
     assertThat(log.lastIn(first, 5)).isNull();
   }
 
+  /** Nobody asks while the log passes the bound on what its index may lack, and drops a part. */
+  @Test
+  void theFirstLookupAfterManyBlindWritesFindsEachLastWrite() {
+    ModificationLog log = new ModificationLog();
+    int keys = ModificationLog.UNINDEXED_MAX / 2 + 1;
+    long last = 3L * keys;
+    for (long order = 1; order <= last; order++) {
+      log.add(Key.of("key-" + order % keys), new Modification(order, 7, false));
+    }
+    long horizon = last - keys / 2;
+    log.drop(horizon);
+
+    for (long order = last - keys + 1; order <= last; order++) {
+      assertThat(log.lastOf(Key.of("key-" + order % keys)))
+          .isEqualTo(order > horizon ? new Modification(order, 7, false) : null);
+    }
+  }
+
   @Test
   void whatIsDroppedIsCounted() {
     ModificationLog log = new ModificationLog();
