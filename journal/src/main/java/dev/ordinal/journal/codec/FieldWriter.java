@@ -70,6 +70,11 @@ final class FieldWriter {
     }
   }
 
+  /** Forgets what was written, and overwrites it from now on. */
+  void clear() {
+    start = buffer.length;
+  }
+
   ByteString written() {
     return UnsafeByteOperations.unsafeWrap(buffer, start, length());
   }

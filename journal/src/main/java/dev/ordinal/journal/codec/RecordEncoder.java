@@ -16,6 +16,7 @@ import static dev.ordinal.proto.store.v1.Label.NAME_FIELD_NUMBER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Effect;
@@ -31,7 +32,9 @@ import dev.ordinal.journal.transaction.Value;
 import dev.ordinal.proto.store.v1.Counter;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.proto.store.v1.Records;
+import dev.ordinal.proto.store.v1.SubscribeReply;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Encodes a {@link Record} in one pass, without message objects. Every replica does that for every
@@ -56,14 +59,25 @@ public final class RecordEncoder {
 
   /** The whole record with its side effects, for the disk. */
   public static ByteString stored(JournalRecord record) {
-    RecordEncoder encoder = new RecordEncoder(record, false);
+    return new RecordEncoder(record, false).writeStored(record);
+  }
+
+  /** Encodes each of {@code records} in the same buffer, so {@code next} must copy its bytes. */
+  public static void stored(List<JournalRecord> records, Consumer<ByteString> next) {
+    RecordEncoder encoder = new RecordEncoder(records.getFirst(), false);
+    for (JournalRecord record : records) {
+      encoder.out.clear();
+      next.accept(encoder.writeStored(record));
+    }
+  }
+
+  private ByteString writeStored(JournalRecord record) {
     SideEffects side = record.side();
     if (side != null) {
-      encoder.out.bytes(
-          Record.SIDE_EFFECTS_FIELD_NUMBER, BackupCodec.encodeStored(side).toByteArray());
+      out.bytes(Record.SIDE_EFFECTS_FIELD_NUMBER, BackupCodec.encodeStored(side).toByteArray());
     }
-    encoder.write(record, true);
-    return encoder.out.written();
+    write(record, true);
+    return out.written();
   }
 
   /**
@@ -76,6 +90,20 @@ public final class RecordEncoder {
     encoder.write(record, showsCaller);
     encoder.out.enclose(Records.RECORDS_FIELD_NUMBER, 0);
     return encoder.out.written();
+  }
+
+  /**
+   * The field {@code records} of a {@link SubscribeReply}, from the results of {@link #sent}. It is
+   * an unknown field, which protobuf writes unchanged.
+   */
+  public static UnknownFieldSet replyFields(List<ByteString> sent) {
+    return UnknownFieldSet.newBuilder()
+        .addField(
+            SubscribeReply.RECORDS_FIELD_NUMBER,
+            UnknownFieldSet.Field.newBuilder()
+                .addLengthDelimited(ByteString.copyFrom(sent))
+                .build())
+        .build();
   }
 
   private void write(JournalRecord record, boolean showsCaller) {

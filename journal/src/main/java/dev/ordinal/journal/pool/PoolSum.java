@@ -13,7 +13,9 @@ final class PoolSum {
 
   private final byte[] pool;
   private final byte[] amounts;
-  private final byte[] result;
+
+  /** Most sums are as long as their pool, and then need no second array. */
+  private byte[] result;
 
   /** The next byte to read of each text. */
   private int poolAt;
@@ -28,7 +30,7 @@ final class PoolSum {
   private PoolSum(byte[] pool, byte[] amounts) {
     this.pool = pool;
     this.amounts = amounts;
-    this.result = new byte[pool.length + amounts.length + 1];
+    this.result = new byte[pool.length];
   }
 
   /** {@code sign} is 1 or -1. Returns null if a number would leave its bounds. */
@@ -39,7 +41,11 @@ final class PoolSum {
         return null;
       }
     }
-    return sum.addToCount(sign) ? Arrays.copyOf(sum.result, sum.written) : null;
+    return sum.addToCount(sign) ? sum.trimmed() : null;
+  }
+
+  private byte[] trimmed() {
+    return written == result.length ? result : Arrays.copyOf(result, written);
   }
 
   /** Passes the next name of the amounts in both texts. Returns false if the pool lacks it. */
@@ -115,6 +121,10 @@ final class PoolSum {
     copied = until;
     int first = written;
     written += digits(number);
+    int length = written + pool.length - until;
+    if (length > result.length) {
+      result = Arrays.copyOf(result, length);
+    }
     long rest = number;
     for (int at = written - 1; at >= first; at--) {
       result[at] = (byte) ('0' + rest % 10);

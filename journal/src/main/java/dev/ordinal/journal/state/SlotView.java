@@ -28,8 +28,13 @@ final class SlotView implements CurrentState {
   private final LeaseView leases;
   private final RangeCache ranges;
 
-  /** What the slot wrote so far. */
+  /** What the slot wrote so far, except {@link #last}. Read it by {@link #written()}. */
   private final Map<Key, Version> written = new HashMap<>();
+
+  /** The effects of the last commit, until a lookup follows. Often the slot ends first. */
+  private List<Effect> last = List.of();
+
+  private long lastOrder;
 
   /** The entries of {@link #written} in key order. Built for the first range lookup. */
   private @Nullable NavigableMap<Key, Version> sorted;
@@ -47,7 +52,7 @@ final class SlotView implements CurrentState {
 
   @Override
   public @Nullable VersionHeader header(Key key) {
-    Version changed = written.get(key);
+    Version changed = written().get(key);
     if (changed == null) {
       return stored.header(key);
     }
@@ -56,7 +61,7 @@ final class SlotView implements CurrentState {
 
   @Override
   public @Nullable Value value(Key key) {
-    Version changed = written.get(key);
+    Version changed = written().get(key);
     Version version = changed != null ? changed : stored.latest(key);
     return version == null ? null : version.state().asValue();
   }
@@ -71,7 +76,7 @@ final class SlotView implements CurrentState {
     KeyRange read =
         saved.size() < max ? range : new KeyRange(range.start(), saved.getLast().successor());
     List<Key> keys = new ArrayList<>(saved);
-    keys.removeIf(written::containsKey);
+    keys.removeIf(written()::containsKey);
     within(read)
         .forEach((key, version) -> {
           if (version.state().exists()) {
@@ -84,7 +89,7 @@ final class SlotView implements CurrentState {
   private NavigableMap<Key, Version> within(KeyRange range) {
     NavigableMap<Key, Version> all = sorted;
     if (all == null) {
-      all = new TreeMap<>(written);
+      all = new TreeMap<>(written());
       sorted = all;
     }
     return range.end() == null
@@ -118,13 +123,27 @@ final class SlotView implements CurrentState {
 
   /** Adds what the transaction at {@code order} did. */
   void committed(long order, List<Effect> effects) {
-    for (Effect effect : effects) {
-      Version version = effect.version(order);
+    addLast();
+    last = effects;
+    lastOrder = order;
+    effects.forEach(ranges::apply);
+  }
+
+  private Map<Key, Version> written() {
+    if (!last.isEmpty()) {
+      addLast();
+    }
+    return written;
+  }
+
+  private void addLast() {
+    for (Effect effect : last) {
+      Version version = effect.version(lastOrder);
       written.put(effect.key(), version);
-      ranges.apply(effect);
       if (sorted != null) {
         sorted.put(effect.key(), version);
       }
     }
+    last = List.of();
   }
 }

@@ -115,21 +115,24 @@ final class JournalRows {
     if (parts.size() < 2) {
       return List.of(RecordEncoder.stored(whole).toByteArray());
     }
-    List<byte[]> rows = new ArrayList<>(parts.size());
-    ByteString first = RecordEncoder.stored(with(whole, parts.getFirst()));
-    ByteBuffer row = ByteBuffer.allocate(1 + Integer.BYTES + first.size());
-    first.copyTo(row.put(FIRST_PART).putInt(parts.size() - 1));
-    rows.add(row.array());
+    List<JournalRecord> records = new ArrayList<>(parts.size());
+    records.add(with(whole, parts.getFirst()));
     for (List<Effect> effects : parts.subList(1, parts.size())) {
-      ByteString part =
-          RecordEncoder.stored(
-              new JournalRecord(
-                  whole.order(), whole.origin(), List.of(), effects, whole.digest(), 0));
-      row = ByteBuffer.allocate(1 + part.size());
-      part.copyTo(row.put(FURTHER_PART));
-      rows.add(row.array());
+      records.add(
+          new JournalRecord(whole.order(), whole.origin(), List.of(), effects, whole.digest(), 0));
     }
+    List<byte[]> rows = new ArrayList<>(parts.size());
+    RecordEncoder.stored(records, part -> rows.add(partRow(part, rows.size(), parts.size())));
     return rows;
+  }
+
+  private static byte[] partRow(ByteString part, int number, int parts) {
+    ByteBuffer row =
+        number == 0
+            ? ByteBuffer.allocate(1 + Integer.BYTES + part.size()).put(FIRST_PART).putInt(parts - 1)
+            : ByteBuffer.allocate(1 + part.size()).put(FURTHER_PART);
+    part.copyTo(row);
+    return row.array();
   }
 
   /** Puts the plain encodings of consecutive records into one row. */

@@ -11,11 +11,12 @@ public final class Key implements Comparable<Key> {
   public static final Key EMPTY = new Key(new byte[0]);
 
   private final byte[] bytes;
-  private final int hash;
+
+  /** 0: not computed yet. Most candidates of a placement are never looked up. */
+  private int hash;
 
   private Key(byte[] bytes) {
     this.bytes = bytes;
-    this.hash = Arrays.hashCode(bytes);
   }
 
   /** Takes {@code bytes} over without a copy: the caller must not touch them again. */
@@ -52,12 +53,17 @@ public final class Key implements Comparable<Key> {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Key key && hash == key.hash && Arrays.equals(bytes, key.bytes);
+    return other instanceof Key key && Arrays.equals(bytes, key.bytes);
   }
 
   @Override
   public int hashCode() {
-    return hash;
+    int known = hash;
+    if (known == 0) {
+      known = Arrays.hashCode(bytes);
+      hash = known;
+    }
+    return known;
   }
 
   @Override
