@@ -19,6 +19,18 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
     return false;
   }
 
+  int namedPools() {
+    int pools = 0;
+    for (Operation operation : operations) {
+      if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
+        pools += demands.size();
+      } else if (operation instanceof Operation.ChangePool) {
+        pools++;
+      }
+    }
+    return pools;
+  }
+
   /** The number of its guards, operations and candidates. */
   int namedKeys() {
     int keys = guards.size() + operations.size();

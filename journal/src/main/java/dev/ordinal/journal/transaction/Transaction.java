@@ -109,6 +109,19 @@ public record Transaction(
     return kept;
   }
 
+  /** How many pools its demands and changes may write. It holds only their keys. */
+  public int namedPools() {
+    int pools = 0;
+    for (Group group : groups) {
+      int most = 0;
+      for (Alternative alternative : group.alternatives()) {
+        most = Math.max(most, alternative.namedPools());
+      }
+      pools += most;
+    }
+    return pools;
+  }
+
   /** Whether it can cost much more than its size: by a range, or by a value that it reads. */
   public boolean canAmplify() {
     if (!isConditional()) {

@@ -21,6 +21,9 @@ public final class WriteGate {
   /** What a transaction adds to the disk beside its encoding. */
   private static final long RECORD_BYTES = 128;
 
+  /** The largest row of a pool, see {@link Limits#POOL_BYTES_MAX}. */
+  private static final long POOL_ROW_BYTES = 1 << 10;
+
   /** Bytes admitted during this many polls may be missing from the members' reports. */
   private static final int UNREPORTED_POLLS = 5;
 
@@ -97,7 +100,8 @@ public final class WriteGate {
         (!isFull && taken < room.forWrites())
             || (taken < room.forDeletes() && DiskSpace.isDelete(transaction));
     if (hasRoom && !(isFull && room.isCompacting())) {
-      admittedBytes.addAndGet(bytes + RECORD_BYTES + keptBytesMax(transaction));
+      admittedBytes.addAndGet(
+          bytes + RECORD_BYTES + keptBytesMax(transaction) + poolBytesMax(transaction));
       return Entry.ADMITTED;
     }
     if (!isFull || (room.forDeletes() > 0 && DiskSpace.isDelete(transaction))) {
@@ -105,6 +109,11 @@ public final class WriteGate {
     }
     refused.increment();
     return Entry.STORE_FULL;
+  }
+
+  /** An allocation writes the whole row of its pool. */
+  private static long poolBytesMax(Transaction transaction) {
+    return Math.min(transaction.namedPools() * POOL_ROW_BYTES, Limits.POOL_WRITE_BYTES_MAX);
   }
 
   /** A value that an update keeps is written again, and its size is not known yet. */

@@ -1,0 +1,59 @@
+package dev.ordinal.server.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.transaction.Demand;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Tenure;
+import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Value;
+import dev.ordinal.journal.validation.Horizon;
+import dev.ordinal.server.quota.MemberDisk;
+import dev.ordinal.server.quota.StoreDisks;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class WriteGateTest {
+  private static final Key KEY = Key.of("task");
+  private static final int COMMAND_BYTES = 32;
+  private static final long DISK_BYTES = 32 << 20;
+
+  private final StoreDisks disks =
+      new StoreDisks(
+          Map.of(1, new MemberDisk(DISK_BYTES, DISK_BYTES, 0, 0, 0, 0, false)), Map.of(), Set.of(1));
+
+  @Test
+  void shortCommandsCannotFillTheDiskWithTheRowsOfPools() {
+    Demand demand = new Demand(Amounts.of("cpu=1"), List.of(Key.of("node")));
+    long room = gate().space().room().forWrites();
+
+    long placements =
+        admitted(new Operation.Put(KEY, Value.of(""), true, Tenure.FOREVER, List.of(demand)));
+    long resizes = admitted(new Operation.ChangePool(KEY, null, true, true));
+    long puts = admitted(new Operation.Put(KEY, Value.of(""), true));
+
+    assertThat(placements).isPositive().isLessThan(room >> 10).isEqualTo(resizes);
+    assertThat(puts).isGreaterThan(room >> 8);
+  }
+
+  private WriteGate gate() {
+    Head head = Head.initial(1, Horizon.Limits.SMALL);
+    return new WriteGate(disks, () -> head);
+  }
+
+  /** How often a new gate admits it before the disks are measured again. */
+  private long admitted(Operation operation) {
+    WriteGate gate = gate();
+    Transaction transaction = Transaction.blind(List.of(operation));
+    return Stream.generate(() -> gate.admit(transaction, COMMAND_BYTES))
+        .limit(DISK_BYTES / COMMAND_BYTES)
+        .takeWhile(WriteGate.Entry.ADMITTED::equals)
+        .count();
+  }
+}
