@@ -209,7 +209,8 @@ public final class Subscription implements AutoCloseable {
     return selection;
   }
 
-  long cursor() {
+  /** It needs no record through this order ID. */
+  public long cursor() {
     return cursor;
   }
 

@@ -100,6 +100,7 @@ public final class FeedThread implements AutoCloseable {
         restNanos = Math.min(restNanos, rest);
       }
       if (messages > 0) {
+        releasePassed();
         long cost = messages * MESSAGE_NANOS;
         gather(Math.max(cost, Math.min(pauseFactor * cost, SPARING_NANOS_MAX)));
       } else if (areAllGathering()) {
@@ -108,6 +109,16 @@ public final class FeedThread implements AutoCloseable {
       } else if (!woken) {
         LockSupport.parkNanos(this, restNanos);
       }
+    }
+  }
+
+  private void releasePassed() {
+    long passed = Long.MAX_VALUE;
+    for (Subscriber subscriber : subscribers) {
+      passed = Math.min(passed, subscriber.cursor());
+    }
+    for (RecordReplies each : List.of(whole, wholeWithoutCallers, bare, bareWithoutCallers)) {
+      each.release(passed);
     }
   }
 

@@ -59,14 +59,8 @@ final class RecordReplies {
     return same;
   }
 
-  /** Adds the encoded records as an unknown field, which protobuf writes unchanged. */
   private UnknownFieldSet fields(List<JournalRecord> batch) {
-    ByteString bytes = ByteString.copyFrom(batch.stream().map(this::encode).toList());
-    return UnknownFieldSet.newBuilder()
-        .addField(
-            SubscribeReply.RECORDS_FIELD_NUMBER,
-            UnknownFieldSet.Field.newBuilder().addLengthDelimited(bytes).build())
-        .build();
+    return RecordEncoder.replyFields(batch.stream().map(this::encode).toList());
   }
 
   private ByteString encode(JournalRecord one) {
@@ -77,12 +71,26 @@ final class RecordReplies {
       kept.add(one);
       keptBytes += weight(one);
       while (keptBytes > KEPT_BYTES_MAX || kept.size() > KEPT_MAX) {
-        JournalRecord oldest = kept.remove();
-        encoded.remove(oldest);
-        keptBytes -= weight(oldest);
+        dropOldest();
       }
     }
     return bytes;
+  }
+
+  /**
+   * Drops the records that all subscribers have passed. They would otherwise survive a garbage
+   * collection, which copies each of their objects.
+   */
+  void release(long passed) {
+    while (!kept.isEmpty() && kept.element().order() <= passed) {
+      dropOldest();
+    }
+  }
+
+  private void dropOldest() {
+    JournalRecord oldest = kept.remove();
+    encoded.remove(oldest);
+    keptBytes -= weight(oldest);
   }
 
   private static long weight(JournalRecord one) {

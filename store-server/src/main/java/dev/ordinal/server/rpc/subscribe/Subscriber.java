@@ -62,6 +62,11 @@ final class Subscriber implements AutoCloseable {
     return ended || reply.isCancelled();
   }
 
+  /** See {@link Subscription#cursor}. */
+  long cursor() {
+    return subscription.cursor();
+  }
+
   /** Sends the next page of the initial state. Returns whether more pages follow. */
   boolean load() {
     FeedEvent part = subscription.next();
