@@ -2,8 +2,6 @@ package dev.ordinal.client;
 
 import dev.ordinal.common.Backoff;
 import dev.ordinal.proto.store.v1.Retained;
-import dev.ordinal.proto.store.v1.StoreGrpc;
-import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -63,7 +61,7 @@ final class Feed {
     /** The request to send, at the start and after each interruption. */
     SubscribeRequest next();
 
-    void accept(SubscribeReply reply) throws StreamGapException;
+    void accept(FeedMessage message) throws StreamGapException;
 
     /** The stream has a gap or cannot resume. The follower must change its request or close. */
     void onGap(OrdinalException cause);
@@ -146,9 +144,9 @@ final class Feed {
     if (closed) {
       return;
     }
-    ClientCall<SubscribeRequest, SubscribeReply> call =
+    ClientCall<SubscribeRequest, FeedMessage> call =
         channel.newCall(
-            StoreGrpc.getSubscribeMethod(), CallOptions.DEFAULT.withExecutor(this::runOrDrop));
+            FeedMessage.SUBSCRIBE, CallOptions.DEFAULT.withExecutor(this::runOrDrop));
     Delivery started = new Delivery(address, call, new HistoryId(request.getHistory()));
     delivery = started;
     call.start(started, new Metadata());
@@ -231,7 +229,7 @@ final class Feed {
   }
 
   /** One subscription RPC. */
-  private final class Delivery extends ClientCall.Listener<SubscribeReply> {
+  private final class Delivery extends ClientCall.Listener<FeedMessage> {
     /** Flow control: the number of messages to prefetch. It is higher for small messages. */
     private static final int AHEAD = 2;
 
@@ -239,7 +237,7 @@ final class Feed {
     private static final int SMALL_BYTES = 16 << 10;
 
     private final String address;
-    private final ClientCall<SubscribeRequest, SubscribeReply> call;
+    private final ClientCall<SubscribeRequest, FeedMessage> call;
 
     /** The history that the request named. */
     private final HistoryId history;
@@ -249,7 +247,7 @@ final class Feed {
     /** Messages requested from gRPC that have not arrived. */
     private int asked = AHEAD;
 
-    Delivery(String address, ClientCall<SubscribeRequest, SubscribeReply> call, HistoryId history) {
+    Delivery(String address, ClientCall<SubscribeRequest, FeedMessage> call, HistoryId history) {
       this.history = history;
       this.address = address;
       this.call = call;
@@ -261,15 +259,15 @@ final class Feed {
     }
 
     @Override
-    public void onMessage(SubscribeReply reply) {
+    public void onMessage(FeedMessage message) {
       if (ended || closed) {
         return;
       }
       refusals = 0;
       try {
-        follower.accept(reply);
+        follower.accept(message);
         backoff.reset();
-        ask(reply.getSerializedSize() <= SMALL_BYTES ? SMALL_AHEAD : AHEAD);
+        ask(message.bytes() <= SMALL_BYTES ? SMALL_AHEAD : AHEAD);
       } catch (StreamGapException e) {
         cancel();
         gap(address, e.reason());

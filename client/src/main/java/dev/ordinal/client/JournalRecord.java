@@ -1,6 +1,8 @@
 package dev.ordinal.client;
 
 import dev.ordinal.common.Internal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +24,11 @@ public record JournalRecord(
   /** Decodes a record as the store sends it. */
   @Internal
   public static JournalRecord of(dev.ordinal.proto.store.v1.Record message) {
-    return RowCodec.record(message);
+    try {
+      return RecordDecoder.decode(message.toByteString().newCodedInput()).record();
+    } catch (IOException e) {
+      throw new UncheckedIOException("a message in memory is well-formed", e);
+    }
   }
 
   /**

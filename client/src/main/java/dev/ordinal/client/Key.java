@@ -43,6 +43,11 @@ public final class Key implements Comparable<Key> {
     return new Key(bytes.toByteArray());
   }
 
+  /** Takes {@code bytes} over. */
+  static Key wrap(byte[] bytes) {
+    return new Key(bytes);
+  }
+
   ByteString bytes() {
     return UnsafeByteOperations.unsafeWrap(bytes);
   }

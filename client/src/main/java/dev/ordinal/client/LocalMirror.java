@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import java.time.Duration;
 import java.util.Iterator;
@@ -212,8 +211,8 @@ final class LocalMirror implements Mirror, Feed.Follower, StoreClient.Follower {
   }
 
   @Override
-  public void accept(SubscribeReply reply) throws StreamGapException {
-    List<MirrorEvent> events = state.accept(reply);
+  public void accept(FeedMessage message) throws StreamGapException {
+    List<MirrorEvent> events = state.accept(message);
     for (MirrorEvent event : events) {
       if (feed.isClosed()) {
         return;

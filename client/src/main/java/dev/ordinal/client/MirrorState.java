@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.proto.store.v1.StateRows;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
@@ -80,14 +79,15 @@ final class MirrorState {
    * @throws StreamGapException if it does not continue the previous messages; the state is
    *     unchanged
    */
-  List<MirrorEvent> accept(SubscribeReply reply) throws StreamGapException {
+  List<MirrorEvent> accept(FeedMessage message) throws StreamGapException {
+    SubscribeReply reply = message.reply();
     HistoryId history = reply.hasHistory() ? new HistoryId(reply.getHistory()) : view.history();
     if (loaded && !history.equals(view.history())) {
       throw StreamGapException.historyChanged(view.history(), history);
     }
     return switch (reply.getKindCase()) {
       case STATE -> load(history, reply.getState());
-      case RECORDS -> apply(reply.getRecords().getRecordsList());
+      case RECORDS -> apply(message.records());
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
       case SNAPSHOT_REQUIRED ->
           throw StreamGapException.trimmed(view.order(), reply.getSnapshotRequired());
@@ -127,24 +127,25 @@ final class MirrorState {
     return List.of(new MirrorEvent.Loaded(view));
   }
 
-  private List<MirrorEvent> apply(List<Record> records) throws StreamGapException {
+  private List<MirrorEvent> apply(List<RecordDecoder.Stamped> records) throws StreamGapException {
     checkLoaded("records");
     List<MirrorEvent> events = new ArrayList<>(records.size());
     MirrorView next = view;
-    for (Record record : records) {
-      OrderId order = OrderId.of(record.getOrder());
+    for (RecordDecoder.Stamped each : records) {
+      JournalRecord record = each.record();
+      OrderId order = record.order();
       if (order.compareTo(next.order()) <= 0) {
         throw new StreamGapException(
             "record %s came after order ID %s".formatted(order, next.order()));
       }
-      List<Change> changes = RowCodec.changes(record);
+      List<Change> changes = record.changes();
       if (scope.excluded() != null) {
         changes = changes.stream().filter(change -> isWanted(change.key())).toList();
       }
       next =
           new MirrorView(
               scope, next.history(), order, next.rows().with(new RecordEdits(order, changes)));
-      events.add(new MirrorEvent.Changed(next, RowCodec.labels(record), changes));
+      events.add(new MirrorEvent.Changed(next, record.labels(), changes));
     }
     view = next;
     return events;

@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,10 @@ import org.jspecify.annotations.Nullable;
  * capacity. {@link Row#pool} returns it.
  */
 public final class Pool {
-  /** The names of the pool that was parsed last. Most pools of a program have the same ones. */
-  private static volatile String[] lastNames = {};
+  private static final int SHAPES_MAX = 8;
+
+  /** The names of the pools that were parsed lately. A program has few kinds of pools. */
+  private static volatile List<Shape> shapes = List.of();
 
   private final ByteString text;
   private final String[] names;
@@ -19,62 +22,68 @@ public final class Pool {
   /** The use and the capacity of each dimension, and then the number of allocations. */
   private final long[] numbers;
 
+  /** The dimensions of some pools, and what stands before each number in their text. */
+  private static final class Shape {
+    private final String[] names;
+    private final byte[][] labels;
+
+    Shape(ByteString text) {
+      this.names =
+          Stream.of(text.toStringUtf8().split(" ", -1))
+              .map(term -> term.split("=", 2))
+              .filter(term -> term.length == 2 && term[1].contains("/"))
+              .map(term -> term[0])
+              .toArray(String[]::new);
+      this.labels = new byte[2 * names.length + 1][];
+      for (int i = 0; i <= names.length; i++) {
+        String name = i < names.length ? names[i] : "allocations";
+        labels[2 * i] = Utf8.array((i == 0 ? "" : " ") + name + "=");
+      }
+      for (int i = 0; i < names.length; i++) {
+        labels[2 * i + 1] = new byte[] {'/'};
+      }
+    }
+
+    /** Returns null if the pool has other dimensions. */
+    long @Nullable [] numbers(byte[] text) {
+      long[] numbers = new long[labels.length];
+      int at = 0;
+      for (int i = 0; i < labels.length; i++) {
+        for (byte wanted : labels[i]) {
+          if (at == text.length || text[at++] != wanted) {
+            return null;
+          }
+        }
+        long number = 0;
+        for (; at < text.length && text[at] >= '0'; at++) {
+          number = 10 * number + text[at] - '0';
+        }
+        numbers[i] = number;
+      }
+      // A dimension may have the name of the count.
+      return at < text.length && text[at] == '/' ? null : numbers;
+    }
+  }
+
   /** {@code text} is as in {@code Effect.is_pool} of record.proto. */
   Pool(ByteString text) {
     this.text = text;
     byte[] bytes = text.toByteArray();
-    String[] found = lastNames;
-    long[] parsed = numbers(bytes, found);
-    if (parsed == null) {
-      found = rememberNames(text);
-      parsed = Objects.requireNonNull(numbers(bytes, found), "the text of a pool");
-    }
-    this.names = found;
-    this.numbers = parsed;
+    List<Shape> known = shapes;
+    Shape shape;
+    long[] parsed;
+    int tried = 0;
+    do {
+      shape = tried < known.size() ? known.get(tried) : remember(new Shape(text), known);
+      parsed = shape.numbers(bytes);
+    } while (parsed == null && tried++ < known.size());
+    this.names = shape.names;
+    this.numbers = Objects.requireNonNull(parsed, "the text of a pool");
   }
 
-  private static String[] rememberNames(ByteString text) {
-    String[] names =
-        Stream.of(text.toStringUtf8().split(" ", -1))
-            .filter(term -> term.contains("/"))
-            .map(term -> term.substring(0, term.indexOf('=')))
-            .toArray(String[]::new);
-    lastNames = names;
-    return names;
-  }
-
-  /** Returns null if the pool has other dimensions than {@code names}. */
-  private static long @Nullable [] numbers(byte[] text, String[] names) {
-    long[] numbers = new long[2 * names.length + 1];
-    int at = 0;
-    for (int i = 0; i < numbers.length; i++) {
-      boolean isCount = i == numbers.length - 1;
-      if (i % 2 == 0) {
-        String name = isCount ? "allocations" : names[i / 2];
-        if (!hasName(text, at, name)) {
-          return null;
-        }
-        at += name.length() + 1;
-      }
-      long number = 0;
-      for (; at < text.length && text[at] >= '0'; at++) {
-        number = 10 * number + text[at] - '0';
-      }
-      numbers[i] = number;
-      boolean isUse = at < text.length && text[at++] == '/';
-      if (isUse != (i % 2 == 0 && !isCount)) {
-        return null;
-      }
-    }
-    return numbers;
-  }
-
-  private static boolean hasName(byte[] text, int at, String name) {
-    boolean matches = at + name.length() < text.length && text[at + name.length()] == '=';
-    for (int i = 0; matches && i < name.length(); i++) {
-      matches = text[at + i] == name.charAt(i);
-    }
-    return matches;
+  private static Shape remember(Shape shape, List<Shape> known) {
+    shapes = Stream.concat(Stream.of(shape), known.stream()).limit(SHAPES_MAX).toList();
+    return shape;
   }
 
   public Amounts capacity() {

@@ -1,6 +1,5 @@
 package dev.ordinal.client;
 
-import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import java.util.List;
@@ -59,14 +58,15 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   }
 
   @Override
-  public void accept(SubscribeReply reply) throws StreamGapException {
+  public void accept(FeedMessage message) throws StreamGapException {
+    SubscribeReply reply = message.reply();
     HistoryId here = reply.hasHistory() ? new HistoryId(reply.getHistory()) : history;
     if (!history.equals(HistoryId.ANY) && !history.equals(here)) {
       throw StreamGapException.historyChanged(history, here);
     }
     history = here;
     switch (reply.getKindCase()) {
-      case RECORDS -> deliver(reply.getRecords().getRecordsList());
+      case RECORDS -> deliver(message.records());
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
       case SNAPSHOT_REQUIRED ->
           throw StreamGapException.trimmed(after, reply.getSnapshotRequired());
@@ -79,16 +79,16 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
     }
   }
 
-  private void deliver(List<Record> records) throws StreamGapException {
-    for (Record record : records) {
+  private void deliver(List<RecordDecoder.Stamped> records) throws StreamGapException {
+    for (RecordDecoder.Stamped each : records) {
       if (feed.isClosed()) {
         return;
       }
-      OrderId order = OrderId.of(record.getOrder());
+      OrderId order = each.record().order();
       if (order.compareTo(after) <= 0) {
         throw new StreamGapException("record %s came after order ID %s".formatted(order, after));
       }
-      handler.onRecord(RowCodec.record(record), RowCodec.stamp(record));
+      handler.onRecord(each.record(), each.stamp());
       Callbacks.clearInterrupt();
       after = order;
     }

@@ -40,5 +40,6 @@ class AmountsTest {
     assertThat(pool.allocations()).isEqualTo(7);
     assertThat(pool.fits(Amounts.NONE)).isFalse();
     assertThat(new Pool(Utf8.of("allocations=0")).fits(Amounts.NONE)).isTrue();
+    assertThat(new Pool(Utf8.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
   }
 }

@@ -278,13 +278,17 @@ class MirrorTest {
   }
 
   @Test
-  void excludedKeysAreDroppedIfAnOlderReplicaSendsThem() throws StreamGapException {
+  void excludedKeysAreDroppedIfAnOlderReplicaSendsThem() throws Exception {
     MirrorState state =
         new MirrorState(
             new MirrorScope(List.of(Key.of("node/")), Key.of("node/old/")), Duration.ZERO, false);
     assertThat(state.next().getExcludedPrefix().toStringUtf8()).isEqualTo("node/old/");
-    state.accept(reply().setState(StateRows.newBuilder().setOrder(10).setLast(true)).build());
-    state.accept(record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)));
+    for (SubscribeReply reply :
+        List.of(
+            reply().setState(StateRows.newBuilder().setOrder(10).setLast(true)).build(),
+            record(12, put("node/a", "1", 0), put("node/old/b", "2", 7)))) {
+      state.accept(FeedMessage.decode(reply.toByteArray()));
+    }
     assertThat(contents(state.view())).containsExactly("node/a=1");
   }
 

@@ -164,7 +164,7 @@ class SubscribeTest {
   }
 
   @Test
-  void closedByItsHandlerItDeliversNothingMore() throws StreamGapException {
+  void closedByItsHandlerItDeliversNothingMore() throws Exception {
     ClientLoop loop = new ClientLoop();
     Replicas replicas =
         new Replicas(loop, OrdinalClient.builder(List.of(store.address())).settings(), 0);
@@ -176,7 +176,7 @@ class SubscribeTest {
         };
     RecordTail tail = new RecordTail(loop, replicas, FROM_FIVE, List.of(), handler, ended -> {});
     own.complete(tail);
-    tail.accept(records(6, 7));
+    tail.accept(FeedMessage.decode(records(6, 7).toByteArray()));
     assertThat(collector.orders).containsExactly(6L);
     loop.close();
   }
@@ -250,16 +250,16 @@ class SubscribeTest {
   }
 
   @Test
-  void oneWithAnEndClosesItselfThere() throws StreamGapException {
+  void oneWithAnEndClosesItselfThere() throws Exception {
     ClientLoop loop = new ClientLoop();
     Replicas replicas =
         new Replicas(loop, OrdinalClient.builder(List.of(store.address())).settings(), 0);
     List<Subscription> closed = new CopyOnWriteArrayList<>();
     RecordTail.Span span = new RecordTail.Span(HistoryId.ANY, OrderId.of(5), OrderId.of(7), false);
     RecordTail tail = new RecordTail(loop, replicas, span, List.of(), collector, closed::add);
-    tail.accept(records(6));
+    tail.accept(FeedMessage.decode(records(6).toByteArray()));
     assertThat(closed).isEmpty();
-    tail.accept(records(7));
+    tail.accept(FeedMessage.decode(records(7).toByteArray()));
     assertThat(closed).containsExactly(tail);
     loop.close();
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.testkit.store;
 
+import com.google.protobuf.ByteString;
 import dev.ordinal.testkit.loop.Timer;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -104,6 +105,11 @@ final class SimulatedCall<Q, R> extends ClientCall<Q, R> {
         end(Status.OK, new Metadata());
       }
     });
+  }
+
+  /** The same for a client that has its own type for these replies. */
+  void replyEncoded(ByteString message) {
+    reply(method.parseResponse(message.newInput()));
   }
 
   /** The store ends the call. */

@@ -1,14 +1,12 @@
 package dev.ordinal.testkit.store;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.RecordEncoder;
 import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.feed.FeedEvent;
 import dev.ordinal.journal.feed.Selection;
 import dev.ordinal.journal.feed.Subscription;
-import dev.ordinal.journal.record.JournalRecord;
-import dev.ordinal.proto.store.v1.Records;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.rpc.subscribe.SubscribeCalls;
@@ -46,7 +44,7 @@ final class SimulatedFeed {
       if (event == null) {
         return;
       }
-      call.reply(message(event));
+      call.replyEncoded(message(event));
       if (event instanceof FeedEvent.SnapshotRequired || subscription.isComplete()) {
         call.close(Status.OK, new Metadata());
         return;
@@ -54,7 +52,7 @@ final class SimulatedFeed {
     }
   }
 
-  private SubscribeReply message(FeedEvent event) {
+  private ByteString message(FeedEvent event) {
     SubscribeReply.Builder reply = SubscribeReply.newBuilder().setHistory(SimulatedLog.HISTORY);
     switch (event) {
       case FeedEvent.State(long order, var rows, boolean last) -> {
@@ -62,20 +60,13 @@ final class SimulatedFeed {
         rows.forEach(row -> state.addRows(RowCodec.toMessage(row, keysOnly)));
       }
       case FeedEvent.Records(var records) ->
-          records.forEach(each -> reply.getRecordsBuilder().mergeFrom(sent(each)));
+          reply.setUnknownFields(
+              RecordEncoder.replyFields(
+                  records.stream().map(each -> RecordEncoder.sent(each, keysOnly, true)).toList()));
       case FeedEvent.Progress(long order) -> reply.getProgressBuilder().setOrder(order);
       case FeedEvent.SnapshotRequired(long floor, long lastOrder) ->
           reply.getSnapshotRequiredBuilder().setFloor(floor).setCurrentOrder(lastOrder);
     }
-    return reply.build();
-  }
-
-  private Records sent(JournalRecord record) {
-    try {
-      return Records.parseFrom(RecordEncoder.sent(record, keysOnly, true));
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException(
-          "order ID %d is encoded wrongly".formatted(record.order()), e);
-    }
+    return reply.build().toByteString();
   }
 }
