@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes one {@link Record} without generated messages for its effects. Every mirror decodes every
- * change, and those messages took a third of its time. Unknown fields are skipped.
+ * change, and those messages nearly double that cost ({@code RecordDecoderBenchmark}). Unknown
+ * fields are skipped.
  */
 final class RecordDecoder {
   /** A tag is the field's number, shifted by this, and its wire type. */

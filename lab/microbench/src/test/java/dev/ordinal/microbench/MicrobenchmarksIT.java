@@ -21,7 +21,7 @@ class MicrobenchmarksIT {
             "-Djmh.ignoreLock=true org.openjdk.jmh.Main -f 0 -wi 0 -i 1 -r 10ms -foe true -prof "
                 + CpuTimeProfiler.class.getName());
 
-    for (String name : List.of("TransactionDecoder", "KeyHash", "CommitFrames")) {
+    for (String name : List.of("TransactionDecoder", "RecordDecoder", "KeyHash", "CommitFrames")) {
       assertThat(output).containsPattern(name + "Benchmark\\.\\w+:cpu .* ns/op");
     }
   }

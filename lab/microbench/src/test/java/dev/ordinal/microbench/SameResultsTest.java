@@ -2,8 +2,10 @@ package dev.ordinal.microbench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.client.RecordDecoderBenchmark;
 import dev.ordinal.journal.codec.TransactionDecoderBenchmark;
 import java.io.IOException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,6 +21,13 @@ class SameResultsTest {
     assertThat(benchmark.handWritten())
         .isEqualTo(benchmark.protobuf())
         .isEqualTo(benchmark.protobufStrict());
+  }
+
+  @Test
+  void bothDecodersGiveTheSameChanges() throws IOException {
+    RecordDecoderBenchmark benchmark = new RecordDecoderBenchmark();
+
+    assertThat(benchmark.handWritten()).isNotEmpty().isEqualTo(benchmark.protobuf());
   }
 
   @ParameterizedTest
