@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log of writes in commit order, with a hash index of the last write of each key.
  *
- * <p>Only a read set needs that index, so it catches up when it is asked. Blind and conditional
- * writes then cost no hashing, and no cache miss.
+ * <p>Only a read set needs that index. While none comes, the index lags, and catches up when it is
+ * asked. In a small horizon, blind and conditional writes then cost no hashing and no cache miss.
  *
  * <p>Entries are numbered consecutively and stored in blocks of {@value #BLOCK}. A full block is
  * sorted by key after a few range queries. A range query then costs a binary search in each block
@@ -25,6 +25,9 @@ final class ModificationLog {
   /** Bounds the pause of a lookup, at about 20 ms. A small horizon never has more entries. */
   static final int UNINDEXED_MAX = 1 << 17;
 
+  /** For so many entries after a lookup the index does not lag, so that such pauses are rare. */
+  private static final int PROMPT_ENTRIES = 1 << 24;
+
   /** A ring, indexed by block number. Its length is a power of two. */
   private @Nullable Block[] blocks = new Block[4];
 
@@ -36,6 +39,9 @@ final class ModificationLog {
 
   /** The number of the first entry that {@link #last} lacks. It is not below {@link #first}. */
   private long indexedUntil = BLOCK;
+
+  /** Entries below this number are indexed at once. */
+  private long promptUntil;
 
   private final KeyIndex last =
       new KeyIndex() {
@@ -52,7 +58,9 @@ final class ModificationLog {
     }
     block(next).add(key, modification);
     next++;
-    if (next - indexedUntil > UNINDEXED_MAX + BLOCK) {
+    if (next < promptUntil) {
+      indexUntil(next);
+    } else if (next - indexedUntil > UNINDEXED_MAX + BLOCK) {
       indexUntil(next - UNINDEXED_MAX);
     }
   }
@@ -123,6 +131,7 @@ final class ModificationLog {
   /** The last modification of {@code key}; null: there is none. */
   @Nullable Modification lastOf(Key key) {
     indexUntil(next);
+    promptUntil = next + PROMPT_ENTRIES;
     long number = last.find(key);
     return number == 0 ? null : block(number).modification(at(number));
   }
