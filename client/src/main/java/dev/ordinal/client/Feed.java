@@ -145,8 +145,7 @@ final class Feed {
       return;
     }
     ClientCall<SubscribeRequest, FeedMessage> call =
-        channel.newCall(
-            FeedMessage.SUBSCRIBE, CallOptions.DEFAULT.withExecutor(this::runOrDrop));
+        channel.newCall(FeedMessage.SUBSCRIBE, CallOptions.DEFAULT.withExecutor(this::runOrDrop));
     Delivery started = new Delivery(address, call, new HistoryId(request.getHistory()));
     delivery = started;
     call.start(started, new Metadata());

@@ -26,8 +26,8 @@ import java.util.List;
 record FeedMessage(SubscribeReply reply, List<RecordDecoder.Stamped> records, int bytes) {
   /** The RPC {@code Subscribe}, with these messages as its replies. */
   static final MethodDescriptor<SubscribeRequest, FeedMessage> SUBSCRIBE =
-      StoreGrpc.getSubscribeMethod()
-          .toBuilder(StoreGrpc.getSubscribeMethod().getRequestMarshaller(), new Marshaller())
+      StoreGrpc.getSubscribeMethod().toBuilder(
+              StoreGrpc.getSubscribeMethod().getRequestMarshaller(), new Marshaller())
           .build();
 
   static FeedMessage decode(byte[] encoded) throws IOException {
@@ -79,7 +79,7 @@ record FeedMessage(SubscribeReply reply, List<RecordDecoder.Stamped> records, in
         byte[] encoded = new byte[stream.available()];
         new DataInputStream(stream).readFully(encoded);
         return decode(encoded);
-      } catch (IOException e) {
+      } catch (IOException | IllegalArgumentException e) {
         throw Status.INTERNAL
             .withDescription("the store sent a malformed message of a subscription")
             .withCause(e)

@@ -136,8 +136,7 @@ final class RecordDecoder {
     return all;
   }
 
-  private <T extends MessageLite> T message(Parser<T> parser)
-      throws IOException {
+  private <T extends MessageLite> T message(Parser<T> parser) throws IOException {
     return in.readMessage(parser, ExtensionRegistryLite.getEmptyRegistry());
   }
 }

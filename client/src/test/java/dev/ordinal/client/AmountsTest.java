@@ -41,5 +41,9 @@ class AmountsTest {
     assertThat(pool.fits(Amounts.NONE)).isFalse();
     assertThat(new Pool(Utf8.of("allocations=0")).fits(Amounts.NONE)).isTrue();
     assertThat(new Pool(Utf8.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
+    for (int i = 0; i < 40; i++) {
+      String name = "kind" + i % 20;
+      assertThat(new Pool(Utf8.of(name + "=1/5 allocations=1")).free()).hasToString(name + "=4");
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.journal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.record.Digest;
@@ -24,11 +25,14 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Network threads look up leases and sessions, so a lookup must not wait for a slow disk. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -111,6 +115,46 @@ class LookupDuringCheckpointTest {
     apply(put("next", "", Tenure.FOREVER));
 
     assertThat(journal.head().order().order()).isEqualTo(before + 1);
+  }
+
+  /** A checkpoint writes its records, the superseded versions and the newest ones in turn. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void keysHaveTheirVersionsAtEveryStepOfACheckpoint(int writesBeforeStall) {
+    apply(new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_3)));
+    apply(put("changed", "1", Tenure.FOREVER), put("deleted", "1", Tenure.FOREVER));
+    long _ = journal.flush();
+    long first = journal.head().order().order();
+    apply(put("changed", "2", Tenure.FOREVER), delete("deleted"), put("new", "2", Tenure.FOREVER));
+    long second = journal.head().order().order();
+    disk.writesBeforeStall = writesBeforeStall;
+    stall(journal::flush);
+
+    assertThat(values(first)).containsExactly("1", "1", "");
+    assertThat(values(second)).containsExactly("2", "", "2");
+
+    apply(delete("changed"), put("deleted", "3", Tenure.FOREVER), put("new", "3", Tenure.FOREVER));
+    long third = journal.head().order().order();
+    assertThat(values(third)).containsExactly("", "3", "3");
+
+    disk.resumed.complete(true);
+    long _ = journal.flush();
+    assertThat(values(first)).containsExactly("1", "1", "");
+    assertThat(values(second)).containsExactly("2", "", "2");
+    assertThat(values(third)).containsExactly("", "3", "3");
+  }
+
+  /** Of the keys "changed", "deleted" and "new". A missing one is empty. */
+  private List<String> values(long order) {
+    return Stream.of("changed", "deleted", "new")
+        .map(key -> journal.reader().get(Key.of(key), order))
+        .map(version -> version == null ? null : version.state().asValue())
+        .map(value -> value == null ? "" : new String(value.bytes(), UTF_8))
+        .toList();
+  }
+
+  private static Command delete(String key) {
+    return new Command.Submit(Transaction.blind(List.of(new Operation.Delete(Key.of(key), true))));
   }
 
   /** Returns when {@code writer} waits for the disk, on another thread. */

@@ -87,9 +87,10 @@ final class SlotView implements CurrentState {
   }
 
   private NavigableMap<Key, Version> within(KeyRange range) {
+    addLast();
     NavigableMap<Key, Version> all = sorted;
     if (all == null) {
-      all = new TreeMap<>(written());
+      all = new TreeMap<>(written);
       sorted = all;
     }
     return range.end() == null

@@ -83,17 +83,13 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
 
   /**
    * The index is still empty, and a lookup for each key would delay the start by seconds. So the
-   * next checkpoint makes them, in the background.
+   * next checkpoint makes them, in the background. Only format 4 left tombstones to be looked up.
    */
   private byte[] replacedInReplay(Effect effect) {
-    return effect.priorOrder() != 0 ? StateBytes.unread(effect.priorOrder()) : replaced(effect);
-  }
-
-  /** A new key needs no lookup, unless format 4 may have left a tombstone for it. */
-  private byte[] replaced(Effect effect) {
-    return effect.priorOrder() == 0 && writer.generations().format4Through() == 0
-        ? StateBytes.NONE
-        : newest(effect.key());
+    if (effect.priorOrder() != 0) {
+      return StateBytes.unread(effect.priorOrder());
+    }
+    return writer.generations().format4Through() == 0 ? StateBytes.NONE : newest(effect.key());
   }
 
   /** The state before the first slot, in a {@link MemoryDatabase}: for one thread only. */
@@ -127,7 +123,7 @@ public sealed class RowStateStore implements StateStore permits RocksStateStore 
         () -> {
           Delta delta = writer.unsaved().delta();
           for (JournalRecord each : changes.records()) {
-            addVersions(each, delta.rowFirst(each.order()), this::replaced);
+            addVersions(each, delta.rowFirst(each.order()), effect -> newest(effect.key()));
           }
         });
   }

@@ -76,8 +76,8 @@ final class VersionIndex {
   }
 
   /**
-   * Adds a row of the database, unless a checkpoint may have put its key since the start.
-   * Returns false if there is no room for it.
+   * Adds a row of the database, unless a checkpoint may have put its key since the start. Returns
+   * false if there is no room for it.
    */
   boolean offer(byte[] key, byte[] row) {
     int hash = hash(key);

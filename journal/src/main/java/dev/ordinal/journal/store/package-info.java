@@ -46,8 +46,8 @@
  *   <li>It drops the sealed dirty keys. A reader that misses them finds the new rows.
  * </ol>
  *
- * <p>The dirty keys get a slot's versions before the head shows that slot. A value is always asked for
- * by the order ID that wrote it, so a wrong one cannot be found.
+ * <p>The dirty keys get a slot's versions before the head shows that slot. A value is always asked
+ * for by the order ID that wrote it, so a wrong one cannot be found.
  *
  * <h2>Why a value is never lost</h2>
  *

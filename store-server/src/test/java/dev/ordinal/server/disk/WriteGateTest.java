@@ -26,10 +26,12 @@ class WriteGateTest {
 
   private final StoreDisks disks =
       new StoreDisks(
-          Map.of(1, new MemberDisk(DISK_BYTES, DISK_BYTES, 0, 0, 0, 0, false)), Map.of(), Set.of(1));
+          Map.of(1, new MemberDisk(DISK_BYTES, DISK_BYTES, 0, 0, 0, 0, false)),
+          Map.of(),
+          Set.of(1));
 
   @Test
-  void shortCommandsCannotFillTheDiskWithTheRowsOfPools() {
+  void aPlacementAndAResizeCountTheRowOfTheirPool() {
     Demand demand = new Demand(Amounts.of("cpu=1"), List.of(Key.of("node")));
     long room = gate().space().room().forWrites();
 
