@@ -3,7 +3,6 @@ package dev.ordinal.manager;
 import com.google.common.base.Preconditions;
 import com.google.common.primitives.Booleans;
 import dev.ordinal.common.Printable;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.FeatureRows;
 import dev.ordinal.manager.catalog.Versions;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "file-system",
     sortOptions = false,
     description = "Shows or sets where the machines find the file systems of EFS volumes.")
-final class FileSystemVerb extends StoreVerb {
+final class FileSystemVerb extends ShowOrChangeVerb {
   @Parameters(arity = "0..1", paramLabel = "ID", description = "A fileSystemId. Default: show all.")
   private @Nullable String id;
 
@@ -57,29 +56,24 @@ final class FileSystemVerb extends StoreVerb {
 
   private record Line(String id, FileSource source, int instances, List<String> problems) {}
 
-  private int changes() {
-    return Booleans.countTrue(export != null, path != null, removes);
-  }
-
   @Override
-  void requireMore(Rights rights, String cluster) {
-    if (changes() > 0) {
-      rights.requireAll(true);
-    }
+  boolean changes() {
+    return export != null || path != null || removes;
   }
 
   @Override
   int run(ClusterStore store, String cluster) {
     String named = id;
     Preconditions.checkArgument(
-        changes() <= (named == null ? 0 : 1), "give an ID, and one of --nfs, --path and --remove");
+        Booleans.countTrue(export != null, path != null, removes) <= (named == null ? 0 : 1),
+        "give an ID, and one of --nfs, --path and --remove");
     Preconditions.checkArgument(options == null || export != null, "--options needs --nfs");
     if (named != null
         && source() == null
         && !FeatureRows.of(store.latest(), cluster).fileSystems().containsKey(named)) {
       throw EcsException.client(
           "The cluster %s has no file system %s. Add it with --nfs or --path.", cluster, named);
-    } else if (named != null && changes() > 0) {
+    } else if (named != null && changes()) {
       if (!FeatureRows.of(store.latest(), cluster).fileSystems().containsKey(named)) {
         Versions.require(store.latest(), ClusterLevel.V0_6, "A file system");
       }
@@ -89,7 +83,7 @@ final class FileSystemVerb extends StoreVerb {
       // The next task must already avoid the machines that have not found it.
       new FeatureUpkeep(store, cluster).run();
     }
-    if (changes() > 0 && !json.isOn()) {
+    if (changes() && !json.isOn()) {
       out()
           .println(
               Printable.line(

@@ -1,7 +1,6 @@
 package dev.ordinal.manager;
 
 import dev.ordinal.engine.work.Seconds;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.LimitRows;
 import dev.ordinal.manager.model.ClusterLimits;
@@ -22,7 +21,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description =
         "Shows or sets how long tasks wait for room, and when those of a dead machine end.")
-final class LimitsVerb extends StoreVerb {
+final class LimitsVerb extends ShowOrChangeVerb {
   private static final String NEVER = "never";
 
   @Option(
@@ -60,10 +59,8 @@ final class LimitsVerb extends StoreVerb {
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
-  void requireMore(Rights rights, String cluster) {
-    if (lostAfter != null || waits != null || wait != null || waitingMax != null) {
-      rights.requireAll(true);
-    }
+  boolean changes() {
+    return lostAfter != null || waits != null || wait != null || waitingMax != null;
   }
 
   @Override

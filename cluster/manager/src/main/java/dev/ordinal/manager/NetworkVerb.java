@@ -3,7 +3,6 @@ package dev.ordinal.manager;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.base.Preconditions;
 import dev.ordinal.common.Printable;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Draft;
@@ -39,7 +38,7 @@ import picocli.CommandLine.Parameters;
     name = "network",
     sortOptions = false,
     description = "Shows or sets the network in which tasks reach each other across machines.")
-final class NetworkVerb extends StoreVerb {
+final class NetworkVerb extends ShowOrChangeVerb {
   @Parameters(
       arity = "0..1",
       paramLabel = "on|off",
@@ -89,10 +88,8 @@ final class NetworkVerb extends StoreVerb {
   }
 
   @Override
-  void requireMore(Rights rights, String cluster) {
-    if (setting != null || hasOptions()) {
-      rights.requireAll(true);
-    }
+  boolean changes() {
+    return setting != null || hasOptions();
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.ordinal.manager;
 
 import dev.ordinal.engine.work.Seconds;
 import dev.ordinal.kit.SharingControl;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Sharing;
 import dev.ordinal.manager.program.JsonOption;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "preemption",
     description = "Shows or sets whether tasks are stopped for higher precedence and guarantees.")
-final class PreemptionVerb extends StoreVerb {
+final class PreemptionVerb extends ShowOrChangeVerb {
   @Parameters(
       arity = "0..1",
       paramLabel = "on|off",
@@ -38,10 +37,8 @@ final class PreemptionVerb extends StoreVerb {
   @Mixin private JsonOption json = new JsonOption();
 
   @Override
-  void requireMore(Rights rights, String cluster) {
-    if (setting != null || minRunTime != null) {
-      rights.requireAll(true);
-    }
+  boolean changes() {
+    return setting != null || minRunTime != null;
   }
 
   @Override

@@ -3,7 +3,6 @@ package dev.ordinal.manager;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.common.Amount;
 import dev.ordinal.kit.SharingControl;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Confinements;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code ordinal cluster quota}. */
 @Command(name = "quota", description = "Shows or changes the guarantee and the ceiling of a share.")
-final class QuotaVerb extends StoreVerb {
+final class QuotaVerb extends ShowOrChangeVerb {
 
   @Parameters(paramLabel = "SHARE", description = "Its name.")
   private String share = "";
@@ -64,10 +63,8 @@ final class QuotaVerb extends StoreVerb {
       @Nullable DefaultSize defaultSize) {}
 
   @Override
-  void requireMore(Rights rights, String cluster) {
-    if (remove || sets()) {
-      rights.requireAll(true);
-    }
+  boolean changes() {
+    return remove || sets();
   }
 
   private boolean sets() {

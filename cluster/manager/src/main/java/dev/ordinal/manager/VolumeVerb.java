@@ -2,7 +2,6 @@ package dev.ordinal.manager;
 
 import com.google.common.base.Preconditions;
 import com.google.common.primitives.Booleans;
-import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.access.SharedVolume;
 import dev.ordinal.manager.access.Team;
 import dev.ordinal.manager.catalog.Catalog;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "volume",
     sortOptions = false,
     description = "Shows who has used the shared Docker volumes, or hands one over to a team.")
-final class VolumeVerb extends StoreVerb {
+final class VolumeVerb extends ShowOrChangeVerb {
   @Parameters(
       arity = "0..1",
       paramLabel = "NAME",
@@ -56,25 +55,20 @@ final class VolumeVerb extends StoreVerb {
 
   @Mixin private JsonOption json = new JsonOption();
 
-  private int changes() {
-    return Booleans.countTrue(team != null, removes);
-  }
-
   @Override
-  void requireMore(Rights rights, String cluster) {
-    if (changes() > 0) {
-      rights.requireAll(true);
-    }
+  boolean changes() {
+    return team != null || removes;
   }
 
   @Override
   int run(ClusterStore store, String cluster) {
     String named = name;
     Preconditions.checkArgument(
-        changes() <= (named == null ? 0 : 1), "give a name, and one of --team and --remove");
-    Preconditions.checkArgument(!isForced || changes() > 0, "--force needs --team or --remove");
+        Booleans.countTrue(team != null, removes) <= (named == null ? 0 : 1),
+        "give a name, and one of --team and --remove");
+    Preconditions.checkArgument(!isForced || changes(), "--force needs --team or --remove");
     Preconditions.checkArgument(!isOwn || team != null, "--own needs --team");
-    if (named != null && changes() > 0) {
+    if (named != null && changes()) {
       Preconditions.checkArgument(
           named.matches("[\\w.-]{1,255}"),
           "a volume's name has letters, digits and _.-, not '%s'",
