@@ -31,7 +31,7 @@ public final class JobWorkloads {
   private static final Shelf<Head> HEADS = new Shelf<>(SHELF, Head.class);
 
   private final Catalog seen;
-  private final Map<String, Optional<Request>> byGroup = new HashMap<>();
+  private final Map<String, Optional<Request>> byName = new HashMap<>();
 
   record Head(
       @JsonProperty("wish") @Nullable Request request, @Nullable Object end, boolean ending) {}
@@ -61,19 +61,24 @@ public final class JobWorkloads {
     return !task.entitlement().scheduler().equals(Entitlement.RUN_TASK);
   }
 
+  /** Returns the name of the job whose scheduler has started a task. */
+  static Optional<String> jobOf(Task task) {
+    String group = task.group();
+    return group.startsWith(GROUP) && !group.contains("/") && isOfScheduler(task)
+        ? Optional.of(group.substring(GROUP.length()))
+        : Optional.empty();
+  }
+
   /** Returns what the task's job asks for, or nothing if the task belongs to no job. */
   Optional<Request> request(Task task) {
-    String group = task.group();
-    if (!group.startsWith(GROUP) || group.contains("/") || !isOfScheduler(task)) {
-      return Optional.empty();
-    }
-    return byGroup.computeIfAbsent(
-        group,
-        _ ->
-            seen.view()
-                .get(HEADS.key(group.substring(GROUP.length())))
-                .flatMap(row -> seen.documents().tryReadPart(row, Head.class))
-                .map(Head::request));
+    return jobOf(task).flatMap(job -> byName.computeIfAbsent(job, this::request));
+  }
+
+  private Optional<Request> request(String job) {
+    return seen.view()
+        .get(HEADS.key(job))
+        .flatMap(row -> seen.documents().tryReadPart(row, Head.class))
+        .map(Head::request);
   }
 
   /**

@@ -36,6 +36,9 @@ public final class JobReconciler implements Reconciler {
   /** The item that cleans up after deleted jobs and clusters. */
   private static final Name LEFTOVERS = new Name("", "leftovers");
 
+  /** The item of {@link ConfinementRepair}. */
+  private static final Name CONFINEMENTS = new Name("", "confinements");
+
   private final Engine engine;
   private final StoreClock clock;
   private final ScheduleRunner schedules;
@@ -77,7 +80,7 @@ public final class JobReconciler implements Reconciler {
           .forEach(queue.index()::remove);
     });
     return Streams.concat(
-            Stream.of(LEFTOVERS),
+            Stream.of(CONFINEMENTS, LEFTOVERS),
             seen.clusters().stream().map(cluster -> item(cluster.clusterName())),
             withSchedules(seen),
             QueueOutlet.all(seen).map(JobReconciler::rowsItem))
@@ -113,7 +116,14 @@ public final class JobReconciler implements Reconciler {
     for (Name instance : change.instances()) {
       Optional.ofNullable(queues.get(instance.cluster())).ifPresent(QueueRunner::instancesChanged);
     }
-    return Stream.concat(
+    boolean needsRepair =
+        slices.stream()
+                .anyMatch(slice -> slice.index() == 0 && ConfinementRepair.isDue(seen, slice.job()))
+            || (hasOtherRows
+                && change.on(Schedule.SHELF).stream()
+                    .anyMatch(name -> ConfinementRepair.lacksCopy(seen, name)));
+    return Streams.concat(
+            needsRepair ? Stream.of(CONFINEMENTS) : Stream.empty(),
             clusters.stream().map(JobReconciler::item),
             hasOtherRows ? sourcesOfJobs(seen, change) : Stream.empty())
         .toList();
@@ -138,6 +148,9 @@ public final class JobReconciler implements Reconciler {
   public Revisit reconcile(Catalog seen, Name item, Shares shares) {
     if (item.equals(LEFTOVERS)) {
       return removeLeftovers(seen);
+    } else if (item.equals(CONFINEMENTS)) {
+      ConfinementRepair.run(engine.store(), seen);
+      return Revisit.NEVER;
     } else if (item.name().equals(SCHEDULES)) {
       return runSchedules(seen, item.cluster());
     } else if (item.name().contains("/")) {

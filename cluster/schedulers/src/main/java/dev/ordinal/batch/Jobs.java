@@ -102,7 +102,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
           requireRoom(1);
           requireAbsent(draft, name);
           draft.writes().require(Guard.absent(ArchiveKeys.of(row)));
-          draft.put(Job.SHELF, name, job);
+          JobRows.putHead(draft, job);
           return job;
         };
     return SharedCommits.create(store, cluster, row, addition);
@@ -162,7 +162,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
 
   static void add(Draft draft, Job job) {
     requireNew(draft, job.name());
-    draft.put(Job.SHELF, job.name(), job);
+    JobRows.putHead(draft, job);
   }
 
   /**
@@ -418,7 +418,7 @@ public record Jobs(Clusters store, InstantSource clock, Rights rights) {
   }
 
   /** {@code commitSome} changes the first items of a batch, and returns their number. */
-  private static <T> void inBatches(
+  static <T> void inBatches(
       List<T> items, ToIntFunction<T> rows, ToIntFunction<List<T>> commitSome, Progress progress) {
     int done = 0;
     while (done < items.size()) {

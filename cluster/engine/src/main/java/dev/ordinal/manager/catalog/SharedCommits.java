@@ -62,8 +62,8 @@ public final class SharedCommits {
   }
 
   /**
-   * As {@link Clusters#change}, for a body that writes only {@code row}, and reads no other new
-   * row.
+   * As {@link Clusters#change}, for a body that writes only {@code row} and rows that belong to it,
+   * and reads no other new row.
    */
   public static <T> T create(Clusters store, String cluster, Key row, Function<Draft, T> body) {
     if (!(store instanceof ClusterStore mirrored)) {

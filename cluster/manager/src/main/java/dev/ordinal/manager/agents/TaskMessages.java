@@ -25,6 +25,7 @@ import dev.ordinal.manager.network.Provisions;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
+import dev.ordinal.workload.JobConfinement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,7 @@ record TaskMessages(
     }
     Confinement confinement = Confinement.in(tags).orElse(null);
     boolean isToStart = !task.isRunning() && !task.progress().isToStop();
-    if (confinement == null && isToStart && Confinements.isMissing(catalog, task)) {
+    if (confinement == null && isToStart && isOfTeam(task)) {
       fail(task, NO_LIMITS, now -> !now.isRunning());
       return Optional.empty();
     }
@@ -106,6 +107,10 @@ record TaskMessages(
       withheld.failure().ifPresent(why -> fail(task, why, now -> !now.isRunning()));
       return Optional.empty();
     }
+  }
+
+  private boolean isOfTeam(Task task) {
+    return Confinements.isMissing(catalog, task) || JobConfinement.cover(catalog, task);
   }
 
   private Optional<PayloadMessage.OfTask> toRun(Task task, TaskDefinition definition)
