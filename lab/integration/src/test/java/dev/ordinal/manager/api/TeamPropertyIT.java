@@ -3,6 +3,7 @@ package dev.ordinal.manager.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.manager.access.ClusterRight;
@@ -16,6 +17,7 @@ import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.network.Listed;
+import dev.ordinal.manager.program.StoredRights;
 import dev.ordinal.manager.timers.VersionRecorder;
 import dev.ordinal.manager.timers.VolumeSurvey;
 import java.net.URI;
@@ -243,6 +245,24 @@ class TeamPropertyIT {
     assertThat(ok("admin", "cluster versions", "--remove old.invalid:1"))
         .contains("feature level " + ClusterLevel.OWN.number());
     ok("vision", "batch submit", "gated common");
+  }
+
+  @Test
+  void aStoredRightThatVoidsTheLimitsOfATeamIsNamed() {
+    AccessControl access = cluster.store().client().access();
+    Key team = Key.of(ClusterRight.TEAM.prefix("default/audio"));
+    var _ =
+        access.change(
+            List.of(
+                new AccessRule.Grant("audio", AccessRule.Right.WRITE, team),
+                new AccessRule.Member("audio", "ann"),
+                new AccessRule.Grant("rows", AccessRule.Right.WRITE, Key.of("ecs/")),
+                new AccessRule.Member("rows", "ann")),
+            List.of());
+    assertThat(StoredRights.voiding(access).ofRole("audio"))
+        .singleElement()
+        .asString()
+        .contains("ann also has --write ecs/", "ordinal access revoke rows --from ann");
   }
 
   /** An old job scheduler passes the variable on, and sets no tag. */

@@ -6,9 +6,8 @@ import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AccessRules;
 import dev.ordinal.client.Key;
-import dev.ordinal.manager.access.VoidingRights;
+import dev.ordinal.manager.program.StoredRights;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -174,25 +173,10 @@ public final class AccessVerb {
         access -> {
           AccessChange done = access.apply(rules, List.of());
           if (role.clusters.namesTeam()) {
-            voiding(access, role.role).forEach(role::say);
+            StoredRights.voiding(access).ofRole(role.role).forEach(role::say);
           }
           return done;
         });
-  }
-
-  private static List<String> voiding(AccessControl access, String role) {
-    VoidingRights all = new VoidingRights();
-    for (AccessRule rule : access.rules().rules()) {
-      if (rule instanceof AccessRule.Grant(String holder, AccessRule.Right right, Key prefix)) {
-        all.addGrant(
-            holder,
-            right.name(),
-            prefix == null ? "" : new String(prefix.toBytes(), StandardCharsets.UTF_8));
-      } else if (rule instanceof AccessRule.Member(String holder, String member)) {
-        all.addMember(holder, member);
-      }
-    }
-    return all.ofRole(role);
   }
 
   @Command(

@@ -5,9 +5,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.access.ClusterRight;
 import dev.ordinal.manager.access.Team;
-import dev.ordinal.manager.access.VoidingRights;
 import dev.ordinal.node.folder.Role;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -46,22 +44,6 @@ public record Grants(OrdinalClient client) {
                     new AccessRule.Member(role, identity)),
                 List.of());
     return role;
-  }
-
-  /** Returns a warning for each right of an identity that voids the limits of its team's role. */
-  public List<String> voiding(String role, String identity) {
-    VoidingRights all = new VoidingRights();
-    for (AccessRule rule : client.access().rules().rules()) {
-      if (rule instanceof AccessRule.Grant(String holder, AccessRule.Right right, Key prefix)) {
-        all.addGrant(
-            holder,
-            right.name(),
-            prefix == null ? "" : new String(prefix.toBytes(), StandardCharsets.UTF_8));
-      } else if (rule instanceof AccessRule.Member(String holder, String member)) {
-        all.addMember(holder, member);
-      }
-    }
-    return all.of(role, identity);
   }
 
   public void makeAdministrator(String identity) {

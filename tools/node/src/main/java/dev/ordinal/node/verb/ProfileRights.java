@@ -2,6 +2,7 @@ package dev.ordinal.node.verb;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.access.Team;
+import dev.ordinal.manager.program.StoredRights;
 import dev.ordinal.node.registry.Grants;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,9 @@ final class ProfileRights {
       System.out.printf(
           "It has the role %s: the share %s, the families %2$s-* and the secrets %2$s/*.%n",
           role, own.share());
-      grants.voiding(role, name).stream().map(Printable::line).forEach(System.err::println);
+      StoredRights.voiding(grants.client().access()).of(role, name).stream()
+          .map(Printable::line)
+          .forEach(System.err::println);
     } else {
       System.out.printf("'ordinal access grant ROLE ... --to %s' gives it rights.%n", name);
     }
