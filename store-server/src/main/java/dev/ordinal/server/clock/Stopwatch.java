@@ -2,19 +2,23 @@ package dev.ordinal.server.clock;
 
 import dev.ordinal.consensus.core.RequestAnswer;
 import dev.ordinal.journal.transaction.Command;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the time that the leader has not proposed as a tick yet. It is polled regularly, and
- * counts at most a few periods between two polls: a paused process could not receive keep-alives,
- * so the pause must not expire leases. Measuring too little is safe, and only makes the clock slow.
+ * Measures the time that the leader has not proposed as a tick yet. Between two polls, it counts
+ * little more than the planned sleep: a paused process could not receive keep-alives, so the pause
+ * must not expire leases. Measuring too little is safe, and only makes the clock slow.
  *
  * <p>It has no side effects. Safe for use by several threads.
  */
 final class Stopwatch {
-  /** A gap between two polls counts as at most this many periods. */
-  private static final int GAP_PERIODS_MAX = 3;
+  /** A late poll counts at most this many periods beyond the planned sleep. */
+  private static final int LATE_PERIODS_MAX = 2;
+
+  /** A deadline is near if it comes within so many idle times. */
+  private static final int NEAR_IDLE_TIMES = 3;
 
   /** A tick processes all renewals since the last one. This limit keeps that work small. */
   private static final int UNSETTLED_MAX = 256;
@@ -22,7 +26,7 @@ final class Stopwatch {
   private static final long NOT_MEASURING = -1;
 
   private final Pace pace;
-  private final long gapNanosMax;
+  private long sleepNanos;
   private long polledAt;
 
   /** The slot from which time is measured; {@link #NOT_MEASURING} unless this replica leads. */
@@ -41,13 +45,14 @@ final class Stopwatch {
 
   Stopwatch(Pace pace, long nowNanos) {
     this.pace = pace;
-    this.gapNanosMax = GAP_PERIODS_MAX * pace.poll().toNanos();
+    this.sleepNanos = pace.poll().toNanos();
     this.polledAt = nowNanos;
   }
 
   /** The tick to propose now; null: none is due. */
   synchronized Command.@Nullable Tick poll(long nowNanos, boolean leads, ClockState now) {
-    long gap = Math.clamp(nowNanos - polledAt, 0, gapNanosMax);
+    long gapMax = sleepNanos + LATE_PERIODS_MAX * pace.poll().toNanos();
+    long gap = Math.clamp(nowNanos - polledAt, 0, gapMax);
     polledAt = nowNanos;
     if (!leads) {
       stop();
@@ -62,6 +67,26 @@ final class Stopwatch {
     }
     measuredNanos += gap;
     return proposed == null && isDue(now) ? propose() : null;
+  }
+
+  /** Returns the time until the next poll. A resting leader sleeps until a tick can be due. */
+  synchronized Duration planSleep(ClockState now) {
+    long idleNanos = pace.idle().toNanos();
+    long untilDue =
+        proposed == null && measuredNanos < idleNanos ? idleNanos - measuredNanos : idleNanos;
+    sleepNanos = Math.max(pace.poll().toNanos(), rests(now) ? untilDue : 0);
+    return Duration.ofNanos(sleepNanos);
+  }
+
+  /** Whether nothing was committed or renewed since the last tick, and no deadline is near. */
+  private boolean rests(ClockState now) {
+    long nearUntilMillis =
+        now.clock().millis() + measuredMillis() + NEAR_IDLE_TIMES * pace.idle().toMillis();
+    return mark != NOT_MEASURING
+        && !first
+        && now.order() == tickedOrder
+        && now.timers().unsettled() == 0
+        && now.timers().nextMillis() >= nearUntilMillis;
   }
 
   /**

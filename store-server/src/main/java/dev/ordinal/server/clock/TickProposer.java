@@ -5,6 +5,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.replica.StoreReplica;
+import java.time.Duration;
 
 /**
  * Proposes the ticks of this replica while it leads. One at a time: the next one is measured from
@@ -20,8 +21,8 @@ public final class TickProposer {
     this.commits = commits;
   }
 
-  /** Call at the polling interval of {@link Pace#DEFAULT}; never blocks. */
-  public void poll() {
+  /** Returns the time until the next call. Never blocks. */
+  public Duration poll() {
     boolean leads = replica.consensus().role() == ReplicaView.Role.LEADER;
     ClockState state =
         ClockState.of(
@@ -30,6 +31,7 @@ public final class TickProposer {
     if (tick != null) {
       commits.submitInternal(tick, this::decided, stopwatch::refused);
     }
+    return stopwatch.planSleep(state);
   }
 
   private void decided(Outcome outcome) {

@@ -75,7 +75,7 @@ public final class FeatureGate {
     return replica.consensus().role() == ReplicaView.Role.LEADER;
   }
 
-  /** Proposes the highest level that all nodes support. For one thread, several times a second. */
+  /** Proposes the highest level that all nodes support. For one thread. */
   public void poll() {
     if (level() != announced) {
       announced = level();

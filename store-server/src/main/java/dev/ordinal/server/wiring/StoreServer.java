@@ -18,7 +18,6 @@ import dev.ordinal.server.api.ReplicaApi;
 import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.auth.AccessFacts;
 import dev.ordinal.server.auth.Authorizer;
-import dev.ordinal.server.clock.Pace;
 import dev.ordinal.server.clock.TickProposer;
 import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.config.Addressing;
@@ -73,7 +72,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -223,15 +221,16 @@ public final class StoreServer implements AutoCloseable {
   private void startUpkeep(ReplicaFacts facts) {
     ThreadFactory thread = Thread.ofPlatform().name("upkeep").daemon().factory();
     ScheduledExecutorService blocking = opened(Executors.newSingleThreadScheduledExecutor(thread));
-    every(
-        Pace.DEFAULT.poll(),
-        loops.timer(),
-        new TickProposer(replica, commits)::poll,
-        features::poll);
-    every(Duration.ofMillis(500), loops.timer(), new MemberReplacer(replica, facts)::poll);
-    every(
-        Duration.ofSeconds(1),
+    TickProposer ticks = new TickProposer(replica, commits);
+    Supplier<Duration> keepTime =
+        () -> {
+          features.poll();
+          return ticks.poll();
+        };
+    open.push(new PollTimer(loops.timer(), keepTime, this::failed));
+    everySecond(
         blocking,
+        new MemberReplacer(replica, facts)::poll,
         new FloorProposer(replica, commits, facts.gate(), EtcdKeys.ALL)::poll,
         new BackupHoldLimit(replica, commits, facts.gate())::poll,
         new AdminBootstrap(access, replica, commits, config.node().dir())::poll,
@@ -251,21 +250,16 @@ public final class StoreServer implements AutoCloseable {
     }
   }
 
-  /** Runs the tasks periodically until the server closes. If one throws, the process stops. */
-  private void every(Duration pause, ScheduledExecutorService timer, Runnable... tasks) {
-    Runnable watched =
+  /** Runs the tasks until the server closes. If one throws, the process stops. */
+  private void everySecond(ScheduledExecutorService timer, Runnable... tasks) {
+    Supplier<Duration> poll =
         () -> {
-          try {
-            for (Runnable task : tasks) {
-              task.run();
-            }
-          } catch (RuntimeException | Error e) {
-            failed(e);
+          for (Runnable task : tasks) {
+            task.run();
           }
+          return Duration.ofSeconds(1);
         };
-    Future<?> runs =
-        timer.scheduleWithFixedDelay(watched, 0, pause.toNanos(), TimeUnit.NANOSECONDS);
-    open.push(() -> runs.cancel(false));
+    open.push(new PollTimer(timer, poll, this::failed));
   }
 
   /** Also reads renewed files, so that the log names their defects before a connection does. */

@@ -124,6 +124,48 @@ final class StopwatchTest {
   }
 
   @Test
+  void aRestingLeaderSleepsUntilItsNextTickAndCountsThatTime() {
+    timers = new PendingTimers(clock + 10_000, 0);
+    lookFor(1000);
+    count(poll());
+    lookFor(200);
+    assertThat(sleep()).isEqualTo(800);
+
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 1000, 0));
+    assertThat(sleep()).isEqualTo(1000);
+  }
+
+  @Test
+  void aPauseOfARestingLeaderCountsLittleMoreThanItsSleep() {
+    timers = new PendingTimers(clock + 10_000, 0);
+    lookFor(1000);
+    count(poll());
+    assertThat(sleep()).isEqualTo(1000);
+    now += 60_000;
+
+    assertThat(poll()).isEqualTo(new Command.Tick(8, 1200, 0));
+  }
+
+  @Test
+  void aNewLeadershipARenewalANearDeadlineAndACommitEachEndTheRest() {
+    order = 0;
+    assertThat(sleep()).isEqualTo(LOOK_MILLIS);
+    timers = new PendingTimers(clock + 10_000, 0);
+    lookFor(1000);
+    assertThat(sleep()).isEqualTo(LOOK_MILLIS);
+    count(poll());
+    assertThat(sleep()).isEqualTo(1000);
+
+    timers = new PendingTimers(Long.MAX_VALUE, 1);
+    assertThat(sleep()).isEqualTo(LOOK_MILLIS);
+    timers = new PendingTimers(clock + 2_999, 0);
+    assertThat(sleep()).isEqualTo(LOOK_MILLIS);
+    timers = new PendingTimers(Long.MAX_VALUE, 0);
+    order++;
+    assertThat(sleep()).isEqualTo(LOOK_MILLIS);
+  }
+
+  @Test
   void oneTickWaitsForTheOtherAndMeasuringGoesOn() {
     lookFor(1000);
     Command.Tick tick = poll();
@@ -192,6 +234,13 @@ final class StopwatchTest {
     lookFor(1000);
 
     assertThat(poll()).isEqualTo(new Command.Tick(7, 1000, 5000));
+  }
+
+  /** Lets the next poll come as planned, and returns the milliseconds until then. */
+  private long sleep() {
+    long millis = stopwatch.planSleep(situation()).toMillis();
+    now += millis - LOOK_MILLIS;
+    return millis;
   }
 
   private void lookFor(long millis) {
