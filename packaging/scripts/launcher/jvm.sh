@@ -68,6 +68,15 @@ map_at_fixed_address() {
   if is_java_25; then add_flags fixed-address.java25; fi
 }
 
+# For the replica and the programs of a node.
+add_node_flags() {
+  local processors
+  add_flags node
+  # Each of Netty's pools keeps a chunk for good. Netty makes two pools for each processor, but only every second one has a network thread.
+  processors=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || return 0
+  flags+=("-Dio.netty.allocator.num"{Direct,Heap}"Arenas=$(((processors + 1) / 2))")
+}
+
 # is_current CACHE: whether an AOT cache exists, and the jars are the same since. The JVM would run the old classes.
 is_current() {
   local jar

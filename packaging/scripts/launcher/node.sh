@@ -43,7 +43,9 @@ add_programs_flags() {
   flags+=(-Xms16m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30)
   # Netty takes its buffers from the system in pieces of 512 KiB, instead of 2 or 4 MiB.
   flags+=(-Dio.netty.allocator.maxOrder=6)
-  add_flags node
+  add_node_flags
+  # Most code of the start never runs again. Compiled after the default counts, it would take 10 MiB.
+  flags+=(-XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000)
   # Skip the jstat counters and the flight recorder's events.
   flags+=(-XX:-UsePerfData -Dio.netty.jfr.enabled=false)
   setting dir "$@"
@@ -51,7 +53,7 @@ add_programs_flags() {
     add_heap_flags cloud
     # The reason is in manager.args.
     flags+=(-XX:MaxTenuringThreshold=1)
-    # After a quiet minute, a concurrent collection gives unused heap back.
+    # After a quiet minute, a concurrent collection gives unused heap back (HeapRest.java).
     flags+=(-XX:G1PeriodicGCInterval=60000)
     # Its own replica names the leader, so its clients seldom ask for the members (MemberWatch.java).
     flags+=(-Dordinal.members.seconds=20)

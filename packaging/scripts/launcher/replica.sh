@@ -7,7 +7,7 @@ add_replica_flags() {
   if is_java_25; then add_flags replica.java25; fi
   add_memory_flags "$@"
   if [ "${ORDINAL_OF_NODE:-}" = 1 ]; then
-    add_flags node
+    add_node_flags
     map_at_fixed_address
   fi
   if [ "${ORDINAL_BRIEF:-}" != 1 ]; then

@@ -21,7 +21,13 @@ import picocli.CommandLine.Mixin;
 final class ProgramsVerb extends Verb {
   private static final Duration LOOK_PAUSE = Duration.ofSeconds(1);
 
+  /** The pause while the programs work. */
+  private static final Duration CALM_PAUSE = Duration.ofSeconds(3);
+
   @Mixin private NodeDirOption dir = new NodeDirOption();
+
+  /** Whether the start has ended. Only {@link #report} uses it. */
+  private boolean isReady;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
@@ -70,9 +76,10 @@ final class ProgramsVerb extends Verb {
       if (problem.isEmpty() && hasStarted) {
         files.markReady();
         isReadyDue.set(false);
+        isReady = true;
         out().println(files.workingState());
       }
-      return LOOK_PAUSE;
+      return problem.isEmpty() && isReady ? CALM_PAUSE : LOOK_PAUSE;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

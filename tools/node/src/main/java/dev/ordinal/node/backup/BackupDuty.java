@@ -16,6 +16,7 @@ import java.util.UUID;
 /** Runs the cluster's backup on this server while it has the {@link BackupTurn}. */
 public final class BackupDuty implements AutoCloseable {
   private static final Duration PAUSE = BackupTurn.TIME.dividedBy(3);
+  private static final Duration PAUSE_WITHOUT_BACKUP = Duration.ofMinutes(1);
 
   private final NodeFolder folder;
   private final OrdinalClient client;
@@ -30,7 +31,7 @@ public final class BackupDuty implements AutoCloseable {
     this.name = folder.settings().name();
   }
 
-  /** Does one round, and returns the pause before the next. */
+  /** Does one round, and returns the pause before the next. New keys should end that pause. */
   public Duration advance() {
     KeyBundle keys = folder.bundle().read();
     Optional<String> archive = BackupState.archive(keys, history);
@@ -39,7 +40,7 @@ public final class BackupDuty implements AutoCloseable {
         .ifPresent(outdated ->
             stop(!BackupState.archive(outdated.cluster().keys(), history).equals(archive)));
     if (archive.isEmpty()) {
-      return PAUSE;
+      return PAUSE_WITHOUT_BACKUP;
     }
     Optional<BackupTurn.Progress> last = BackupTurn.progress(client.snapshot(), archive.get());
     Optional<Instant> reached = last.flatMap(BackupTurn.Progress::reached);

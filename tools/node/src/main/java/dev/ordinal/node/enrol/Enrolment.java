@@ -122,6 +122,11 @@ public final class Enrolment implements AutoCloseable {
     return duties.map(ServerDuties::adminKey).orElse(Map.of());
   }
 
+  /** The listener runs whenever {@link #adminKey} may have changed, and must not block. */
+  public void onAdminKey(Runnable listener) {
+    duties.ifPresent(server -> server.onFiles(listener));
+  }
+
   /** Completes with a sentence for the user when a server says that this machine was removed. */
   public CompletableFuture<String> removal() {
     return removal.copy();

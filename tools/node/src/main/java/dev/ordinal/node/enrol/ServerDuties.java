@@ -61,6 +61,11 @@ final class ServerDuties implements AutoCloseable {
   /** The order ID of the view that the files show. */
   private long written;
 
+  /** The keys that {@link #follow} has last seen. */
+  private Optional<KeyBundle> followed = Optional.empty();
+
+  private volatile Runnable onFiles = () -> {};
+
   ServerDuties(ServerAccess server, JoinClient others, Consumer<String> onReplaced) {
     this.server = server;
     this.others = others;
@@ -112,6 +117,11 @@ final class ServerDuties implements AutoCloseable {
 
   Map<String, String> adminKey() {
     return Map.of(server.credentials().adminIdentity(), server.credentials().adminSecret());
+  }
+
+  /** The listener runs after each update of the files, and must not block. */
+  void onFiles(Runnable listener) {
+    onFiles = listener;
   }
 
   private Duration renew() {
@@ -236,6 +246,11 @@ final class ServerDuties implements AutoCloseable {
   private Duration follow() throws InterruptedException {
     Optional<ReadView> view = seen();
     Optional<KeyBundle> shown = view.isPresent() ? write(view.get()) : Optional.empty();
+    if (shown.isPresent() && !shown.equals(followed)) {
+      followed = shown;
+      backups.wake();
+    }
+    onFiles.run();
     shown.ifPresent(bundle -> server.keys().confirm(view.orElseThrow(), bundle));
     return shown.isPresent() ? PAUSE : SOON;
   }

@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 
 /** All that a node runs beside its replica. It can be closed while it still starts. */
 public final class NodePrograms implements AutoCloseable {
-  private static final Duration KEY_LOOK = Duration.ofSeconds(5);
+  private static final Duration KEY_LOOK = Duration.ofMinutes(1);
 
   private final NodeFolder folder;
   private final NodeSettings settings;
@@ -106,7 +106,11 @@ public final class NodePrograms implements AutoCloseable {
       var _ = keepConsole(plane);
       Routine console = new Routine("restart the console", () -> keepConsole(plane));
       stops.push(console::close);
+      enrolment.onAdminKey(console::wake);
       console.start();
+      Routine heap = new Routine("give memory back", new HeapRest()::look);
+      stops.push(heap::close);
+      heap.start();
     }
     enrolment.awaitOwnName();
     if (settings.agent()) {
