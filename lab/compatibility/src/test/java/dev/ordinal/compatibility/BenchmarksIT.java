@@ -119,6 +119,12 @@ class BenchmarksIT {
   }
 
   @Test
+  void aServerWithAWorkerIsMeasured() throws Exception {
+    assertThat(shell("PORT=$(python3 -B lab/etcd/free_ports.py) lab/node/idle.sh 0 1"))
+        .containsPattern("server +[1-9]\\d* MiB resident .* [1-9]\\d* MiB proportional");
+  }
+
+  @Test
   void theCommandsAreMeasured() throws Exception {
     assertThat(shell("PORT=$(python3 -B lab/etcd/free_ports.py) lab/node/commands.sh 1"))
         .containsPattern("user +batch submit +[1-9]\\d* ms")
