@@ -5,9 +5,11 @@ import dev.ordinal.batch.model.Job;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.Schedule;
 import dev.ordinal.batch.model.StoredRequest;
+import dev.ordinal.client.Row;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Clusters;
 import dev.ordinal.manager.catalog.Draft;
+import dev.ordinal.manager.catalog.Shelf;
 import dev.ordinal.manager.model.Confinement;
 import dev.ordinal.workload.JobConfinement;
 import java.util.List;
@@ -57,8 +59,8 @@ final class ConfinementRepair {
     Optional<Job> job = JobRows.head(seen, name);
     if (job.isEmpty()) {
       // An unreadable job keeps its limits.
-      return Job.SHELF.names(seen, name).limit(1).noneMatch(name::equals)
-          && JobConfinement.SHELF.names(seen, name).limit(1).anyMatch(name::equals);
+      return row(seen, Job.SHELF, name).isEmpty()
+          && row(seen, JobConfinement.SHELF, name).isPresent();
     }
     return !seen.on(JobConfinement.SHELF, name)
         .equals(
@@ -66,6 +68,13 @@ final class ConfinementRepair {
                 .request()
                 .confinement()
                 .map(each -> new JobConfinement(job.get().submittedAt(), each)));
+  }
+
+  /** Empty also if the name is not valid, as that of a row in a folder. */
+  private static Optional<Row> row(Catalog seen, Shelf<?> shelf, String name) {
+    return shelf
+        .tolerating(seen, name, () -> Optional.of(shelf.key(name)))
+        .flatMap(seen.view()::get);
   }
 
   private static void repairJob(Draft draft, String name) {
@@ -84,8 +93,7 @@ final class ConfinementRepair {
   }
 
   static boolean lacksCopy(Catalog seen, String schedule) {
-    return seen.view()
-        .get(Schedule.SHELF.key(schedule))
+    return row(seen, Schedule.SHELF, schedule)
         .flatMap(row -> seen.documents().tryReadPart(row, StoredSchedule.class))
         .map(StoredSchedule::job)
         .filter(request ->

@@ -15,6 +15,7 @@ import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.StoreClock;
 import dev.ordinal.manager.catalog.Touched;
 import dev.ordinal.manager.catalog.Touched.Name;
+import dev.ordinal.workload.JobConfinement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,11 +90,16 @@ public final class JobReconciler implements Reconciler {
 
   @Override
   public List<Name> affected(Catalog seen, Touched change) {
-    List<Slice.Id> slices = new ArrayList<>();
-    change.others().forEach(key -> JobRows.sliceAt(key).ifPresent(slices::add));
+    List<Slice.Id> ofRows = new ArrayList<>();
+    change.others().forEach(key -> JobRows.sliceAt(key).ifPresent(ofRows::add));
+    change.on(JobConfinement.SHELF).forEach(job -> ofRows.add(new Slice.Id(job, 0)));
+    boolean hasOtherRows = ofRows.size() < change.others().size();
     // A job's own row comes before those of its slices.
-    slices.sort(Comparator.comparing(slice -> slice.index() > 0));
-    boolean hasOtherRows = slices.size() < change.others().size();
+    List<Slice.Id> slices =
+        ofRows.stream()
+            .distinct()
+            .sorted(Comparator.comparing(slice -> slice.index() > 0))
+            .toList();
     if (hasOtherRows
         || !change.tasks().isEmpty()
         || !change.freed().isEmpty()

@@ -99,6 +99,16 @@ class ConfinementRepairTest {
   }
 
   @Test
+  void aRowInAFolderHoldsUpNoRepair() {
+    JobConfinement foreign = new JobConfinement(jobs.now(), OF_TEAM);
+    cluster.store().update(draft -> draft.put(JobConfinement.SHELF.in("a"), "b", foreign));
+    strip(jobs.submit("stripped", confined));
+    startScheduler();
+
+    assertThat(jobs.job("stripped").job().request()).isEqualTo(confined);
+  }
+
+  @Test
   void aTaskOfAStrippedJobDoesNotStart() {
     cluster.addInstances(1, 1_000, 1_000);
     strip(jobs.submit("stripped", confined));

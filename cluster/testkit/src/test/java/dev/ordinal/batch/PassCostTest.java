@@ -3,14 +3,19 @@ package dev.ordinal.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.batch.model.JobOptions;
 import dev.ordinal.batch.model.JobRequest;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.engine.Engine;
+import dev.ordinal.manager.model.Confinement;
+import dev.ordinal.manager.model.DefaultSize;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.testkit.SimulatedCluster;
 import java.time.Duration;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PassCostTest {
   private final Random random = new Random(1);
@@ -23,18 +28,21 @@ class PassCostTest {
     return random.nextLong();
   }
 
-  @Test
-  void submissionsBehindABlockedJobCauseNoPlansButAHigherPriorityDoes() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void submissionsBehindABlockedJobCauseNoPlansButAHigherPriorityDoes(boolean isOfTeam) {
     try (SimulatedCluster cluster = SimulatedCluster.builder().shippedSchedulers(false).start()) {
       cluster.reconcile(
           Job.SCHEDULER,
           own -> new JobReconciler(new Engine(own, cluster.realm(), cluster::now, this::draw)));
       cluster.addInstances(1, 1_000, 1_000);
       cluster.jobs().setPatience(Duration.ZERO);
-      JobRequest large =
+      JobRequest plain =
           JobRequest.builder(cluster.name(), cluster.define("large", 600, 100))
               .settings(TaskSettings.NONE.withStrategy("random"))
               .build();
+      Confinement team = new Confinement("ml", DefaultSize.USUAL, true);
+      JobRequest large = isOfTeam ? plain.with(JobOptions.NONE.withConfinement(team)) : plain;
       JobRequest urgent =
           large.withTaskDefinition(cluster.define("small", 100, 100)).withPriority(1);
       submit(cluster, "early", large, 3);
