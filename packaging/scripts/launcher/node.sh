@@ -54,7 +54,8 @@ add_programs_flags() {
     # The reason is in manager.args.
     flags+=(-XX:MaxTenuringThreshold=1)
     # After a quiet minute, a concurrent collection gives unused heap back (HeapRest.java).
-    flags+=(-XX:G1PeriodicGCInterval=60000)
+    read_given
+    if [[ ${given[*]-} != *G1PeriodicGCInterval* ]]; then flags+=(-XX:G1PeriodicGCInterval=60000 -Dordinal.heap.rests=true); fi
     # Its own replica names the leader, so its clients seldom ask for the members (MemberWatch.java).
     flags+=(-Dordinal.members.seconds=20)
     # Most classes of the replica's cache serve the programs too, and the two processes share its memory.

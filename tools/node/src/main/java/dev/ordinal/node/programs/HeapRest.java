@@ -19,8 +19,13 @@ final class HeapRest {
   private final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
   private final CollectionPlan plan = new CollectionPlan();
 
-  /** As the launcher or the operator has set it. */
+  /** As the launcher has set it. */
   private final String interval = flags.getVMOption(INTERVAL).getValue();
+
+  /** False if the operator has an interval of their own. */
+  static boolean isWanted() {
+    return Boolean.getBoolean("ordinal.heap.rests");
+  }
 
   /** Returns the pause before the next call. */
   Duration look() {

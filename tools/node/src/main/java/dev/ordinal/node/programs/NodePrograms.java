@@ -108,6 +108,8 @@ public final class NodePrograms implements AutoCloseable {
       stops.push(console::close);
       enrolment.onAdminKey(console::wake);
       console.start();
+    }
+    if (HeapRest.isWanted()) {
       Routine heap = new Routine("give memory back", new HeapRest()::look);
       stops.push(heap::close);
       heap.start();
