@@ -5,6 +5,7 @@
 # The files *.args are Java argument files with one flag per line, so `java @FILE` reads them too. This script expands them
 # itself, because it must drop single flags in favour of the operator's.
 flags=()
+command_cache=verb
 
 # add_flags NAME: adds the flags of jvm/NAME.args.
 add_flags() {
@@ -74,6 +75,8 @@ add_node_flags() {
   add_flags node
   # Each of Netty's pools keeps a chunk for good. Netty makes two pools for each processor, but only every second one has a network thread.
   processors=$(getconf _NPROCESSORS_ONLN 2>/dev/null) || return 0
+  # On a larger host, a container may have few of the processors. The JVM knows that, and this script does not.
+  ((processors <= 4)) || return 0
   flags+=("-Dio.netty.allocator.num"{Direct,Heap}"Arenas=$(((processors + 1) / 2))")
 }
 
@@ -107,7 +110,7 @@ run_client() {
 
 # run_command MAIN ARGUMENT...: runs a verb that a person waits for.
 run_command() {
-  add_aot_cache verb command
+  add_aot_cache "$command_cache" command
   map_at_fixed_address
   add_flags command
   run_client "$@"
@@ -116,6 +119,12 @@ run_command() {
 # names_manager WORD...: whether a profile or an option sends this command to a manager. Only the flags of the JVM depend on it.
 names_manager() {
   [[ " $* " != *" --addresses"[\ =]* ]] && [[ -n ${ORDINAL_ENDPOINT_STORE:-} || " $* " =~ \ --(manager|endpoint-url)[\ =] ]]
+}
+
+# prefer_thin_cache WORD...: the JVM loads all classes of its cache, so the thin client has a small one. Help and options need the parser.
+prefer_thin_cache() {
+  local local_option=' (-h|--help|--addresses|--access-key|--region|--secret-key|--tls-[a-z]+)[ =]' words=" $* "
+  if [[ ! "${words%% -- *} " =~ $local_option ]] && is_current "$dist/thin.aot"; then command_cache=thin; fi
 }
 
 # run_mirroring MAIN ARGUMENT...: runs a program that mirrors the store. It starts from the demo's AOT cache, which has

@@ -2,7 +2,6 @@ package dev.ordinal.manager;
 
 import dev.ordinal.manager.exec.ExecVerb;
 import dev.ordinal.manager.program.PlainErrors;
-import dev.ordinal.manager.remote.ThinClient;
 import dev.ordinal.manager.secrets.SecretVerbs;
 import dev.ordinal.terminal.CommandLines;
 import picocli.CommandLine;
@@ -51,11 +50,7 @@ public final class ClusterMain {
 
   /** Runs one command of this process, and returns its exit code. */
   public static int execute(String... arguments) {
-    String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
-    return ThinClient.run("ordinal cluster", given).orElseGet(() -> runHere(given));
-  }
-
-  private static int runHere(String[] words) {
+    String[] words = arguments.length == 0 ? new String[] {"--help"} : arguments;
     return CommandLines.forWords(new ClusterMain(), new PlainErrors(), words).execute(words);
   }
 

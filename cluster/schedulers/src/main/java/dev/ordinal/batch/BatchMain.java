@@ -2,7 +2,6 @@ package dev.ordinal.batch;
 
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.manager.program.RealmOptions;
-import dev.ordinal.manager.remote.ThinClient;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.FatalErrors;
 import dev.ordinal.terminal.StoreOptions;
@@ -42,11 +41,7 @@ public final class BatchMain {
 
   /** Runs one command of this process, and returns its exit code. */
   public static int execute(String... arguments) {
-    String[] given = arguments.length == 0 ? new String[] {"--help"} : arguments;
-    return ThinClient.run("ordinal batch", given).orElseGet(() -> runHere(given));
-  }
-
-  private static int runHere(String[] words) {
+    String[] words = arguments.length == 0 ? new String[] {"--help"} : arguments;
     FatalErrors.endTheProcess();
     return CommandLines.forWords(new BatchMain(), new PlainErrors(), words).execute(words);
   }

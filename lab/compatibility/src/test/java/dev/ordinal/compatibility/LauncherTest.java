@@ -95,6 +95,17 @@ class LauncherTest {
   }
 
   @Test
+  void theThinClientHasItsOwnCacheUnlessTheWordsNeedTheParser() throws Exception {
+    String profile = "touch {verb,thin}.aot; ORDINAL_ENDPOINT_STORE=h:1 bash ordinal ";
+
+    assertThat(shell(profile + "batch submit a -- ls --help")).contains("thin.aot");
+    assertThat(shell(profile + "cluster instances")).contains("thin.aot");
+    assertThat(shell(profile + "batch submit --help")).contains("verb.aot");
+    assertThat(shell(profile + "batch list --addresses h:1")).contains("verb.aot");
+    assertThat(shell(profile + "cluster why a")).contains("verb.aot");
+  }
+
+  @Test
   void nettyDoesNotSearchForAHardwareAddress() throws Exception {
     assertThat(shell("bash ordinal get")).contains("-Dio.netty.machineId=");
   }

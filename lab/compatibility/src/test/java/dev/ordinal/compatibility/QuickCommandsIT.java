@@ -67,6 +67,15 @@ class QuickCommandsIT {
         .hasSizeLessThan(10);
   }
 
+  /** One class that the cache lacks makes the JVM open most jars. */
+  @ParameterizedTest
+  @ValueSource(strings = {"batch list", "cluster instances"})
+  void theThinClientReadsNoClassFromAJar(String command) throws Exception {
+    assertThat(classes("", ". member/env; ./ordinal " + command))
+        .hasSizeLessThan(4_000)
+        .noneMatch(line -> line.contains(" source: file:"));
+  }
+
   /** Java starts Bouncy Castle if the runtime lists a security provider that it lacks. */
   @ParameterizedTest
   @ValueSource(strings = {"put a b", "batch list", "cluster instances"})

@@ -26,7 +26,7 @@ import java.util.OptionalInt;
  * to run it, nothing has happened, and the caller runs its whole program. That program explains
  * wrong arguments and failed connections, and works with old managers.
  */
-public final class ThinClient {
+final class ThinClient {
   private final CommandCall call;
   private final List<URI> managers;
   private final PrintWriter out;
@@ -44,7 +44,7 @@ public final class ThinClient {
    *
    * @param program such as {@code ordinal batch}
    */
-  public static OptionalInt run(String program, String... arguments) {
+  static OptionalInt run(String program, String... arguments) {
     return run(
         new PrintWriter(System.out, true, StandardCharsets.UTF_8),
         new PrintWriter(System.err, true, StandardCharsets.UTF_8),
