@@ -154,7 +154,13 @@ final class KeyReader {
         return StateBytes.version(row);
       }
       ReferenceBytes.Reference reference = ReferenceBytes.decode(row);
-      Value value = inMemory(key, row, reference);
+      Value value = reference.copyIn(row);
+      if (value != null) {
+        // After the next checkpoint the index answers, and it has no copy.
+        cache.add(key, reference.header().order(), value);
+      } else {
+        value = cache.find(key, reference.header().order());
+      }
       return reference.with(value != null ? value : load(key, reference));
     }
 
