@@ -65,7 +65,7 @@ class LauncherTest {
   void aSubmissionStartsAsACommandAndTheSchedulerAsAServer() throws Exception {
     Files.writeString(java.resolve("bin/java"), "#!/bin/sh\necho \"$*\"\n");
 
-    assertThat(run("batch submit", "")).contains("TieredStopAtLevel=1", "BatchMain submit");
+    assertThat(run("batch submit", "")).contains("TieredStopAtLevel=1", "BatchMain batch submit");
     assertThat(run("batch run", "")).doesNotContain("TieredStopAtLevel", "slf4j");
   }
 
