@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +46,12 @@ final class Chromium implements AutoCloseable {
   private static final Path BROWSER = Path.of("/usr/bin/chromium");
   private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
 
+  /** Chromium aborts its requests when a test beside it adds or removes a network interface. */
+  private static final String ABORTED = "net::ERR_NETWORK_CHANGED";
+
+  private static final int RELOADS_MAX = 3;
+
+  private final List<String> errors = new ArrayList<>();
   private final ChromeDriver driver;
   private final String url;
 
@@ -119,7 +126,11 @@ final class Chromium implements AutoCloseable {
 
   /** Opens the page with this part of a link after {@code #}, and waits for the texts. */
   void open(String page, String... texts) {
+    collectErrors();
     driver.get(url + "/#" + page);
+    for (int reloads = 0; collectErrors() && reloads < RELOADS_MAX; reloads++) {
+      driver.navigate().refresh();
+    }
     see(texts);
   }
 
@@ -190,10 +201,19 @@ final class Chromium implements AutoCloseable {
 
   /** The errors in the browser's console since the last call. */
   List<String> errors() {
-    return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+    collectErrors();
+    List<String> all = List.copyOf(errors);
+    errors.clear();
+    return all;
+  }
+
+  /** Returns whether a request was aborted, which is no error of the page. */
+  private boolean collectErrors() {
+    driver.manage().logs().get(LogType.BROWSER).getAll().stream()
         .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
         .map(LogEntry::getMessage)
-        .toList();
+        .forEach(errors::add);
+    return errors.removeIf(message -> message.contains(ABORTED));
   }
 
   /** The serious and critical findings of axe-core on the present page. */
