@@ -160,7 +160,7 @@ class FeedMessageTest {
             .setKey(text(key))
             .setPriorOrder(number())
             .setWrites(number())
-            .setLease(number() - number())
+            .setLease(random.nextBoolean() ? number() : -number())
             .setUnknownFields(unknown());
     switch (random.nextInt(5)) {
       case 0 -> effect.setDeleted(Deleted.getDefaultInstance());
