@@ -113,6 +113,7 @@ run_command() {
   add_aot_cache "$command_cache" command
   map_at_fixed_address
   add_flags command
+  if is_java_25; then add_flags command.java25; fi
   run_client "$@"
 }
 

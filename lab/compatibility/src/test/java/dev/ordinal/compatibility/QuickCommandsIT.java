@@ -103,6 +103,18 @@ class QuickCommandsIT {
         .endsWith("\n3");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"get a", "batch list"})
+  void aKeyWithoutItsCertificateIsAUsageError(String command) throws Exception {
+    String variables = "unset AWS_CA_BUNDLE ORDINAL_TLS_CERT; ORDINAL_TLS_KEY=key.pem";
+
+    assertThat(
+            server.run(
+                ". node/admin/env; %s ./ordinal %s || echo $?".formatted(variables, command)))
+        .contains("tls-cert is missing")
+        .endsWith("\n2");
+  }
+
   private static String released(Class<?> main) throws IOException {
     return PlainJvm.launcher(Release.named("d8edac7b").classPath(), main).words().stream()
         .map(ProfileFolder::quoted)

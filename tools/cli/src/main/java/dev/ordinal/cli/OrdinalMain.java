@@ -15,6 +15,7 @@ import dev.ordinal.cli.verb.ScanVerb;
 import dev.ordinal.cli.verb.StatusVerb;
 import dev.ordinal.cli.verb.TxnVerb;
 import dev.ordinal.cli.verb.WatchVerb;
+import dev.ordinal.client.tls.TlsWarmUp;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Verb;
 import java.util.Map;
@@ -56,8 +57,13 @@ public final class OrdinalMain {
           Map.entry("access", AccessVerb.class),
           Map.entry("completion", CompletionVerb.class));
 
-  /** A strong reference keeps the level set. Verbs report errors better than gRPC's log does. */
-  private static final Logger GRPC = Logger.getLogger("io.grpc");
+  /**
+   * A strong reference keeps the level set. Verbs report errors better than gRPC's log does. The
+   * first logger opens all jars, so it is made after {@link TlsWarmUp} has started.
+   */
+  private static final class GrpcLog {
+    static final Logger LOGGER = Logger.getLogger("io.grpc");
+  }
 
   private OrdinalMain() {}
 
@@ -67,7 +73,8 @@ public final class OrdinalMain {
 
   /** Runs one command of this process, and returns its exit code. */
   public static int execute(String... args) {
-    GRPC.setLevel(Level.OFF);
+    TlsWarmUp.start();
+    GrpcLog.LOGGER.setLevel(Level.OFF);
     return commandLine(args).execute(args);
   }
 

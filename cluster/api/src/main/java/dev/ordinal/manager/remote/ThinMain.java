@@ -1,5 +1,6 @@
 package dev.ordinal.manager.remote;
 
+import dev.ordinal.client.tls.TlsWarmUp;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.OptionalInt;
@@ -23,6 +24,7 @@ public final class ThinMain {
    *     words
    */
   public static int execute(String... arguments) throws Throwable {
+    TlsWarmUp.start();
     String[] words = Arrays.copyOfRange(arguments, 2, arguments.length);
     OptionalInt code = ThinClient.run("ordinal " + arguments[1], words);
     if (code.isPresent()) {
