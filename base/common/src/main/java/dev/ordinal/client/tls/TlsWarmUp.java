@@ -1,5 +1,6 @@
 package dev.ordinal.client.tls;
 
+import dev.ordinal.common.Internal;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
@@ -10,6 +11,7 @@ import javax.net.ssl.SSLContext;
  * Prepares a command's first handshake on another thread, while the command reads its arguments.
  * The JDK computes a table of points at its first use of the curve P-256, which no AOT cache holds.
  */
+@Internal
 public final class TlsWarmUp {
   private TlsWarmUp() {}
 
