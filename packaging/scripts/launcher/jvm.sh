@@ -119,7 +119,10 @@ run_command() {
 
 # names_manager WORD...: whether a profile or an option sends this command to a manager. Only the flags of the JVM depend on it.
 names_manager() {
-  [[ " $* " != *" --addresses"[\ =]* ]] && [[ -n ${ORDINAL_ENDPOINT_STORE:-} || " $* " =~ \ --(manager|endpoint-url)[\ =] ]]
+  local store=${ORDINAL_ENDPOINT_STORE:-}
+  [[ " $* " != *" --addresses"[\ =]* ]] || return 1
+  # Other addresses than those of the profile lead to that other store.
+  [[ (-n $store && ${ORDINAL_ADDRESSES:-$store} == "$store") || " $* " =~ \ --(manager|endpoint-url)[\ =] ]]
 }
 
 # prefer_thin_cache WORD...: the JVM loads all classes of its cache, so the thin client has a small one. Help and options need the parser.

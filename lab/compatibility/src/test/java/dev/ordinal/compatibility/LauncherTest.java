@@ -101,6 +101,10 @@ class LauncherTest {
     assertThat(shell(profile + "batch submit a -- ls --help")).contains("thin.aot");
     assertThat(shell(profile + "cluster instances")).contains("thin.aot");
     assertThat(shell(profile + "batch submit --help")).contains("verb.aot");
+    assertThat(shell("export ORDINAL_ADDRESSES=h:1; " + profile + "batch list"))
+        .contains("thin.aot");
+    assertThat(shell("export ORDINAL_ADDRESSES=h:2; " + profile + "batch list"))
+        .contains("verb.aot");
     assertThat(shell(profile + "batch list --addresses h:1")).contains("verb.aot");
     assertThat(shell(profile + "cluster why a")).contains("verb.aot");
   }
