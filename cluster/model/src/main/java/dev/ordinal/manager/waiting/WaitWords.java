@@ -6,6 +6,7 @@ import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Resource;
 import dev.ordinal.manager.share.Resources;
 import dev.ordinal.scheduler.chain.Gpu;
+import dev.ordinal.scheduler.chain.Instance;
 import dev.ordinal.scheduler.chain.Need;
 import dev.ordinal.scheduler.chain.Obstacle;
 import java.math.BigDecimal;
@@ -22,6 +23,9 @@ public final class WaitWords {
 
   private static final int GPU_DIGITS = 3;
   private static final String QUARANTINE = "tasks have failed to start, so it is in quarantine";
+  private static final String NEEDS_CONTAINERS =
+      "The work of a team may not run as a plain process. Add an instance with Docker that suits"
+          + " it, or ask an administrator for the right --use-host and submit it anew.";
 
   private WaitWords() {}
 
@@ -99,7 +103,10 @@ public final class WaitWords {
               .formatted(none.placeable(), none.wanted()));
     }
     none.rejections().forEach(each -> sentences.add(on(each.instances(), clause(each))));
-    sentences.add("Ask for less, or add instances that suit it.");
+    sentences.add(
+        none.rejections().stream().anyMatch(each -> each.names().contains(Instance.CONTAINERS))
+            ? NEEDS_CONTAINERS
+            : "Ask for less, or add instances that suit it.");
     return sentences;
   }
 

@@ -45,6 +45,17 @@ class WaitReasonTest {
   }
 
   @Test
+  void aTeamsWorkOnPlainProcessesNamesTheRightThatItLacks() {
+    Rejection plain = new Rejection(Obstacle.ATTRIBUTE, 1, 0, 0, List.of(Instance.CONTAINERS));
+    NoPlace whenEmpty = new NoPlace(List.of(plain), null, 0, 0, 0, 1);
+
+    assertThat(WaitWords.line(new WaitReason.NeverFits(whenEmpty)))
+        .contains("Docker", "--use-host")
+        .doesNotContain("Ask for less");
+    assertThat(WaitWords.line(new WaitReason.NeverFits(on(free(1, 1))))).contains("Ask for less");
+  }
+
+  @Test
   void instancesAreCountedByTheirObstacle() {
     assertThat(
             WaitWords.sentences(
