@@ -320,11 +320,13 @@ def test_a_pool_is_resized_closed_and_opened(client: Client) -> None:
     client.commit(Transaction().create_pool("t/a", {}).resize_pool("t/a", {"allocations": 2}).close_pool("t/a"))
     assert pool(client, "t/a") == Pool({"allocations": 2}, {"allocations": 0}, 0, is_closed=True)
     placement = Transaction().allocate("t/1", "", Demand({"allocations": 2}, ["t/a"]))
-    with pytest.raises(RefusedError) as refused:
+    with pytest.raises(RefusedError, match=r"^t/a is closed to new allocations$") as refused:
         client.commit(placement)
     assert refused.value.refusals == [Refusal("POOL_CLOSED", b"t/a", 0)]
     client.commit(Transaction().open_pool("t/a"))
     client.commit(placement)
+    with pytest.raises(RefusedError, match=r"^t/a lacks 1 of cpu$"):
+        client.commit(Transaction().allocate("t/2", "", Demand({"cpu": 1}, ["t/a"])))
     client.commit(Transaction().allocate("t/1", "done").resize_pool("t/a", {}))
     assert pool(client, "t/a") == Pool({}, {}, 0, is_closed=False)
 
