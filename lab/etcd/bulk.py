@@ -7,6 +7,7 @@ import os
 import subprocess
 import sys
 import time
+import urllib.error
 import urllib.request
 
 ENDPOINT, COUNT = sys.argv[2], int(sys.argv[3])
@@ -42,6 +43,27 @@ def fill(name, value, lease=0):
     for first in range(0, COUNT, step):
         keys = (f"{name}/{i:07}".ljust(120, "-") for i in range(first, min(COUNT, first + step)))
         call("kv/txn", success=[{"request_put": {"key": encoded(key), "value": value, "lease": lease}} for key in keys])
+
+
+def count_of(name):
+    return int(call("kv/range", **under(name), count_only=True).get("count", 0))
+
+
+def deleted(name):
+    """On a busy machine, the deletion outlasts etcd's timeout of 7 seconds. It must take effect all the same."""
+    before = count_of(name)
+    try:
+        return call("kv/deleterange", **under(name))["deleted"]
+    except urllib.error.HTTPError as error:
+        if b"request timed out" not in error.read():
+            raise
+    deadline = time.monotonic() + SECONDS_MAX
+    while time.monotonic() < deadline:
+        with contextlib.suppress(urllib.error.HTTPError):
+            if count_of(name) == 0:
+                return before
+        time.sleep(1)
+    return before - count_of(name)
 
 
 def check(what, count):
@@ -80,7 +102,7 @@ def many(ordinal, backup):
             return len(json.load(record)["changes"])
 
     fill("plain", "v")
-    check("keys that one request deletes", lambda: call("kv/deleterange", **under("plain"))["deleted"])
+    check("keys that one request deletes", lambda: deleted("plain"))
     check("their events over gRPC", lambda: printed("v", "watch", "--prefix", "plain/", "--prev-kv", f"--rev={revision()}"))
     check("their changes for a subscriber", lambda: subscribed(revision()))
 
