@@ -104,10 +104,16 @@ public final class WaitWords {
     }
     none.rejections().forEach(each -> sentences.add(on(each.instances(), clause(each))));
     sentences.add(
-        none.rejections().stream().anyMatch(each -> each.names().contains(Instance.CONTAINERS))
+        hasOnlyPlainProcesses(none)
             ? NEEDS_CONTAINERS
             : "Ask for less, or add instances that suit it.");
     return sentences;
+  }
+
+  private static boolean hasOnlyPlainProcesses(WaitReason.NoPlace none) {
+    return none.placeable() == 0
+        && !none.rejections().isEmpty()
+        && none.rejections().stream().allMatch(each -> each.names().contains(Instance.CONTAINERS));
   }
 
   private static String on(int instances, String clause) {
