@@ -3,6 +3,7 @@ package dev.ordinal.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.model.ReportReading;
 import dev.ordinal.manager.model.Task;
 import dev.ordinal.testkit.JobProgress;
@@ -125,6 +126,27 @@ class ShutdownIT {
     cluster.advanceUntil(_ -> !machine.isOn(), Duration.ofMinutes(3));
     machine.powerOn();
     web.within(10, () -> assertThat(web.served()).hasSize(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"program, CRASHED", "power, LOST_AGENT", "engine, LOST_AGENT", "shutdown, STOPPED"})
+  void onlyATaskWhoseProgramHasFailedIsListedAsCrashed(String end, Diagnosis.Cause cause) {
+    web.call("RunTask", "{'taskDefinition': 'work'}");
+    SimulatedInstance machine = firstHost();
+    String task = machine.runningTasks().getFirst();
+    switch (end) {
+      case "program" -> cluster.exit(task, 1);
+      case "power" -> machine.powerOff();
+      case "engine" -> machine.stopEngine(Duration.ofSeconds(20));
+      default -> shutDown(machine);
+    }
+    if (!machine.isOn()) {
+      machine.powerOn();
+    }
+    cluster.advanceUntil(
+        _ -> cluster.tasks().getFirst().progress().isStopped(), Duration.ofMinutes(3));
+
+    assertThat(web.diagnose(task).cause()).isEqualTo(cause);
   }
 
   @Test

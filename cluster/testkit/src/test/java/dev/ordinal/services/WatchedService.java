@@ -3,6 +3,7 @@ package dev.ordinal.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.manager.catalog.Catalog;
+import dev.ordinal.manager.diagnosis.Diagnosis;
 import dev.ordinal.manager.inspect.Inspector;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.Target;
@@ -73,11 +74,13 @@ record WatchedService(SimulatedCluster cluster) {
 
   /** What {@code cluster why} prints. */
   String why() {
-    return String.join(
-        " ",
-        new Inspector(cluster.catalog(), new Moment(cluster.now().toEpochMilli()))
-            .diagnose(null, "web")
-            .sentences());
+    return String.join(" ", diagnose("web").sentences());
+  }
+
+  /** The diagnosis of a service or a task. */
+  Diagnosis diagnose(String name) {
+    return new Inspector(cluster.catalog(), new Moment(cluster.now().toEpochMilli()))
+        .diagnose(null, name);
   }
 
   /** The IDs of the tasks that really run. */

@@ -4,6 +4,8 @@ import static dev.ordinal.manager.diagnosis.Phrases.between;
 import static dev.ordinal.manager.diagnosis.Phrases.sentence;
 import static dev.ordinal.manager.diagnosis.Phrases.shortId;
 
+import dev.ordinal.manager.attempt.AttemptEnd;
+import dev.ordinal.manager.attempt.EndCause;
 import dev.ordinal.manager.diagnosis.Diagnosis.Cause;
 import dev.ordinal.manager.model.Capabilities;
 import dev.ordinal.manager.model.Container;
@@ -202,7 +204,7 @@ public final class TaskDiagnosis {
           "Raise 'memory' in the task definition.");
     } else if (code == null) {
       return Diagnosis.of(
-          progress.startedAt() == null ? Cause.CANNOT_START : Cause.CRASHED,
+          progress.startedAt() == null ? Cause.CANNOT_START : causeOfFailure(),
           "%s %s: %s"
               .formatted(
                   who,
@@ -210,9 +212,17 @@ public final class TaskDiagnosis {
                   reason.isEmpty() ? reason() : sentence(reason)));
     }
     return Diagnosis.of(
-        code == 0 && reason.isEmpty() ? Cause.STOPPED : Cause.CRASHED,
+        code == 0 && reason.isEmpty() ? Cause.STOPPED : causeOfFailure(),
         "%s exited with code %d%s%s"
             .formatted(who, code, meaning(code), reason.isEmpty() ? "." : ": " + sentence(reason)));
+  }
+
+  /** A program that has ended with its agent or its machine has not crashed. */
+  private Cause causeOfFailure() {
+    if (AttemptEnd.of(task, cluster.definitions()).cause() != EndCause.MACHINE) {
+      return Cause.CRASHED;
+    }
+    return progress.startedAt() == null ? Cause.CANNOT_START : Cause.LOST_AGENT;
   }
 
   private static String meaning(int exitCode) {
