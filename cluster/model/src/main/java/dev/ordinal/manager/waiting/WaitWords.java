@@ -91,6 +91,9 @@ public final class WaitWords {
             ? "There is room for %d of %d tasks that must start together."
                 .formatted(none.placeable(), none.wanted())
             : "No instance can take another task.");
+    if (hasOnlyPlainProcesses(none)) {
+      sentences.add(NEEDS_CONTAINERS);
+    }
     return sentences;
   }
 
