@@ -5,33 +5,8 @@
 # shellcheck disable=SC2016
 set -euo pipefail
 case "$*" in '' | --long) ;; *) sed -n '2,4s/^# //p' "$0"; exit 2 ;; esac
-here=$(realpath "$(dirname "$0")")
-contents=systemd-sysv,systemd-resolved,dbus,adduser,docker.io,docker-cli,iproute2,nftables,ufw,busybox-static,procps
-image=${TMPDIR:-/tmp}/ordinal-tools/trixie-$(cksum <<<$contents | cut -d ' ' -f 1)
-
-# The image is made once, from the Debian mirror of this machine.
-if [ ! -d "$image" ]; then
-  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
-  rm -rf --one-file-system "$image.new"
-  mkdir -p "$image.new"
-  unshare --mount debootstrap --variant=minbase --include=$contents trixie "$image.new" ${mirror:+"$mirror"} >"$image.log" 2>&1 ||
-    { tail "$image.log"; exit 1; }
-  mv "$image.new" "$image"
-fi
-
-[ -n "${HOSTS_ISOLATED:-}" ] || HOSTS_ISOLATED=1 exec unshare --net --mount bash "$0" "$@"
-. "$here/nspawn.sh"
-cd "$(mktemp -d)"
-trap finish EXIT
-trap 'exit 1' INT TERM
-
-# The machines get cgroup v2, with the controllers that it has here.
-hide_cgroup_v1() {
-  mkdir unified
-  mount --bind "$(findmnt -nfo TARGET -t cgroup2)" unified
-  umount --recursive /sys/fs/cgroup
-  mount --move unified /sys/fs/cgroup
-}
+. "$(dirname "$0")/nspawn.sh"
+isolate "$@"
 
 # provide N PORT...: a machine whose firewall has these ports open.
 provide() {
@@ -39,12 +14,10 @@ provide() {
   build "$1"
   printf '[Resolve]\nDNS=10.0.0.100\nFallbackDNS=\nDomains=site.test\nLLMNR=no\nMulticastDNS=no\n' >"$root/etc/systemd/resolved.conf"
   ln -sf ../run/systemd/resolve/stub-resolv.conf "$root/etc/resolv.conf"
-  # The machines share a few cores, so they train no caches, and skip the optimising compiler.
-  systemctl --quiet --root "$root" mask ordinal-learn.service
   switch_on "$1"
   at "$1" "dpkg --force-unsafe-io --install /srv/ordinal.deb; for port in ${*:2}; do ufw allow \$port; done; ufw --force enable" >install.log 2>&1 ||
     { cat install.log; exit 1; }
-  echo ORDINAL_BRIEF=1 >>"$root/etc/ordinal/environment"
+  skip_optimising "$1"
   start_docker "$1" >/dev/null
 }
 
@@ -86,12 +59,11 @@ defects() { at 2 ordinal node status | grep '^host:' | grep -v ' controller is m
 
 set_up() {
   local agent='-- --docker --image-pull never --attribute'
-  hide_cgroup_v1
   make_network
   dnsmasq --conf-file=/dev/null --keep-in-foreground --pid-file --no-resolv --no-hosts --bind-interfaces --listen-address 10.0.0.100 --local=/#/ \
     --host-record=files.site.test,files.corp.local,nas,m2,10.0.0.100 &
   clients+=($!)
-  cp "$here"/../../packaging/release/target/ordinal_*.deb srv/ordinal.deb
+  cp "$packages"/ordinal_*.deb srv/ordinal.deb
   touch srv/{answers,failures,jobs}
   provide 1 7500/tcp 7501/tcp 7789/udp
   provide 2 7789/udp

@@ -1,8 +1,43 @@
 # shellcheck shell=bash
 # Machines with systemd, for year.sh and hosts.sh. Machine N has the address 10.0.0.N on a bridge that leads nowhere else, and an overlay on $image
-# as its disk. All share /srv. The caller has network and mount namespaces of its own, and is in an empty folder.
+# as its disk. All share /srv.
 declare -A container=()
 folder=/var/lib/ordinal-node clients=()
+packages=$(realpath -m "$(dirname "$0")/../../packaging/release/target")
+contents=systemd-sysv,systemd-resolved,dbus,adduser,docker.io,docker-cli,iproute2,nftables,ufw,busybox-static,procps
+image=${TMPDIR:-/tmp}/ordinal-tools/trixie-$(cksum <<<$contents | cut -d ' ' -f 1)
+
+# isolate ARGUMENT...: runs the caller again with network and mount namespaces of its own. There it goes on in an empty folder.
+isolate() {
+  if [ -z "${NSPAWN_ISOLATED:-}" ]; then
+    mkdir -p "$(dirname "$image")"
+    { flock 9; [ -d "$image" ] || make_image; } 9>"$image.lock"
+    NSPAWN_ISOLATED=1 exec unshare --net --mount bash "$0" "$@"
+  fi
+  cd "$(mktemp -d)" || exit
+  trap finish EXIT
+  trap 'exit 1' INT TERM
+  hide_cgroup_v1
+}
+
+# It uses the Debian mirror of this machine.
+make_image() {
+  local mirror
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' | sed -n 1p)
+  rm -rf --one-file-system "$image.new"
+  mkdir "$image.new"
+  unshare --mount debootstrap --variant=minbase --include=$contents trixie "$image.new" ${mirror:+"$mirror"} >"$image.log" 2>&1 ||
+    { tail "$image.log"; exit 1; }
+  mv "$image.new" "$image"
+}
+
+# The machines get cgroup v2, with the controllers that it has here.
+hide_cgroup_v1() {
+  mkdir unified
+  mount --bind "$(findmnt -nfo TARGET -t cgroup2)" unified
+  umount --recursive /sys/fs/cgroup
+  mount --move unified /sys/fs/cgroup
+}
 
 make_network() {
   mkdir -p srv /run/netns
@@ -19,32 +54,26 @@ build() {
   echo "m$1" >"m$1/root/etc/hostname"
   printf '%032x\n' "$1" >"m$1/root/etc/machine-id"
   [ -L "m$1/root/etc/resolv.conf" ] || truncate -s 0 "m$1/root/etc/resolv.conf"
-  systemctl --quiet --root "m$1/root" mask timers.target
+  # The machines share a few cores, so they train no caches.
+  systemctl --quiet --root "m$1/root" mask timers.target ordinal-learn.service
   systemctl --quiet --root "m$1/root" disable docker.socket docker.service containerd.service
 }
 
-# cgroups N: a control group of this machine in each hierarchy, below the caller's.
-cgroups() {
-  local controllers own
-  while IFS=: read -r _ controllers own; do
-    if [ -z "$controllers" ]; then findmnt -nfo TARGET -t cgroup2; else findmnt -nfo TARGET -t cgroup -O "$controllers"; fi |
-      sed "s|\$|${own%/}/lab-$$-$1|"
-  done </proc/$$/cgroup
-}
+# skip_optimising N: its programs run without the JVM's optimising compiler, which would cost more than it saves.
+skip_optimising() { echo ORDINAL_BRIEF=1 >>"m$1/root/etc/ordinal/environment"; }
+
+# cgroup N: the control group of this machine, below the caller's.
+cgroup() { echo "/sys/fs/cgroup$(sed -n 's|^0::||p' /proc/$$/cgroup)/lab-$$-$1"; }
 
 # switch_on N
 switch_on() {
-  local group
   [ -d "m$1" ] || build "$1"
   ip netns add "m$1"
   ip link add "cable$1" up master lan type veth peer name eth0 address "02:00:00:00:00:0$1" netns "m$1"
   printf 'link set lo up\nlink set eth0 up\naddress add 10.0.0.%d/24 dev eth0\n' "$1" | ip -n "m$1" -batch -
   (
-    for group in $(cgroups "$1"); do
-      mkdir -p "$group"
-      if [[ $group == */cpuset/* ]]; then cp "$group"/../cpuset.{cpus,mems} "$group"; fi
-      echo $BASHPID >"$group/cgroup.procs"
-    done
+    mkdir -p "$(cgroup "$1")"
+    echo $BASHPID >"$(cgroup "$1")/cgroup.procs"
     export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
     exec systemd-nspawn --boot --directory "m$1/root" --machine "lab-$$-$1" --register no --keep-unit --console passive \
       --network-namespace-path "/run/netns/m$1" --resolv-conf off --capability CAP_NET_ADMIN,CAP_BPF --system-call-filter 'bpf @keyring' \
@@ -73,12 +102,12 @@ shut_down() {
 }
 
 clear_away() {
-  local n group
+  local n
   for n; do
     wait "${container[$n]}" || true
     unset "container[$n]"
     ip netns delete "m$n"
-    for group in $(cgroups "$n"); do find "$group" -type d -delete || true; done
+    find "$(cgroup "$n")" -type d -delete || true
   done
 }
 
@@ -98,11 +127,6 @@ await() {
 
 # start_docker N: also makes the image "busybox".
 start_docker() {
-  # systemd-nspawn mounts the hierarchies of cgroup v1 read-only.
-  install -D -m 644 /dev/stdin "m$1/root/etc/systemd/system/docker.service.d/cgroups.conf" <<'END'
-[Service]
-ExecStartPre=sh -c 'findmnt -nlo TARGET -t cgroup | xargs -rn 1 mount -o remount,bind,rw'
-END
   at "$1" 'systemctl daemon-reload; systemctl --quiet enable --now containerd docker; tar -c -C / bin/busybox | docker import - busybox'
 }
 
@@ -116,7 +140,7 @@ call() (
 
 same() { [ "$1" = "$2" ] || { echo "FAILED: expected '$2', got '$1'"; exit 1; }; }
 
-# The caller's trap for EXIT: ends the processes in `clients`, and the machines.
+# Ends the processes in `clients`, and the machines.
 finish() {
   local code=$?
   set +e

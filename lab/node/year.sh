@@ -1,18 +1,14 @@
 #!/usr/bin/env bash
-# year.sh IMAGE OLD.deb NEW.deb: takes three servers and a Docker worker under systemd through an upgrade, new keys, a power cut, a
-# recovery and a restore. One client asks a service all the time, and one writes. It prints their longest gaps in each step, and fails
-# if an acknowledged write is lost that must not be. It needs root, systemd-nspawn, curl, dig and jq. This makes the folder IMAGE:
-#   debootstrap --variant=minbase --include=systemd-sysv,dbus,adduser,docker.io,busybox-static,procps bookworm IMAGE
+# year.sh [OLD.deb]: takes three servers and a Docker worker under systemd through new keys, a power cut, a recovery and a restore.
+# With the package of an earlier release, it begins with an upgrade from that. One client asks a service all the time, and one writes.
+# It prints their longest gaps in each step, and fails if an acknowledged write is lost that must not be.
+# It needs root, the packages of `mvn package -Ppackages`, debootstrap, systemd-nspawn, curl and jq.
 set -euo pipefail
-[ $# = 3 ] || { sed -n '2,5s/^# //p' "$0"; exit 2; }
-[ -n "${YEAR_ISOLATED:-}" ] || YEAR_ISOLATED=1 exec unshare --net --mount bash "$0" "$@"
-. "$(dirname "$0")/nspawn.sh"
-image=$(realpath "$1") old=$(realpath "$2") new=$(realpath "$3")
+[[ $# = 0 || ($# = 1 && -f $1) ]] || { sed -n '2,5s/^# //p' "$0"; exit 2; }
+old=${1:+$(realpath "$1")}
 small='--replica memory=512m --timeout 10m'
-cd "$(mktemp -d)"
-
-trap finish EXIT
-trap 'exit 1' INT TERM
+. "$(dirname "$0")/nspawn.sh"
+isolate "$@"
 
 # Registers a task definition every second. Each attempt has a name of its own.
 keep_writing() {
@@ -32,9 +28,9 @@ keep_resolving() {
   local n answer
   while sleep 2; do
     for n in $(<servers); do
-      answer=$(dig "@10.0.0.$n" -p 7553 +time=1 +tries=1 _http._tcp.web.default.ordinal.internal SRV) || continue
-      [[ $answer =~ status:\ (NOERROR|NXDOMAIN) ]] || continue
-      awk '$4 == "SRV" { print $7 }' <<<"$answer" >ports.new && mv ports.new ports
+      answer=$("$image/bin/busybox" nslookup -type=srv -port=7553 -timeout=1 -retry=1 _http._tcp.web.default.ordinal.internal "10.0.0.$n") ||
+        [[ $answer = *NXDOMAIN* ]] || continue
+      awk '$2 == "service" { print $6 }' <<<"$answer" >ports.new && mv ports.new ports
       break
     done
   done
@@ -87,16 +83,15 @@ step() {
 # provide N PACKAGE
 provide() {
   switch_on "$1"
-  at "$1" "dpkg --install /srv/$2.deb >/dev/null"
-  # The machines share a few cores, so they skip the optimising compiler.
-  echo ORDINAL_BRIEF=1 >>"m$1/root/etc/ordinal/environment"
+  at "$1" "dpkg --force-unsafe-io --install /srv/$2.deb >/dev/null"
+  skip_optimising "$1"
 }
 
 set_up() {
   local n client
   make_network
-  cp "$old" srv/old.deb
-  cp "$new" srv/new.deb
+  cp "$packages"/ordinal_*.deb srv/new.deb
+  cp "${old:-srv/new.deb}" srv/old.deb
   for n in 1 2 3 4; do provide $n old; done
   start_docker 4
   main=1
@@ -198,6 +193,6 @@ restore() {
 }
 
 set_up
-for each in upgrade back_up replace_keys cut_power lose_two_servers restore; do step $each; done
+for each in ${old:+upgrade} back_up replace_keys cut_power lose_two_servers restore; do step $each; done
 echo "== the longest gaps, after $SECONDS s"
 cat results

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.local.Ports;
+import dev.ordinal.testbed.Archive;
 import dev.ordinal.testbed.Program;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -129,6 +131,17 @@ class BenchmarksIT {
     assertThat(shell("PORT=$(python3 -B lab/etcd/free_ports.py) lab/node/commands.sh 1"))
         .containsPattern("user +batch submit +[1-9]\\d* ms")
         .containsPattern("admin +get +[1-9]\\d* ms");
+  }
+
+  @Test
+  void theOutagesOfAClusterAreMeasured() throws Exception {
+    requireRoot();
+    Program.require("systemd-nspawn", "ORDINAL_NAMESPACES");
+    Path _ = Archive.debianPackage();
+
+    assertThat(LabScript.run("lab/node/year.sh"))
+        .containsPattern("cut_power +service +[\\d.]+ s +writes +[\\d.]+ s +lost 0 of [1-9]")
+        .containsPattern("restore +service +[\\d.]+ s +writes +[\\d.]+ s +lost \\d+ of [1-9]");
   }
 
   @Test
