@@ -20,6 +20,8 @@ class KubernetesIT {
   @Tag("long")
   void aLargeClusterComesBackAfterARestartAndAKilledLeader() throws Exception {
     LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
-    assertThat(LabScript.run("lab/kubernetes/large.sh")).endsWith("the cluster came back\n");
+    // Without the optimising compiler, TLS is too slow for 500 MB.
+    assertThat(LabScript.run("-c", "ORDINAL_BRIEF= lab/kubernetes/large.sh"))
+        .endsWith("the cluster came back\n");
   }
 }
