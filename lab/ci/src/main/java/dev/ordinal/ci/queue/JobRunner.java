@@ -39,7 +39,9 @@ final class JobRunner {
 
   private Result runTests(Job.Tests job, SweepBudget budget, long began)
       throws IOException, InterruptedException {
-    Worker worker = pool.take(job.type().module().folder());
+    String module = job.type().module().folder();
+    // A class that measures makes load for minutes, which only optimised code does cheaply.
+    Worker worker = job.tags().isAlone() ? pool.startOptimising(module) : pool.take(module);
     Duration before = worker.processorTime();
     Request request =
         new Request(
@@ -58,6 +60,8 @@ final class JobRunner {
     if (result.failed()) {
       // The threads of a failed test may still run.
       boolean _ = worker.stop();
+    } else if (job.tags().isAlone()) {
+      pool.stop(worker);
     } else {
       pool.giveBack(worker);
     }

@@ -36,6 +36,13 @@ final class WorkerPool {
     return warm.isPresent() ? warm.get() : new Worker(root, module, jvmFlags);
   }
 
+  /** Starts a JVM with the optimising compiler. The caller stops it. */
+  Worker startOptimising(String module) throws IOException {
+    List<String> flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=4"));
+    flags.addAll(jvmFlags);
+    return new Worker(root, module, flags);
+  }
+
   void giveBack(Worker worker) throws InterruptedException {
     synchronized (this) {
       idle.add(worker);
@@ -55,9 +62,13 @@ final class WorkerPool {
       }
     }
     for (Worker worker : surplus) {
-      if (worker.stop()) {
-        crashed.accept(worker);
-      }
+      stop(worker);
+    }
+  }
+
+  void stop(Worker worker) throws InterruptedException {
+    if (worker.stop()) {
+      crashed.accept(worker);
     }
   }
 }

@@ -130,6 +130,21 @@ class TestQueueIT {
   }
 
   @Test
+  void onlyAClassThatRunsAloneGetsTheOptimisingCompiler() throws Exception {
+    String expects =
+        """
+          @Test void compiles() {
+            var jvm = java.lang.management.ManagementFactory.getRuntimeMXBean();
+            assert jvm.getInputArguments().contains("-XX:TieredStopAtLevel=4") == %b; }
+        """;
+    project.test("a", "AloneIT", expects.formatted(true), "chaos", "long", "alone");
+    project.test("a", "OtherIT", expects.formatted(false), "chaos", "long");
+
+    assertThat(project.run("chaos")).isZero();
+    assertThat(project.printed()).endsWith("\n2 passed, 0 failed, 0 skipped\n");
+  }
+
+  @Test
   void aSweepGoesOnWithUnusedSeedsAndRepeatsOneThatFailed() throws Exception {
     project.test(
         "a",
