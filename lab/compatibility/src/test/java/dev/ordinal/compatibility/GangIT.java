@@ -24,7 +24,7 @@ class GangIT {
   /** Each rank sends its address and attempt. The first attempt then stays, to be preempted. */
   private static final String EXCHANGE =
       """
-      own=$(busybox ip -o -4 address show eth0 | busybox grep -o '10[.0-9]*' | busybox head -n 1)
+      own=$(busybox ip -o -4 address show eth0 | busybox grep -o '10[.][.0-9]*' | busybox head -n 1)
       talk="echo $own/$AWS_BATCH_JOB_ATTEMPT; read other; echo \\$other >heard"
       for i in $(busybox seq 300); do
         if [ $AWS_BATCH_JOB_NODE_INDEX = 0 ]; then
