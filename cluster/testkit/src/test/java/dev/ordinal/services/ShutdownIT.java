@@ -150,6 +150,17 @@ class ShutdownIT {
   }
 
   @Test
+  void aServiceDoesNotBlameItsProgramForALossOfPower() {
+    web.create("'desiredCount': 1");
+    SimulatedInstance machine = firstHost();
+    machine.powerOff();
+    machine.powerOn();
+
+    web.within(30, () -> assertThat(web.why()).contains("Its program is not to blame."));
+    assertThat(web.diagnose("web").cause()).isEqualTo(Diagnosis.Cause.LOST_AGENT);
+  }
+
+  @Test
   void anEndThatNoManagerHasHeardOfSurvivesALossOfPower() {
     cluster.jobs().submit("job", JobSpec.of("work", 1));
     SimulatedInstance machine = firstHost();

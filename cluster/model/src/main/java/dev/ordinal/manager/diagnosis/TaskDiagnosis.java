@@ -150,7 +150,11 @@ public final class TaskDiagnosis {
       String text = "%s was stopped %s ago: %s".formatted(name, ago, reason());
       return withOutput(Diagnosis.of(Cause.STOPPED, text), culprit);
     }
-    return withOutput(ended(culprit.get()), culprit)
+    Diagnosis end = ended(culprit.get());
+    if (end.cause() == Cause.LOST_AGENT) {
+      end = end.and(Diagnosis.of(Cause.LOST_AGENT, "Its program is not to blame."));
+    }
+    return withOutput(end, culprit)
         .after("%s stopped %s ago, %s.".formatted(name, ago, lifetime()));
   }
 

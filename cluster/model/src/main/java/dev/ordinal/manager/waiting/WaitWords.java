@@ -115,6 +115,8 @@ public final class WaitWords {
 
   private static boolean hasOnlyPlainProcesses(WaitReason.NoPlace none) {
     return none.placeable() == 0
+        && none.reserved() == 0
+        && none.declined() == 0
         && !none.rejections().isEmpty()
         && none.rejections().stream().allMatch(each -> each.names().contains(Instance.CONTAINERS));
   }

@@ -53,6 +53,7 @@ class WaitReasonTest {
         .contains("Docker", "--use-host")
         .doesNotContain("Ask for less");
     assertThat(WaitWords.line(whenEmpty)).contains("Docker", "--use-host");
+    assertThat(WaitWords.line(whenEmpty.withReserved(1))).doesNotContain("--use-host");
     Rejection small = new Rejection(Obstacle.MEMORY, 3, 64, 8, List.of());
     NoPlace mixed = new NoPlace(List.of(plain, small), null, 0, 0, 0, 1);
     assertThat(WaitWords.line(new WaitReason.NeverFits(mixed))).contains("Ask for less");
