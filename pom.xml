@@ -133,14 +133,15 @@
     <!-- More flags for the test JVMs, from the command line. -->
     <test.args/>
     <jacoco.agent/>
+    <test.hugePages/>
     <!--
       The heap is the same on every machine. What javac has just written need not be verified.
-      Huge pages and earlier compiling save about 6 % of the processor time. Only Linux has the flag for huge pages.
+      Earlier compiling and huge pages together save about 7 % of the processor time.
       A test runs in a thread of its own, because an interrupt does not end a join().
     -->
     <test.jvm>
       -Xms256m -Xmx2g -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-      -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:CompileThresholdScaling=0.4
+      -XX:CompileThresholdScaling=0.4 ${test.hugePages}
       --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading
       -Djunit.jupiter.execution.timeout.thread.mode.default=separate_thread
       -Djunit.jupiter.execution.timeout.threaddump.enabled=true
@@ -809,6 +810,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <!-- Other systems lack this flag. Where huge pages are off, the JVM would warn. -->
+        <test.hugePages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.hugePages>
+      </properties>
+    </profile>
     <profile>
       <id>test-support</id>
       <activation>
