@@ -63,7 +63,7 @@ set_up() {
   dnsmasq --conf-file=/dev/null --keep-in-foreground --pid-file --no-resolv --no-hosts --bind-interfaces --listen-address 10.0.0.100 --local=/#/ \
     --host-record=files.site.test,files.corp.local,nas,m2,10.0.0.100 &
   clients+=($!)
-  cp "$packages"/ordinal_*.deb srv/ordinal.deb
+  copy_package srv/ordinal.deb
   touch srv/{answers,failures,jobs}
   provide 1 7500/tcp 7501/tcp 7789/udp
   provide 2 7789/udp

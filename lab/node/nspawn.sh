@@ -5,7 +5,7 @@ declare -A container=()
 folder=/var/lib/ordinal-node clients=()
 packages=$(realpath -m "$(dirname "$0")/../../packaging/release/target")
 contents=systemd-sysv,systemd-resolved,dbus,adduser,docker.io,docker-cli,iproute2,nftables,ufw,busybox-static,procps
-image=${TMPDIR:-/tmp}/ordinal-tools/trixie-$(cksum <<<$contents | cut -d ' ' -f 1)
+image=$(realpath -m "${TMPDIR:-/tmp}")/ordinal-tools/trixie-$(cksum <<<$contents | cut -d ' ' -f 1)
 
 # isolate ARGUMENT...: runs the caller again with network and mount namespaces of its own. There it goes on in an empty folder.
 isolate() {
@@ -38,6 +38,9 @@ hide_cgroup_v1() {
   umount --recursive /sys/fs/cgroup
   mount --move unified /sys/fs/cgroup
 }
+
+# copy_package FILE: copies the newest Debian package of the build.
+copy_package() { cp "$(ls -t "$packages"/ordinal_*.deb | sed -n 1p)" "$1"; }
 
 make_network() {
   mkdir -p srv /run/netns

@@ -90,7 +90,7 @@ provide() {
 set_up() {
   local n client
   make_network
-  cp "$packages"/ordinal_*.deb srv/new.deb
+  copy_package srv/new.deb
   cp "${old:-srv/new.deb}" srv/old.deb
   for n in 1 2 3 4; do provide $n old; done
   start_docker 4

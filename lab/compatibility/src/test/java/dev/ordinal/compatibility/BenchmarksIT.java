@@ -137,7 +137,7 @@ class BenchmarksIT {
   void theOutagesOfAClusterAreMeasured() throws Exception {
     requireRoot();
     Program.require("systemd-nspawn", "ORDINAL_NAMESPACES");
-    Path _ = Archive.debianPackage();
+    Path _ = Archive.debianPackage(); // Fails early without the package.
 
     assertThat(LabScript.run("lab/node/year.sh"))
         .containsPattern("cut_power +service +[\\d.]+ s +writes +[\\d.]+ s +lost 0 of [1-9]")
