@@ -78,7 +78,8 @@ switch_on() {
     mkdir -p "$(cgroup "$1")"
     echo $BASHPID >"$(cgroup "$1")/cgroup.procs"
     export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
-    exec systemd-nspawn --boot --directory "m$1/root" --machine "lab-$$-$1" --register no --keep-unit --console passive \
+    # The console must be read: systemd blocks when it is full, as in a long shutdown.
+    exec systemd-nspawn --boot --directory "m$1/root" --machine "lab-$$-$1" --register no --keep-unit --console read-only \
       --network-namespace-path "/run/netns/m$1" --resolv-conf off --capability CAP_NET_ADMIN,CAP_BPF --system-call-filter 'bpf @keyring' \
       --bind "$PWD/srv:/srv" --bind "$PWD/m$1/docker:/var/lib/docker"
   ) >>"m$1/nspawn.log" 2>&1 &
