@@ -125,6 +125,7 @@ upgrade() {
 
 back_up() {
   echo 'a passphrase for one year' >srv/passphrase
+  at 2 install -d -o ordinal-node /srv/backup
   at 2 ordinal node backup set /srv/backup --passphrase-file /srv/passphrase
 }
 
