@@ -49,6 +49,9 @@ class MixedVersionsIT {
   /** The release 0.1.0. */
   private static final String WITHOUT_RULES = "52d86cf";
 
+  /** The release 0.3.0. It cannot prove that it continues a backup, which then warns. */
+  private static final String WITHOUT_PROOFS = "73ed43d0";
+
   private static final String NEWEST = FeatureLevel.NEWEST.version();
   private static final int NODES = 3;
   private static final int CLIENTS = 4;
@@ -124,7 +127,9 @@ class MixedVersionsIT {
               scene -> upgrade(release, cluster, scene));
       Scenario scenario = new Scenario(seed, NODES, CLIENTS, 1, List.of(upgrade));
       RunResult result = ChaosRun.run(scenario, cluster, System.out::println);
+      boolean mayLackProof = release.name().equals(WITHOUT_PROOFS);
       assertThat(result.complaints())
+          .filteredOn(each -> !(mayLackProof && each.contains("or the store runs version 0.3")))
           .as("repeat with .ci/check MixedVersionsIT -Dordinal.seed=%d; see %s", seed, folder)
           .isEmpty();
       await().atMost(PATIENCE).ignoreExceptions().until(() -> makeRule(cluster).value() > 0);
