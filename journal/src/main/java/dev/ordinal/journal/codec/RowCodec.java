@@ -67,7 +67,7 @@ public final class RowCodec {
   static KeyState state(
       ByteString value, boolean isPool, List<dev.ordinal.proto.store.v1.Allocation> messages) {
     if (isPool) {
-      return new KeyState.Pool(ResourcePool.wrap(value.toByteArray()));
+      return new KeyState.Pool(ResourcePool.parse(value.toByteArray()));
     }
     List<Allocation> allocations = new ArrayList<>(messages.size());
     for (var each : messages) {

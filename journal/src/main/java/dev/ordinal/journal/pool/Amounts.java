@@ -4,28 +4,36 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
  * An amount for each of some named dimensions. All others have 0. The text is canonical: ascending
- * by name, and without zeros.
+ * by name, and without zeros. Immutable.
+ *
+ * <p>Each demand of a placement has such amounts, so the names stay in the text and never become
+ * strings.
  */
 public final class Amounts {
   public static final int DIMENSIONS_MAX = 16;
   public static final int NAME_BYTES_MAX = 63;
 
+  /** Most amounts have no more dimensions, so their arrays need not grow. */
+  private static final int USUAL_DIMENSIONS = 4;
+
   private final byte[] text;
+  private final int dimensions;
+  private final long[] amounts;
 
-  private Amounts(byte[] text) {
+  /** For each dimension, where its name begins in the text, and then where its number begins. */
+  private final int[] offsets;
+
+  private Amounts(byte[] text, int dimensions, long[] amounts, int[] offsets) {
     this.text = text;
-  }
-
-  /** Takes over the {@link #text} of amounts, without a check. */
-  public static Amounts wrap(byte[] text) {
-    return new Amounts(text);
+    this.dimensions = dimensions;
+    this.amounts = amounts;
+    this.offsets = offsets;
   }
 
   /** See {@link #parse}. */
@@ -39,56 +47,100 @@ public final class Amounts {
    * @throws IllegalArgumentException if it has another form, or exceeds a limit
    */
   public static Amounts parse(byte[] text) {
-    Terms terms = new Terms(text);
+    long[] amounts = new long[USUAL_DIMENSIONS];
+    int[] offsets = new int[2 * USUAL_DIMENSIONS];
     boolean isCanonical = true;
-    int lastFrom = 0;
-    int lastUntil = 0;
-    for (int count = 1; terms.next(); count++) {
+    int count = 0;
+    for (Terms terms = new Terms(text); terms.next(); count++) {
       terms.require(!terms.hasCapacity());
-      if (count > DIMENSIONS_MAX) {
+      if (count == DIMENSIONS_MAX) {
         throw new IllegalArgumentException(
-            "amounts have at most "
-                + DIMENSIONS_MAX
-                + " dimensions; '"
-                + terms.name()
-                + "' is one more");
+            "amounts have at most %d dimensions; '%s' is one more"
+                .formatted(DIMENSIONS_MAX, terms.name()));
       }
-      isCanonical &= !terms.beginsWithZero() && terms.compareName(text, lastFrom, lastUntil) > 0;
-      lastFrom = terms.nameFrom();
-      lastUntil = terms.nameUntil();
+      if (count == amounts.length) {
+        amounts = Arrays.copyOf(amounts, DIMENSIONS_MAX);
+        offsets = Arrays.copyOf(offsets, 2 * DIMENSIONS_MAX);
+      }
+      isCanonical &= terms.isCanonical();
+      amounts[count] = terms.amount();
+      offsets[2 * count] = terms.nameAt();
+      offsets[2 * count + 1] = terms.amountAt();
     }
-    return isCanonical ? new Amounts(text) : canonical(byName(text));
+    Amounts given = new Amounts(text, count, amounts, offsets);
+    return isCanonical ? given : of(given.byName());
   }
 
-  static Amounts canonical(SortedMap<String, Long> byName) {
+  static Amounts of(SortedMap<String, Long> byName) {
     StringJoiner text = new StringJoiner(" ");
     byName.forEach((name, amount) -> {
       if (amount != 0) {
         text.add(name + "=" + amount);
       }
     });
-    return new Amounts(text.toString().getBytes(US_ASCII));
+    return of(text.toString());
   }
 
   public SortedMap<String, Long> byName() {
-    return byName(text);
-  }
-
-  private static SortedMap<String, Long> byName(byte[] text) {
     SortedMap<String, Long> all = new TreeMap<>();
-    for (Terms terms = new Terms(text); terms.next(); ) {
-      if (all.put(terms.name(), terms.amount()) != null) {
-        throw new IllegalArgumentException("amounts name '" + terms.name() + "' twice");
+    for (int i = 0; i < dimensions; i++) {
+      if (all.put(name(i), amounts[i]) != null) {
+        throw new IllegalArgumentException("amounts name '" + name(i) + "' twice");
       }
     }
     return all;
   }
 
+  int dimensions() {
+    return dimensions;
+  }
+
+  String name(int dimension) {
+    int from = offsets[2 * dimension];
+    return new String(text, from, amountAt(dimension) - 1 - from, US_ASCII);
+  }
+
+  long amount(int dimension) {
+    return amounts[dimension];
+  }
+
+  /** Where the number of a dimension begins in the text. */
+  int amountAt(int dimension) {
+    return offsets[2 * dimension + 1];
+  }
+
+  /**
+   * Returns the index here of the dimension that {@code other} has at {@code wanted}, or -1. The
+   * search begins at {@code from}: names ascend, so a caller continues after its last match.
+   */
+  int indexOf(Amounts other, int wanted, int from) {
+    for (int i = from; i < dimensions; i++) {
+      if (hasSameName(offsets[2 * i], other.text, other.offsets[2 * wanted])) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  private boolean hasSameName(int from, byte[] other, int otherFrom) {
+    for (int i = 0; text[from + i] == other[otherFrom + i]; i++) {
+      if (text[from + i] == '=') {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether no amount of {@code other} is larger. */
   public boolean covers(Amounts other) {
-    Map<String, Long> own = byName();
-    return other.byName().entrySet().stream()
-        .allMatch(each -> own.getOrDefault(each.getKey(), 0L) >= each.getValue());
+    int own = -1;
+    for (int i = 0; i < other.dimensions; i++) {
+      own = indexOf(other, i, own + 1);
+      if (own < 0 || amounts[own] < other.amounts[i]) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The bytes themselves, for encoders; the caller must not change them. */
@@ -98,7 +150,7 @@ public final class Amounts {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Amounts amounts && Arrays.equals(text, amounts.text);
+    return other instanceof Amounts given && Arrays.equals(text, given.text);
   }
 
   @Override

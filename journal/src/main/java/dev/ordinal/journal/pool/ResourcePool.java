@@ -3,91 +3,109 @@ package dev.ordinal.journal.pool;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.Arrays;
-import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
-import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The capacity and the use of a pool, as in {@code cpu=500/4000 memory=0/8192 allocations=1
- * closed}. Dimensions are ascending, and none has the capacity 0. Invariant: no use exceeds its
- * capacity.
+ * The capacity and the use of a pool. Dimensions are ascending by name, and none has the capacity
+ * 0. Invariant: no use exceeds its capacity. Immutable.
+ *
+ * <p>All versions of a pool share its capacity, with the names, until that is changed. So an
+ * allocation copies only a few numbers. The {@linkplain PoolText text} is made when it is first
+ * needed, which it is only for the last version that a transaction writes.
  */
 public final class ResourcePool {
+  private final Amounts capacity;
 
-  private final byte[] text;
+  /** By the dimensions of the capacity. */
+  private final long[] used;
 
-  private ResourcePool(byte[] text) {
-    this.text = text;
+  private final long allocations;
+  private final boolean closed;
+  private final int textBytes;
+
+  /** Threads may race to make it. They make equal ones, and its final field publishes it safely. */
+  private @Nullable PoolText text;
+
+  ResourcePool(Amounts capacity, long[] used, long allocations, boolean closed) {
+    this.capacity = capacity;
+    this.used = used;
+    this.allocations = allocations;
+    this.closed = closed;
+    this.textBytes = PoolText.length(capacity, used, allocations, closed);
   }
 
-  /** Takes over the {@link #text} of a pool, without a check. */
-  public static ResourcePool wrap(byte[] text) {
-    return new ResourcePool(text);
+  /**
+   * Reads the {@link #text} of a pool.
+   *
+   * @throws IllegalArgumentException if it has another form
+   */
+  public static ResourcePool parse(byte[] text) {
+    return PoolText.parse(text);
   }
 
   /** {@code capacity} must cover {@code used}. */
   public static ResourcePool of(Amounts capacity, Amounts used, long allocations, boolean closed) {
-    if (!capacity.covers(used)) {
+    long[] use = plus(capacity, new long[capacity.dimensions()], used, 1);
+    if (use == null) {
       throw new IllegalArgumentException(
           "a pool of '%s' cannot use '%s'".formatted(capacity, used));
     }
-    Map<String, Long> use = used.byName();
-    StringJoiner text = new StringJoiner(" ");
-    capacity
-        .byName()
-        .forEach((name, all) -> text.add(name + "=" + use.getOrDefault(name, 0L) + "/" + all));
-    text.add("allocations=" + allocations + (closed ? " closed" : ""));
-    return new ResourcePool(text.toString().getBytes(US_ASCII));
+    return new ResourcePool(capacity, use, allocations, closed);
+  }
+
+  /** The number of dimensions. Other methods take an index below it. */
+  public int dimensions() {
+    return used.length;
+  }
+
+  public String name(int dimension) {
+    return capacity.name(dimension);
   }
 
   public Amounts capacity() {
-    return column(Terms::capacity);
+    return capacity;
+  }
+
+  public long capacity(int dimension) {
+    return capacity.amount(dimension);
   }
 
   public Amounts used() {
-    return column(Terms::amount);
-  }
-
-  private Amounts column(Function<Terms, Long> number) {
-    SortedMap<String, Long> all = new TreeMap<>();
-    for (Terms terms = new Terms(text); nextDimension(terms); ) {
-      all.put(terms.name(), number.apply(terms));
+    SortedMap<String, Long> byName = new TreeMap<>();
+    for (int i = 0; i < used.length; i++) {
+      byName.put(name(i), used[i]);
     }
-    return Amounts.canonical(all);
+    return Amounts.of(byName);
   }
 
-  /** Returns false at the term that counts the allocations. */
-  private static boolean nextDimension(Terms terms) {
-    return terms.next() && terms.hasCapacity();
+  public long used(int dimension) {
+    return used[dimension];
   }
 
   public long allocations() {
-    Terms terms = new Terms(text);
-    while (nextDimension(terms)) {
-      // The count follows the dimensions.
-    }
-    return terms.amount();
+    return allocations;
   }
 
-  /** The text of an open pool ends with a digit. */
   public boolean isClosed() {
-    return text[text.length - 1] > '9';
+    return closed;
+  }
+
+  /** Whether both have the same dimensions and capacities. */
+  public boolean hasShapeOf(ResourcePool other) {
+    return capacity.equals(other.capacity);
   }
 
   /** Returns null if {@code amounts} are free. */
   public @Nullable Shortage shortageOf(Amounts amounts) {
-    Terms own = new Terms(text);
-    boolean isHere = nextDimension(own);
-    for (Terms wanted = new Terms(amounts.text()); wanted.next(); ) {
-      while (isHere && own.compareName(wanted) < 0) {
-        isHere = nextDimension(own);
-      }
-      long free = isHere && own.compareName(wanted) == 0 ? own.capacity() - own.amount() : 0;
-      if (free < wanted.amount()) {
-        return new Shortage(wanted.name(), wanted.amount(), free);
+    int own = -1;
+    for (int i = 0; i < amounts.dimensions(); i++) {
+      own = capacity.indexOf(amounts, i, own + 1);
+      long free = own < 0 ? 0 : capacity.amount(own) - used[own];
+      if (free < amounts.amount(i)) {
+        return new Shortage(amounts.name(i), amounts.amount(i), free);
       }
     }
     return null;
@@ -95,41 +113,68 @@ public final class ResourcePool {
 
   /** The pool with one more allocation; null if its {@code amounts} are not free. */
   public @Nullable ResourcePool allocate(Amounts amounts) {
-    return plus(amounts, 1);
+    long[] sum = plus(capacity, used, amounts, 1);
+    return sum == null ? null : new ResourcePool(capacity, sum, allocations + 1, closed);
   }
 
   /** The pool without one of its allocations. */
   public ResourcePool free(Amounts amounts) {
-    ResourcePool rest = plus(amounts, -1);
-    if (rest == null) {
+    long[] rest = plus(capacity, used, amounts, -1);
+    if (rest == null || allocations == 0) {
       throw new IllegalStateException(
           "the pool '%s' has not allocated '%s'".formatted(this, amounts));
     }
-    return rest;
+    return new ResourcePool(capacity, rest, allocations - 1, closed);
   }
 
-  private @Nullable ResourcePool plus(Amounts amounts, int sign) {
-    byte[] sum = PoolSum.of(text, amounts.text(), sign);
-    return sum == null ? null : new ResourcePool(sum);
+  /** {@code sign} is 1 or -1. Returns null if a use would be negative or exceed its capacity. */
+  private static long @Nullable [] plus(Amounts capacity, long[] used, Amounts amounts, int sign) {
+    long[] sum = used.clone();
+    int own = -1;
+    for (int i = 0; i < amounts.dimensions(); i++) {
+      own = capacity.indexOf(amounts, i, own + 1);
+      if (own < 0) {
+        return null;
+      }
+      sum[own] += sign * amounts.amount(i); // A sum that overflows is negative.
+      if (sum[own] < 0 || sum[own] > capacity.amount(own)) {
+        return null;
+      }
+    }
+    return sum;
   }
 
   /** The bytes themselves, for encoders; the caller must not change them. */
   public byte[] text() {
-    return text;
+    PoolText known = text;
+    if (known == null) {
+      known = PoolText.of(this);
+      text = known;
+    }
+    return known.bytes();
+  }
+
+  /** The length of the {@link #text}, without making it. */
+  public int textBytes() {
+    return textBytes;
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof ResourcePool pool && Arrays.equals(text, pool.text);
+    return other instanceof ResourcePool pool
+        && hasShapeOf(pool)
+        && Arrays.equals(used, pool.used)
+        && allocations == pool.allocations
+        && closed == pool.closed;
   }
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(text);
+    return Objects.hash(capacity, Arrays.hashCode(used), allocations, closed);
   }
 
   @Override
   public String toString() {
-    return new String(text, US_ASCII);
+    return new String(text(), US_ASCII);
   }
 }

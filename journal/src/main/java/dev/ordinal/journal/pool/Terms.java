@@ -15,6 +15,9 @@ final class Terms {
   private int at;
   private int nameFrom;
   private int nameUntil;
+  private int previousFrom;
+  private int previousUntil;
+  private int capacityAt;
   private long amount;
   private long capacity;
 
@@ -29,6 +32,8 @@ final class Terms {
       return false;
     }
     require(at == 0 || skip(' '));
+    previousFrom = nameFrom;
+    previousUntil = nameUntil;
     nameFrom = at;
     while (at < text.length && isInName(text[at])) {
       at++;
@@ -36,6 +41,7 @@ final class Terms {
     nameUntil = at;
     require(at > nameFrom && at - nameFrom <= Amounts.NAME_BYTES_MAX && skip('='));
     amount = number();
+    capacityAt = at + 1;
     capacity = skip('/') ? number() : NO_CAPACITY;
     return true;
   }
@@ -86,28 +92,30 @@ final class Terms {
     return capacity;
   }
 
-  /** Whether the first number is 0, or has a leading zero. */
-  boolean beginsWithZero() {
-    return text[nameUntil + 1] == '0';
+  /** Whether the name follows that of the previous term, and the first number has no leading 0. */
+  boolean isCanonical() {
+    return text[amountAt()] != '0'
+        && Arrays.compare(text, nameFrom, nameUntil, text, previousFrom, previousUntil) > 0;
   }
 
   String name() {
     return new String(text, nameFrom, nameUntil - nameFrom, US_ASCII);
   }
 
-  int nameFrom() {
+  /** This and the next methods return offsets in the text. */
+  int nameAt() {
     return nameFrom;
   }
 
-  int nameUntil() {
-    return nameUntil;
+  int amountAt() {
+    return nameUntil + 1;
   }
 
-  int compareName(Terms other) {
-    return compareName(other.text, other.nameFrom, other.nameUntil);
+  int capacityAt() {
+    return capacityAt;
   }
 
-  int compareName(byte[] other, int from, int until) {
-    return Arrays.compare(text, nameFrom, nameUntil, other, from, until);
+  int end() {
+    return at;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The arithmetic of resource pools. Amounts and pools stay in the text that clients see, so a
- * replica neither parses them into objects nor encodes them again. PURE.
+ * The arithmetic of resource pools. A replica calculates with numbers. Clients, records and digests
+ * see a canonical text, which only {@link dev.ordinal.journal.pool.Terms} reads. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.pool;

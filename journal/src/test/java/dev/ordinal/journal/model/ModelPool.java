@@ -66,6 +66,6 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
     capacity.forEach(
         (name, all) -> text.append(name + "=" + used.getOrDefault(name, 0L) + "/" + all + " "));
     text.append("allocations=").append(held.size()).append(closed ? " closed" : "");
-    return ResourcePool.wrap(text.toString().getBytes(StandardCharsets.US_ASCII));
+    return ResourcePool.parse(text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 }

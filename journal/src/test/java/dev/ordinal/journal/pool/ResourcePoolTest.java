@@ -1,5 +1,6 @@
 package dev.ordinal.journal.pool;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +12,9 @@ import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A pool edits the numbers in its text. The result is the text that the sums would give. */
+/** The numbers and the text of a pool equal those of a plain model. */
 final class ResourcePoolTest {
   private static final long SEED = Long.getLong("ordinal.seed", 1);
   private static final Amounts NOTHING = Amounts.of("");
@@ -53,6 +55,7 @@ final class ResourcePoolTest {
       assertThat(pool)
           .as(what)
           .isEqualTo(model.holding(held))
+          .hasToString(model.holding(held).toString())
           .isEqualTo(
               ResourcePool.of(pool.capacity(), pool.used(), pool.allocations(), pool.isClosed()));
     }
@@ -70,7 +73,46 @@ final class ResourcePoolTest {
       assertThat(below.allocate(one)).isEqualTo(full);
       assertThat(full.free(one)).isEqualTo(below);
       assertThat(full.allocate(one)).isNull();
+      assertThat(below).hasToString(textOfBoth(power - 1, power));
+      assertThat(full).hasToString(textOfBoth(power, power));
     }
+  }
+
+  private static String textOfBoth(long used, long capacity) {
+    String level = used + "/" + capacity;
+    return "a=" + level + " b=" + level + " allocations=" + used + " closed";
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "allocations=0",
+        "allocations=3 closed",
+        "a/b=0/1 allocations=7/9 allocations=2",
+        "closed=9223372036854775807/9223372036854775807 allocations=9223372036854775807 closed"
+      })
+  void aPoolWritesTheTextThatItWasReadFrom(String text) {
+    ResourcePool read = ResourcePool.parse(text.getBytes(US_ASCII));
+
+    assertThat(ResourcePool.of(read.capacity(), read.used(), read.allocations(), read.isClosed()))
+        .hasToString(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "cpu=1/2",
+        "cpu=3/2 allocations=1",
+        "cpu=0/0 allocations=0",
+        "cpu=1/2 tasks=1",
+        "cpu=1/2 allocations=1 open",
+        "memory=1/2 cpu=1/2 allocations=1",
+        "cpu=01/2 allocations=1"
+      })
+  void anotherTextIsRefused(String text) {
+    assertThatThrownBy(() -> ResourcePool.parse(text.getBytes(US_ASCII)))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test

@@ -1,0 +1,116 @@
+package dev.ordinal.journal.pool;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * A pool as clients, records and digests see it: {@code cpu=500/4000 memory=0/8192 allocations=1
+ * closed}. That is the text of its capacity, with the use and a slash before each number, and then
+ * the count of allocations. An open pool lacks the last word.
+ */
+final class PoolText {
+  private static final byte[] COUNT = "allocations=".getBytes(US_ASCII);
+  private static final byte[] CLOSED = " closed".getBytes(US_ASCII);
+  private static final long[] POWERS_OF_TEN =
+      LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
+
+  private final byte[] bytes;
+
+  private PoolText(byte[] bytes) {
+    this.bytes = bytes;
+  }
+
+  byte[] bytes() {
+    return bytes;
+  }
+
+  static int length(Amounts capacity, long[] used, long allocations, boolean closed) {
+    int length = capacity.text().length + COUNT.length + digits(allocations);
+    for (long use : used) {
+      length += digits(use) + 1;
+    }
+    return length + (used.length > 0 ? 1 : 0) + (closed ? CLOSED.length : 0);
+  }
+
+  static PoolText of(ResourcePool pool) {
+    byte[] capacity = pool.capacity().text();
+    byte[] text = new byte[pool.textBytes()];
+    int at = 0;
+    int copied = 0;
+    for (int i = 0; i < pool.dimensions(); i++) {
+      int amountAt = pool.capacity().amountAt(i);
+      at = put(capacity, copied, amountAt, text, at);
+      at = put(pool.used(i), text, at);
+      text[at++] = '/';
+      copied = amountAt;
+    }
+    at = put(capacity, copied, capacity.length, text, at);
+    if (at > 0) {
+      text[at++] = ' ';
+    }
+    at = put(COUNT, 0, COUNT.length, text, at);
+    at = put(pool.allocations(), text, at);
+    if (pool.isClosed()) {
+      put(CLOSED, 0, CLOSED.length, text, at);
+    }
+    return new PoolText(text);
+  }
+
+  /** Returns where the copy ends. */
+  private static int put(byte[] source, int from, int until, byte[] text, int at) {
+    System.arraycopy(source, from, text, at, until - from);
+    return at + until - from;
+  }
+
+  /** Returns where the number ends. */
+  private static int put(long number, byte[] text, int from) {
+    int until = from + digits(number);
+    long rest = number;
+    for (int at = until - 1; at >= from; at--) {
+      text[at] = (byte) ('0' + rest % 10);
+      rest /= 10;
+    }
+    return until;
+  }
+
+  /** Estimates the digits from the bits, as 1233 / 4096 is about log10(2), and corrects that. */
+  private static int digits(long number) {
+    long odd = number | 1; // It has as many digits, and is not 0.
+    int estimate = (Long.SIZE - Long.numberOfLeadingZeros(odd)) * 1233 >>> 12;
+    return odd >= POWERS_OF_TEN[estimate] ? estimate + 1 : estimate;
+  }
+
+  /** See {@link ResourcePool#parse}. */
+  static ResourcePool parse(byte[] bytes) {
+    byte[] capacity = new byte[bytes.length];
+    long[] used = new long[Amounts.DIMENSIONS_MAX];
+    int dimensions = 0;
+    int length = 0;
+    int copied = 0;
+    Terms terms = new Terms(bytes);
+    while (terms.next() && terms.hasCapacity()) {
+      require(dimensions < used.length && terms.amount() <= terms.capacity(), bytes);
+      used[dimensions++] = terms.amount();
+      length = put(bytes, copied, terms.amountAt(), capacity, length);
+      length = put(bytes, terms.capacityAt(), terms.end(), capacity, length);
+      copied = terms.end();
+    }
+    Amounts all = Amounts.parse(Arrays.copyOf(capacity, length));
+    require(all.dimensions() == dimensions, bytes);
+    boolean closed = terms.end() < bytes.length;
+    ResourcePool pool =
+        new ResourcePool(all, Arrays.copyOf(used, dimensions), terms.amount(), closed);
+    require(Arrays.equals(pool.text(), bytes), bytes);
+    return pool;
+  }
+
+  private static void require(boolean holds, byte[] bytes) {
+    if (!holds) {
+      throw new IllegalArgumentException(
+          "a pool must look like 'cpu=500/4000 allocations=1', was '%s'"
+              .formatted(new String(bytes, US_ASCII)));
+    }
+  }
+}
