@@ -37,7 +37,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
     this.prefixes = List.copyOf(prefixes);
     this.keysOnly = span.keysOnly();
     this.handler = handler;
-    this.feed = new Feed(loop, replicas, "ordinal-subscription", this);
+    this.feed = new Feed(loop, replicas, loop.transport().newThread("ordinal-subscription"), this);
     this.onClose = () -> onClose.accept(this);
   }
 
@@ -70,7 +70,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
       case SNAPSHOT_REQUIRED ->
           throw StreamGapException.trimmed(after, reply.getSnapshotRequired());
-      case STATE, KIND_NOT_SET ->
+      case STATE, POOLS, KIND_NOT_SET ->
           throw new StreamGapException(
               "a message came that was not asked for: " + reply.getKindCase());
     }

@@ -82,7 +82,7 @@ public final class Value implements Content {
   public Optional<Pool> pool() {
     Object known = detail;
     if (UNPARSED_POOL.equals(known)) {
-      known = new Pool(bytes());
+      known = PoolText.parse(bytes());
       detail = known;
     }
     return known instanceof Pool pool ? Optional.of(pool) : Optional.empty();

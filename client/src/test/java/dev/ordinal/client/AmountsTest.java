@@ -34,16 +34,18 @@ class AmountsTest {
 
   @Test
   void aDimensionMayBeNamedLikeTheRestOfAPool() {
-    Pool pool = new Pool(Utf8.of("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed"));
+    Pool pool =
+        PoolText.parse(Utf8.of("a.com/gpu=1/8 allocations=2/3 closed=0/1 allocations=7 closed"));
 
     assertThat(pool.free()).hasToString("a.com/gpu=7 allocations=1 closed=1");
     assertThat(pool.allocations()).isEqualTo(7);
     assertThat(pool.fits(Amounts.NONE)).isFalse();
-    assertThat(new Pool(Utf8.of("allocations=0")).fits(Amounts.NONE)).isTrue();
-    assertThat(new Pool(Utf8.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
+    assertThat(PoolText.parse(Utf8.of("allocations=0")).fits(Amounts.NONE)).isTrue();
+    assertThat(PoolText.parse(Utf8.of("allocations=1/5 allocations=2")).allocations()).isEqualTo(2);
     for (int i = 0; i < 40; i++) {
       String name = "kind" + i % 20;
-      assertThat(new Pool(Utf8.of(name + "=1/5 allocations=1")).free()).hasToString(name + "=4");
+      assertThat(PoolText.parse(Utf8.of(name + "=1/5 allocations=1")).free())
+          .hasToString(name + "=4");
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.ordinal.server.forward.WriteFigures;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.replica.AppliedSlot;
 import dev.ordinal.server.replica.StoreReplica;
+import dev.ordinal.server.rpc.subscribe.PoolFeed;
 import dev.ordinal.server.status.ReplicaFacts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
@@ -157,6 +158,19 @@ public final class ServerMetrics implements AutoCloseable {
           .tag("kind", event.name().toLowerCase(Locale.ROOT))
           .register(registry);
     }
+  }
+
+  /** Publishes the watches of resource pools. */
+  public void poolWatches(PoolFeed feed) {
+    Gauge.builder("ordinal.pool.watches", feed, PoolFeed::watches)
+        .description("Watches of resource pools that this replica sends updates")
+        .register(registry);
+    Gauge.builder("ordinal.pool.watch.bytes", feed, PoolFeed::bytes)
+        .description("Estimated heap size of the watched pools")
+        .register(registry);
+    FunctionCounter.builder("ordinal.pool.watch.fallbacks", feed, PoolFeed::fallbacks)
+        .description("Watches that got records, because their pools exceeded the memory for them")
+        .register(registry);
   }
 
   /** Publishes the calls of etcd's API. */

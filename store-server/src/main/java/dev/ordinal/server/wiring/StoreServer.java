@@ -163,6 +163,7 @@ public final class StoreServer implements AutoCloseable {
       api = new ReplicaApi(replica, commits, reads, writes, access, facts);
       metrics.serve(replica, facts, outbound);
       metrics.writes(writes.figures());
+      metrics.poolWatches(threads.feed().pools());
       metrics.shareRefusals(AccessFacts.shareRefusals(access));
       open.push(metrics::stop);
       startUpkeep(facts);

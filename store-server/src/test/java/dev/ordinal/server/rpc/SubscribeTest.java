@@ -161,6 +161,16 @@ class SubscribeTest {
   }
 
   @Test
+  void aWatchOfPoolsCannotResume() {
+    SubscribeRequest.Builder request = SubscribeRequest.newBuilder().setPoolDelayMillis(0);
+
+    Status end = subscribe(cluster.awaitLeader(), request.setAfterOrder(1)).awaitEnd();
+
+    assertThat(end.getCode()).isEqualTo(Status.Code.INVALID_ARGUMENT);
+    assertThat(end.getDescription()).contains("pool_delay_millis needs initial_state");
+  }
+
+  @Test
   void whatDoesNotConcernASubscriberIsOnlyProgress() {
     long start = committed("mine/0", "value");
     Told told =

@@ -25,6 +25,7 @@ import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Retention;
 import dev.ordinal.client.Snapshot;
@@ -75,6 +76,7 @@ class OnePrefixIT {
           Snapshot.class,
           TransactionView.class,
           Mirror.class,
+          PoolWatch.class,
           Subscription.class,
           Lease.class,
           Lock.class,
@@ -297,6 +299,11 @@ class OnePrefixIT {
       readsAll(mirror.view());
       assertThat(event.join()).isNotNull();
     }
+    try (PoolWatch watch = client.watchPools(PREFIXES);
+        PoolWatch delayed = client.watchPools(PREFIXES, Duration.ofSeconds(1))) {
+      assertThat(watch.awaitOrder(written).join().order().isBefore(written)).isFalse();
+      assertThat(delayed.awaitCurrent().join().pools()).isEqualTo(watch.view().pools());
+    }
     CompletableFuture<JournalRecord> ofKeys = new CompletableFuture<>();
     try (Mirror keys = client.mirrorKeys(PREFIXES);
         Subscription _ =
@@ -391,11 +398,13 @@ class OnePrefixIT {
   }
 
   @Test
-  void theRightToSubscribeIsEnoughForAMirror() {
+  void theRightToSubscribeIsEnoughForAMirrorAndAWatch() {
     store.grant("watcher", "app/", SUBSCRIBE);
     OrderId written = store.administrator().commit(PUT).orThrow().order();
     try (OrdinalClient client = store.as("watcher").build()) {
       assertThat(client.mirror(PREFIXES).awaitCurrent().join().order().isBefore(written)).isFalse();
+      assertThat(client.watchPools(PREFIXES).awaitCurrent().join().order())
+          .isGreaterThanOrEqualTo(written);
     }
   }
 

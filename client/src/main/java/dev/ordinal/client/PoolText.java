@@ -1,0 +1,80 @@
+package dev.ordinal.client;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses the value of a pool's row, as in {@code Effect.is_pool} of record.proto. An instance reads
+ * the pools that have certain dimensions, and so creates no names.
+ */
+final class PoolText {
+  private static final int RECENT_MAX = 8;
+
+  /** The parsers that were made last. A program has few kinds of pools. */
+  private static volatile List<PoolText> recent = List.of();
+
+  private final String[] names;
+
+  /** What stands before each number: two for each dimension, and one for the allocations. */
+  private final byte[][] labels;
+
+  private PoolText(ByteString example) {
+    this.names =
+        Stream.of(example.toStringUtf8().split(" ", -1))
+            .map(term -> term.split("=", 2))
+            .filter(term -> term.length == 2 && term[1].contains("/"))
+            .map(term -> term[0])
+            .toArray(String[]::new);
+    this.labels = new byte[2 * names.length + 1][];
+    for (int i = 0; i <= names.length; i++) {
+      String name = i < names.length ? names[i] : "allocations";
+      labels[2 * i] = Utf8.array((i == 0 ? "" : " ") + name + "=");
+    }
+    for (int i = 0; i < names.length; i++) {
+      labels[2 * i + 1] = new byte[] {'/'};
+    }
+  }
+
+  static Pool parse(ByteString text) {
+    byte[] bytes = text.toByteArray();
+    List<PoolText> known = recent;
+    for (PoolText parser : known) {
+      Pool pool = parser.read(bytes);
+      if (pool != null) {
+        return pool;
+      }
+    }
+    PoolText parser = new PoolText(text);
+    recent = Stream.concat(Stream.of(parser), known.stream()).limit(RECENT_MAX).toList();
+    return Objects.requireNonNull(parser.read(bytes), "the text of a pool");
+  }
+
+  /** Returns null if the pool has other dimensions. */
+  private @Nullable Pool read(byte[] text) {
+    long[] used = new long[names.length];
+    long[] capacities = new long[names.length];
+    long number = 0;
+    int at = 0;
+    for (int i = 0; i < labels.length; i++) {
+      for (byte wanted : labels[i]) {
+        if (at == text.length || text[at++] != wanted) {
+          return null;
+        }
+      }
+      for (number = 0; at < text.length && text[at] >= '0'; at++) {
+        number = 10 * number + text[at] - '0';
+      }
+      if (i / 2 < names.length) {
+        (i % 2 == 0 ? used : capacities)[i / 2] = number;
+      }
+    }
+    if (at < text.length && text[at] == '/') {
+      return null; // A further dimension has the name "allocations".
+    }
+    boolean isClosed = text[text.length - 1] > '9'; // An open pool ends with a digit.
+    return new Pool(new PoolShape(names, capacities, isClosed), used, number);
+  }
+}

@@ -1,0 +1,148 @@
+package dev.ordinal.client;
+
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The futures that wait until a mirror or a watch has reached an order ID. Any thread may begin a
+ * wait, or close all. The other methods and all state belong to the feed's thread.
+ *
+ * @param <V> the view with which they complete
+ */
+final class ViewWaits<V> {
+  /** The pause before {@link #awaitCurrent} asks again, if the store has another history. */
+  private static final Duration RELOAD_PAUSE = Duration.ofMillis(100);
+
+  private final ClientLoop loop;
+  private final Feed feed;
+  private final Promises promises;
+  private final CoalescedRequest<StoreSnapshot.Pin> current;
+  private final Runnable onWait;
+  private final TreeMap<OrderId, Set<CompletableFuture<V>>> waiting = new TreeMap<>();
+
+  /** Null while the follower loads. */
+  private @Nullable Reached<V> reached;
+
+  private record Reached<V>(HistoryId history, OrderId order, V view) {}
+
+  /**
+   * @param current fetches an order ID that covers every acknowledged commit
+   * @param onWait runs on the feed's thread after a wait has begun
+   */
+  ViewWaits(
+      ClientLoop loop,
+      Feed feed,
+      Promises promises,
+      CoalescedRequest<StoreSnapshot.Pin> current,
+      Runnable onWait) {
+    this.loop = loop;
+    this.feed = feed;
+    this.promises = promises;
+    this.current = current;
+    this.onWait = onWait;
+  }
+
+  CompletableFuture<V> awaitOrder(OrderId order) {
+    CompletableFuture<V> wait = promises.make();
+    begin(order, wait);
+    return wait;
+  }
+
+  private void begin(OrderId order, CompletableFuture<V> wait) {
+    boolean unused =
+        feed.run(() -> {
+          if (reached != null && !reached.order.isBefore(order)) {
+            wait.complete(reached.view);
+          } else {
+            add(order, wait);
+            feed.askAgainIfRefused();
+          }
+          onWait.run();
+        });
+  }
+
+  /** A future that is cancelled or times out is removed, because its order ID may never come. */
+  private void add(OrderId order, CompletableFuture<V> wait) {
+    waiting.computeIfAbsent(order, key -> new LinkedHashSet<>()).add(wait);
+    var unused =
+        wait.whenComplete((view, failure) -> {
+          if (failure != null || !feed.inFeed()) {
+            feed.run(() -> remove(order, wait));
+          }
+        });
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
+  private void remove(OrderId order, CompletableFuture<V> wait) {
+    Set<CompletableFuture<V>> futures = waiting.get(order);
+    if (futures != null && futures.remove(wait) && futures.isEmpty()) {
+      waiting.remove(order);
+    }
+  }
+
+  CompletableFuture<V> awaitCurrent() {
+    CompletableFuture<V> result = promises.make();
+    completeWhenCurrent(result);
+    return result;
+  }
+
+  private void completeWhenCurrent(CompletableFuture<V> result) {
+    var unused =
+        current
+            .ask()
+            .thenCompose(pin -> completeAt(pin, result))
+            .whenComplete((nothing, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(OrdinalException.of(failure));
+              }
+            });
+  }
+
+  /** After a restore, a view of the former history is not current, however high its order ID. */
+  private CompletableFuture<Void> completeAt(StoreSnapshot.Pin pin, CompletableFuture<V> result) {
+    CompletableFuture<V> wait = promises.make();
+    var unused = result.whenComplete((view, failure) -> wait.cancel(false));
+    CompletableFuture<Void> compared =
+        wait.thenAccept(view -> {
+          if (reached != null && reached.history.equals(pin.history())) {
+            result.complete(view);
+          } else {
+            loop.after(RELOAD_PAUSE, () -> completeWhenCurrent(result));
+          }
+        });
+    begin(pin.order(), wait);
+    return compared;
+  }
+
+  /** Completes the waits for {@code order} and for all order IDs before it. */
+  void reached(HistoryId history, OrderId order, V view) {
+    reached = new Reached<>(history, order, view);
+    while (!waiting.isEmpty() && !order.isBefore(waiting.firstKey())) {
+      Map.Entry<OrderId, Set<CompletableFuture<V>>> first = waiting.pollFirstEntry();
+      first.getValue().forEach(wait -> wait.complete(view));
+    }
+  }
+
+  /** No wait ends until a new view is {@link #reached}. */
+  void reloading() {
+    reached = null;
+  }
+
+  void fail(OrdinalException cause) {
+    waiting.values().stream()
+        .flatMap(Set::stream)
+        .forEach(wait -> wait.completeExceptionally(cause));
+    waiting.clear();
+  }
+
+  /** Fails all futures on both threads: a listener may block the feed, or a callback the loop. */
+  void close() {
+    promises.close(feed::run);
+    promises.close(loop::run);
+  }
+}

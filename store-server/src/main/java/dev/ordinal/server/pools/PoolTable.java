@@ -1,0 +1,149 @@
+package dev.ordinal.server.pools;
+
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Row;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.proto.store.v1.PoolUpdate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The newest state of some pools, for all watches of them. For one thread at a time.
+ *
+ * <p>Each pool has a numbered slot. A deleted pool leaves its slot to the next new one, so the
+ * table is never longer than the most pools that existed at once.
+ */
+public final class PoolTable {
+  /** A page of the first state ends at about this size of its slots on the heap. */
+  private static final long PAGE_BYTES = 1L << 20;
+
+  private final List<PoolSlot> slots = new ArrayList<>();
+  private final Map<Key, PoolSlot> byKey = new HashMap<>();
+  private final Deque<PoolSlot> vacant = new ArrayDeque<>();
+
+  /**
+   * By number, the order ID of each slot's last change. Scanning this array for a watch costs less
+   * than keeping the slots sorted by it for every commit.
+   */
+  private long[] changedAt = new long[0];
+
+  private long order;
+  private long bytes;
+
+  /**
+   * What a watch has been sent.
+   *
+   * @param order it has all changes through this order ID, of the slots that it knows
+   * @param known how many slots it has got so far; {@link #ALL} once its first state is complete
+   */
+  public record Position(long order, int known) {
+    private static final int ALL = Integer.MAX_VALUE;
+
+    /** That of a new watch. */
+    public static final Position START = new Position(0, 0);
+
+    /** Whether the watch has the complete state at {@code order}. */
+    public boolean isLoaded() {
+      return known == ALL;
+    }
+  }
+
+  /** A message, and the position of a watch that has been sent it. */
+  public record Step(PoolUpdate update, Position position) {}
+
+  /** Takes a part of the state at {@code at}. All parts come before the first record. */
+  public void load(long at, List<Row> rows) {
+    advanceTo(at);
+    rows.forEach(row -> put(row.key(), row.version().state()));
+  }
+
+  /** Takes the next record that has selected effects. */
+  public void apply(JournalRecord record) {
+    advanceTo(record.order());
+    for (Effect effect : record.effects()) {
+      put(effect.key(), effect.state());
+    }
+  }
+
+  /** Notes that the table lacks no change through {@code through}. */
+  public void advanceTo(long through) {
+    if (through < order) {
+      throw new IllegalArgumentException("order ID %d came after %d".formatted(through, order));
+    }
+    order = through;
+  }
+
+  private void put(Key key, KeyState state) {
+    PoolSlot slot = byKey.get(key);
+    if (state instanceof KeyState.Pool(ResourcePool pool)) {
+      if (slot == null) {
+        slot = vacant.isEmpty() ? addSlot() : vacant.pop();
+        byKey.put(key, slot);
+      }
+      bytes -= slot.bytes();
+      slot.fill(key, pool, order);
+    } else if (slot != null) {
+      byKey.remove(key);
+      vacant.push(slot);
+      bytes -= slot.bytes();
+      slot.vacate(order);
+    } else {
+      return;
+    }
+    bytes += slot.bytes();
+    changedAt[slot.number()] = order;
+  }
+
+  private PoolSlot addSlot() {
+    PoolSlot slot = new PoolSlot(slots.size());
+    slots.add(slot);
+    bytes += slot.bytes();
+    if (slots.size() > changedAt.length) {
+      changedAt = Arrays.copyOf(changedAt, 2 * slots.size());
+    }
+    return slot;
+  }
+
+  /** The order ID of the table's state. */
+  public long order() {
+    return order;
+  }
+
+  /** The estimated heap size. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /**
+   * The next message for a watch at {@code position}.
+   *
+   * <p>The first state is sent in pages, and the table may change between them. The last page
+   * therefore adds what has changed since the first one. That needs no snapshot for the watch.
+   */
+  public Step stepFrom(Position position) {
+    PoolUpdateBuilder update = new PoolUpdateBuilder();
+    int known = Math.min(position.known, slots.size());
+    int next = known;
+    for (long paged = 0; next < slots.size() && paged < PAGE_BYTES; next++) {
+      update.addDefined(slots.get(next));
+      paged += slots.get(next).bytes();
+    }
+    if (next < slots.size()) {
+      return new Step(update.page(), new Position(known == 0 ? order : position.order, next));
+    }
+    for (int number = 0; number < known; number++) {
+      if (changedAt[number] > position.order) {
+        update.addChanged(slots.get(number), position.order);
+      }
+    }
+    return new Step(update.completeAt(order), new Position(order, Position.ALL));
+  }
+}
