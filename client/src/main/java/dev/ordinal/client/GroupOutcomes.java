@@ -14,15 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The outcomes of a transaction's groups, with what the store has said about pools. The released
- * records of {@link Outcome} can get no further component, so their list carries that. Immutable.
+ * records of {@link Outcome} can get no further component, so their list carries that. An entry is
+ * decoded when it is asked for, because a scheduler often reads only the placements. Immutable.
  */
 final class GroupOutcomes extends AbstractList<GroupOutcome> implements RandomAccess {
-  private final List<GroupOutcome> groups;
   private final List<dev.ordinal.proto.store.v1.GroupOutcome> messages;
   private volatile @Nullable Map<Key, List<Key>> placements;
 
   GroupOutcomes(List<dev.ordinal.proto.store.v1.GroupOutcome> messages) {
-    this.groups = messages.stream().map(OutcomeCodec::group).toList();
     this.messages = messages;
   }
 
@@ -35,7 +34,7 @@ final class GroupOutcomes extends AbstractList<GroupOutcome> implements RandomAc
   Map<Key, List<Key>> placements() {
     Map<Key, List<Key>> known = placements;
     if (known == null) {
-      Map<Key, List<Key>> all = new LinkedHashMap<>();
+      Map<Key, List<Key>> all = new LinkedHashMap<>(2 * messages.size());
       for (var message : messages) {
         for (Placement each : message.getPlacementsList()) {
           Key[] pools = new Key[each.getPoolsCount()];
@@ -58,12 +57,12 @@ final class GroupOutcomes extends AbstractList<GroupOutcome> implements RandomAc
 
   @Override
   public GroupOutcome get(int index) {
-    return groups.get(index);
+    return OutcomeCodec.group(messages.get(index));
   }
 
   @Override
   public int size() {
-    return groups.size();
+    return messages.size();
   }
 
   @Override

@@ -18,6 +18,21 @@ class AmountsTest {
         .hasToString("cpu=1 memory=2");
   }
 
+  @Test
+  void aDimensionIsAddedInItsPlaceOrReplacedUpToTheLimit() {
+    Amounts some = Amounts.of("b", 2).and("d", 4).and("c", 3).and("a", 1).and("b", 5).and("d", 0);
+    assertThat(some).hasToString("a=1 b=5 c=3");
+
+    Amounts most = some;
+    for (int i = 3; i < Amounts.DIMENSIONS_MAX; i++) {
+      most = most.and("x" + i, 1);
+    }
+    Amounts full = most;
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> full.and("d", 1))
+        .withMessageContaining("at most " + Amounts.DIMENSIONS_MAX);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "cpu, NAME=NUMBER",
