@@ -74,8 +74,10 @@ public final class ConditionalTransaction {
 
   @Override
   public String toString() {
+    var message = dev.ordinal.proto.store.v1.Transaction.newBuilder().addAllSteps(steps);
+    labels.forEach((name, value) -> message.addLabelsBuilder().setName(name).setValue(value));
     return "ConditionalTransaction["
-        + TextFormat.printer().emittingSingleLine(true).printToString(transaction.message()).strip()
+        + TextFormat.printer().emittingSingleLine(true).printToString(message).strip()
         + "]";
   }
 }

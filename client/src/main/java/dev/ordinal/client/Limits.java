@@ -64,6 +64,15 @@ final class Limits {
     atMost("bytes", bytes, Transaction.BYTES_MAX);
   }
 
+  /** Ends the encoding of a transaction that is far too large, before it exhausts the heap. */
+  static void checkPartialSize(int bytes) {
+    if (bytes > 2 * Transaction.BYTES_MAX) {
+      throw new IllegalArgumentException(
+          "a transaction has at most %d bytes, this one more than %d"
+              .formatted(Transaction.BYTES_MAX, bytes));
+    }
+  }
+
   private static int bytesOf(Map<String, String> labels) {
     int bytes = 0;
     for (Map.Entry<String, String> label : labels.entrySet()) {

@@ -1,9 +1,5 @@
 package dev.ordinal.client;
 
-import dev.ordinal.proto.store.v1.Allocate;
-import dev.ordinal.proto.store.v1.ChangePool;
-import dev.ordinal.proto.store.v1.CreatePool;
-import dev.ordinal.proto.store.v1.Put;
 import java.util.List;
 
 /**
@@ -11,9 +7,6 @@ import java.util.List;
  * further case. Such an operation is an {@link Operation.Put}, whose {@link Value} carries this.
  */
 sealed interface PoolWrite {
-  /** Sets the kind of {@code operation}. {@code put} has the value and the tenure. */
-  void encode(Put put, dev.ordinal.proto.store.v1.Operation.Builder operation);
-
   record Allocating(List<Demand> demands) implements PoolWrite {
     public Allocating {
       if (demands.size() > Demand.PER_ROW_MAX) {
@@ -22,50 +15,11 @@ sealed interface PoolWrite {
                 .formatted(Demand.PER_ROW_MAX, demands.size()));
       }
     }
-
-    @Override
-    public void encode(Put put, dev.ordinal.proto.store.v1.Operation.Builder operation) {
-      Allocate.Builder allocate = Allocate.newBuilder().setPut(put);
-      for (Demand demand : demands) {
-        var message =
-            dev.ordinal.proto.store.v1.Demand.newBuilder().setAmounts(demand.amounts().toString());
-        for (Key pool : demand.pools()) {
-          message.addPools(pool.bytes());
-        }
-        allocate.addDemands(message);
-      }
-      operation.setAllocate(allocate);
-    }
   }
 
-  record Creating(Amounts capacity) implements PoolWrite {
-    @Override
-    public void encode(Put put, dev.ordinal.proto.store.v1.Operation.Builder operation) {
-      requireForever(put);
-      operation.setCreatePool(CreatePool.newBuilder().setCapacity(capacity.toString()));
-    }
-  }
+  record Creating(Amounts capacity) implements PoolWrite {}
 
-  record Resizing(Amounts capacity) implements PoolWrite {
-    @Override
-    public void encode(Put put, dev.ordinal.proto.store.v1.Operation.Builder operation) {
-      requireForever(put);
-      operation.setChangePool(ChangePool.newBuilder().setCapacity(capacity.toString()));
-    }
-  }
+  record Resizing(Amounts capacity) implements PoolWrite {}
 
-  record Closing(boolean closed) implements PoolWrite {
-    @Override
-    public void encode(Put put, dev.ordinal.proto.store.v1.Operation.Builder operation) {
-      requireForever(put);
-      operation.setChangePool(ChangePool.newBuilder().setClosed(closed));
-    }
-  }
-
-  private static void requireForever(Put put) {
-    if (put.hasLease() || put.hasTtlMillis()) {
-      throw new IllegalArgumentException(
-          "a pool has no lease or time to live; give it to its rows");
-    }
-  }
+  record Closing(boolean closed) implements PoolWrite {}
 }

@@ -19,7 +19,7 @@ public sealed class Step permits Step.Branch {
 
   /** Any operation, such as an addition to a counter. */
   public static Step of(Operation operation) {
-    return new Step(builder().setOperation(TransactionCodec.encode(operation)));
+    return new Step(builder().setOperation(OperationCodec.message(operation)));
   }
 
   public static Step put(Key key, Value value) {

@@ -48,7 +48,7 @@ final class StreamPath implements CommitPath {
 
   private long credit = CREDIT_AT_START;
 
-  /** The number of the oldest unanswered copy at the last call of {@link #isStalled}. */
+  /** The number of the oldest unanswered copy. It has been so since {@link #waitingSinceNanos}. */
   private long oldest = NONE;
 
   private long waitingSinceNanos;
@@ -95,6 +95,7 @@ final class StreamPath implements CommitPath {
       unanswered.put(commit.tag(), commit);
     }
     credit -= batch.size();
+    noteOldest();
     call.sendMessage(CommitMessages.frame(batch));
   }
 
@@ -104,13 +105,16 @@ final class StreamPath implements CommitPath {
    */
   @Override
   public boolean isStalled(Duration timeout, long nowNanos) {
+    boolean isWaiting = oldest != NONE || room() == 0;
+    return isWaiting && nowNanos - waitingSinceNanos >= timeout.toNanos();
+  }
+
+  private void noteOldest() {
     long first = unanswered.isEmpty() ? NONE : unanswered.values().iterator().next().lastCopy();
     if (first != oldest) {
       oldest = first;
-      waitingSinceNanos = nowNanos;
+      waitingSinceNanos = loop.nanoTime();
     }
-    boolean isWaiting = first != NONE || room() == 0;
-    return isWaiting && nowNanos - waitingSinceNanos >= timeout.toNanos();
   }
 
   @Override
@@ -144,6 +148,7 @@ final class StreamPath implements CommitPath {
         events.onAnswer(this, commit, OutcomeCodec.answer(outcome));
       }
     }
+    noteOldest();
     events.onAnswersEnd();
     call.request(1);
   }

@@ -1,10 +1,12 @@
 package dev.ordinal.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Every part of a transaction reaches its protobuf message. */
@@ -15,6 +17,7 @@ class TransactionCodecTest {
   private static dev.ordinal.proto.store.v1.Transaction parsed(Transaction transaction) {
     try {
       var message = dev.ordinal.proto.store.v1.Transaction.parseFrom(transaction.toBytes());
+      assertThat(transaction.toBytes()).as("canonical form").isEqualTo(message.toByteArray());
       return message;
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError(e);
@@ -110,6 +113,65 @@ class TransactionCodecTest {
     assertThat(operations.get(9).getCreateCounter().getHigh()).isEqualTo(Long.MAX_VALUE);
     assertThat(operations.get(10).getSetBounds().getLow()).isEqualTo(-5);
     assertThat(message.getGroups(1).getAlternativesCount()).isEqualTo(2);
+  }
+
+  @Test
+  void theOperationsOfPoolsKeepWhatTheySay() {
+    Amounts amounts = Amounts.of("memory", 2).and("cpu", 1);
+    Demand demand = Demand.of(amounts, KEY, Key.of("other"));
+    var operations =
+        parsed(
+                Transaction.blind()
+                    .allocate(KEY, Value.of("v"), new Tenure.Leased(3), demand, demand)
+                    .allocate(KEY, Value.of(""))
+                    .createPool(KEY, amounts)
+                    .resizePool(KEY, Amounts.NONE)
+                    .closePool(KEY)
+                    .openPool(KEY)
+                    .build())
+            .getGroups(0)
+            .getAlternatives(0)
+            .getOperationsList();
+    var allocate = operations.get(0).getAllocate();
+    assertThat(allocate.getPut().getValue().toStringUtf8()).isEqualTo("v");
+    assertThat(allocate.getPut().getLease()).isEqualTo(3);
+    assertThat(allocate.getDemands(1).getAmounts()).isEqualTo("cpu=1 memory=2");
+    assertThat(allocate.getDemands(1).getPoolsList())
+        .extracting(ByteString::toStringUtf8)
+        .containsExactly("key", "other");
+    assertThat(operations.get(1).getAllocate().hasPut()).isTrue();
+    assertThat(operations.get(2).getCreatePool().getCapacity()).isEqualTo("cpu=1 memory=2");
+    assertThat(operations.get(3).getChangePool().hasCapacity()).isTrue();
+    assertThat(operations.get(4).getChangePool().getClosed()).isTrue();
+    assertThat(operations.get(5).getChangePool().hasClosed()).isTrue();
+    assertThat(operations.get(5).getChangePool().getClosed()).isFalse();
+  }
+
+  @Test
+  void nestedLengthsAreRightWhereTheyNeedAnotherByte() {
+    IntStream.of(1 << 7, 1 << 14)
+        .flatMap(limit -> IntStream.rangeClosed(limit - 40, limit + 1))
+        .forEach(size -> {
+          Value value = Value.of("v".repeat(size));
+          var operations =
+              parsed(Transaction.blind().put(KEY, value).delete(KEY).build())
+                  .getGroups(0)
+                  .getAlternatives(0)
+                  .getOperationsList();
+          assertThat(operations.get(0).getPut().getValue()).isEqualTo(value.bytes());
+          assertThat(operations.get(1).hasDelete()).isTrue();
+        });
+  }
+
+  @Test
+  void aTransactionOfGigabytesIsRefusedWithoutEncodingThem() {
+    Value largest = Value.of(new byte[Value.BYTES_MAX]);
+    Transaction.Builder all = Transaction.blind();
+    IntStream.range(0, Transaction.OPERATIONS_MAX).forEach(i -> all.put(KEY, largest));
+
+    assertThatThrownBy(all::build)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("at most 4194304 bytes, this one more than");
   }
 
   private static Group group() {
