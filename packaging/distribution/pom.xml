@@ -86,6 +86,22 @@
               <includes>librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so</includes>
             </configuration>
           </execution>
+          <!-- So would LZ4. Its library has one name on all systems, so only this system's is unpacked. -->
+          <execution>
+            <id>native-lz4</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ordinal/native</outputDirectory>
+              <includeArtifactIds>lz4-java</includeArtifactIds>
+              <includes>**/linux/${os.arch}/liblz4-java.so</includes>
+              <fileMappers>
+                <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+              </fileMappers>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

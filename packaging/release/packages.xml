@@ -7,10 +7,13 @@
   <property name="name" value="ordinal-${package.version}"/>
   <property name="product" location="${out}/product"/>
 
-  <!-- An archive has the runtime of the system that builds it, so it needs that system's RocksDB. -->
+  <!-- An archive has the runtime of the system that builds it, so it needs that system's RocksDB and LZ4. -->
   <condition property="on.mac"><os family="mac"/></condition>
   <condition property="mac.processor" value="arm64" else="x86_64"><os arch="aarch64"/></condition>
   <condition property="rocksdb.library" value="librocksdbjni-osx-${mac.processor}.jnilib" else="${native.library}">
+    <isset property="on.mac"/>
+  </condition>
+  <condition property="lz4.library" value="darwin/${os.arch}/liblz4-java.dylib" else="linux/${os.arch}/liblz4-java.so">
     <isset property="on.mac"/>
   </condition>
 
@@ -51,6 +54,11 @@
     </pathconvert>
     <unzip src="${rocksdb}" dest="${product}/native">
       <patternset includes="${rocksdb.library}"/>
+    </unzip>
+    <unzip dest="${product}/native">
+      <fileset dir="${product}/lib" includes="*lz4-java*.jar"/>
+      <patternset includes="**/${lz4.library}"/>
+      <flattenmapper/>
     </unzip>
     <zip destfile="${product}/lib/rocksdbjni.jar">
       <zipfileset src="${rocksdb}" excludes="*.so,*.jnilib,*.dll"/>
