@@ -61,7 +61,9 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     @Override
     protected void onOutcome(Outcome outcome) {
       if (outcome instanceof Outcome.Committed committed) {
-        succeed(CommitReply.newBuilder().setCommitted(OutcomeCodec.toMessage(committed)));
+        succeed(
+            CommitReply.newBuilder()
+                .setCommitted(OutcomeCodec.toMessage(committed).getCommitted()));
       } else if (outcome instanceof Outcome.Evaluated evaluated) {
         succeed(CommitReply.newBuilder().setEvaluated(OutcomeCodec.toMessage(evaluated)));
       } else {
