@@ -101,7 +101,7 @@ final class PoolText {
     require(all.dimensions() == dimensions, bytes);
     boolean closed = terms.end() < bytes.length;
     ResourcePool pool =
-        new ResourcePool(all, Arrays.copyOf(used, dimensions), terms.amount(), closed);
+        ResourcePool.wrap(all, Arrays.copyOf(used, dimensions), terms.amount(), closed);
     require(Arrays.equals(pool.text(), bytes), bytes);
     return pool;
   }

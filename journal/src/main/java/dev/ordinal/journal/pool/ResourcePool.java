@@ -29,7 +29,7 @@ public final class ResourcePool {
   /** Threads may race to make it. They make equal ones, and its final field publishes it safely. */
   private @Nullable PoolText text;
 
-  ResourcePool(Amounts capacity, long[] used, long allocations, boolean closed) {
+  private ResourcePool(Amounts capacity, long[] used, long allocations, boolean closed) {
     this.capacity = capacity;
     this.used = used;
     this.allocations = allocations;
@@ -44,6 +44,11 @@ public final class ResourcePool {
    */
   public static ResourcePool parse(byte[] text) {
     return PoolText.parse(text);
+  }
+
+  /** Takes over {@code used}, which has a number for each dimension of {@code capacity}. */
+  public static ResourcePool wrap(Amounts capacity, long[] used, long allocations, boolean closed) {
+    return new ResourcePool(capacity, used, allocations, closed);
   }
 
   /** {@code capacity} must cover {@code used}. */

@@ -28,6 +28,10 @@ public record KeyAge(long createdAt, long writes) {
     return new KeyAge(order, 1);
   }
 
+  public boolean isKnown() {
+    return createdAt != 0 || writes != 0;
+  }
+
   /** The age after one more write. */
   public KeyAge next() {
     return new KeyAge(createdAt, writes + 1);

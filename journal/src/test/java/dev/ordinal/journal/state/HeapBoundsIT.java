@@ -106,7 +106,10 @@ class HeapBoundsIT {
     leases.settle(1);
     SlotView present =
         new SlotView(
-            new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL)), leases, new RangeCache());
+            new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL)),
+            leases,
+            new RangeCache(),
+            new PoolCache(PoolCache.BYTES_MAX));
     for (int tick = 0; tick < 250; tick++) {
       leases.begin();
       assertThat(leases.expire(1_001, present).isEmpty()).isFalse();

@@ -25,7 +25,8 @@ class WriteOrderTest {
               .map(key -> new Write(key, null, KeyState.DELETED, null, Claims.NONE))
               .toList();
 
-      assertThat(WriteOrder.ascending(writes).stream().map(Write::key).toList())
+      assertThat(
+              WriteOrder.ascending(writes.toArray(Write[]::new)).stream().map(Write::key).toList())
           .isEqualTo(keys.stream().sorted().toList());
     }
   }

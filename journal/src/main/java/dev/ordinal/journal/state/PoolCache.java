@@ -1,0 +1,145 @@
+package dev.ordinal.journal.state;
+
+import dev.ordinal.journal.keys.KeyNumbers;
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.ResourcePool;
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.KeyAge;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.transaction.Key;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest versions of the pools that were used lately, as numbers. A placement tries several
+ * pools, and would otherwise parse the stored text of each. No result depends on what is cached.
+ *
+ * <p>A commit copies its numbers into a lasting entry. Keeping its objects instead would make every
+ * garbage collection copy all busy pools. A full cache is emptied, and fills again.
+ */
+final class PoolCache {
+  /** Enough for about 40,000 machines. */
+  static final long BYTES_MAX = 8 << 20;
+
+  /** The heap of an entry, and of a capacity, without their keys, numbers and names. */
+  private static final int ENTRY_BYTES = 160;
+
+  private static final int CAPACITY_BYTES = 320;
+
+  private final long bytesMax;
+  private KeyNumbers keys = new KeyNumbers(0);
+
+  /** By the numbers of their keys. Null: that pool was deleted. */
+  private final List<@Nullable Entry> entries = new ArrayList<>();
+
+  /** Machines of one type share their capacity, which so stays in the processor's cache. */
+  private final Map<Amounts, Amounts> capacities = new HashMap<>();
+
+  private long bytes;
+
+  PoolCache(long bytesMax) {
+    this.bytesMax = bytesMax;
+  }
+
+  /** Returns null if {@code key} is not a pool, or is not cached. */
+  @Nullable VersionHeader find(Key key) {
+    int number = entries.isEmpty() ? -1 : keys.find(key);
+    Entry entry = number < 0 ? null : entries.get(number);
+    return entry == null ? null : entry.header();
+  }
+
+  /** Keeps the newest version of {@code key}, if that is a pool. */
+  void offer(Key key, VersionHeader header) {
+    if (header.state() instanceof KeyState.Pool(ResourcePool pool)) {
+      entryFor(key, pool).set(header.order(), header.age(), pool);
+    }
+  }
+
+  /** Follows a change that was committed at {@code order}. */
+  void apply(Effect effect, long order) {
+    if (effect.state() instanceof KeyState.Pool(ResourcePool pool)) {
+      entryFor(effect.key(), pool).set(order, effect.age(), pool);
+    } else if (effect.priorOrder() != 0 && !entries.isEmpty()) {
+      int number = keys.find(effect.key());
+      if (number >= 0) {
+        entries.set(number, null);
+      }
+    }
+  }
+
+  /** The estimated heap. It counts replaced entries too, until the cache is emptied. */
+  long bytes() {
+    return bytes;
+  }
+
+  private Entry entryFor(Key key, ResourcePool pool) {
+    int number = keys.find(key);
+    Entry entry = number < 0 ? null : entries.get(number);
+    return entry != null && entry.capacity.equals(pool.capacity()) ? entry : added(key, pool);
+  }
+
+  private Entry added(Key key, ResourcePool pool) {
+    if (bytes >= bytesMax) {
+      keys = new KeyNumbers(0);
+      entries.clear();
+      capacities.clear();
+      bytes = 0;
+    }
+    Entry entry = new Entry(shared(pool.capacity()), new long[pool.dimensions()]);
+    int number = keys.add(key);
+    if (number == entries.size()) {
+      entries.add(entry);
+    } else {
+      entries.set(number, entry);
+    }
+    bytes += ENTRY_BYTES + key.length() + (long) Long.BYTES * pool.dimensions();
+    return entry;
+  }
+
+  private Amounts shared(Amounts capacity) {
+    Amounts known = capacities.putIfAbsent(capacity, capacity);
+    if (known != null) {
+      return known;
+    }
+    bytes += CAPACITY_BYTES + capacity.text().length;
+    return capacity;
+  }
+
+  /** A pool of one capacity. */
+  private static final class Entry {
+    private final Amounts capacity;
+    private final long[] used;
+    private long allocations;
+    private boolean closed;
+    private long order;
+    private long createdAt;
+    private long writes;
+
+    Entry(Amounts capacity, long[] used) {
+      this.capacity = capacity;
+      this.used = used;
+    }
+
+    void set(long newOrder, KeyAge age, ResourcePool pool) {
+      for (int i = 0; i < used.length; i++) {
+        used[i] = pool.used(i);
+      }
+      allocations = pool.allocations();
+      closed = pool.isClosed();
+      order = newOrder;
+      createdAt = age.createdAt();
+      writes = age.writes();
+    }
+
+    VersionHeader header() {
+      ResourcePool pool = ResourcePool.wrap(capacity, used.clone(), allocations, closed);
+      KeyAge age = new KeyAge(createdAt, writes);
+      return new VersionHeader(order, age, Version.NO_LEASE, 0, new KeyState.Pool(pool));
+    }
+  }
+}
