@@ -1,5 +1,6 @@
 package dev.ordinal.journal.saving;
 
+import dev.ordinal.journal.settings.FeatureLevel;
 import java.time.Duration;
 
 /**
@@ -132,6 +133,15 @@ public record SavePolicy(long checkpointBytes) {
    */
   public boolean needsBackpressure(long writeBufferBytes) {
     return writeBufferBytes > 3 * checkpointBytes;
+  }
+
+  /**
+   * Whether a checkpoint of {@code keyBytes} of dirty keys packs its superseded versions into
+   * pages. A small one does not: it would save little, and cost every read of the past another
+   * seek.
+   */
+  public boolean writesPages(FeatureLevel level, long keyBytes) {
+    return level.isAtLeast(FeatureLevel.V0_8) && keyBytes >= checkpointBytes / 8;
   }
 
   /** Whether to start a save in the background, after so many bytes of commands since the last. */

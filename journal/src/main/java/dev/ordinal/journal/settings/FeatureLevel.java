@@ -21,11 +21,15 @@ public enum FeatureLevel {
 
   /** Range deletions, conditions and leases can have far more keys, and leases can last longer. */
   V0_4(3, "0.4"),
+
   /** The store has resource pools, and compresses the entries of its log. */
-  V0_7(4, "0.7");
+  V0_7(4, "0.7"),
+
+  /** The state packs its superseded versions into pages. */
+  V0_8(5, "0.8");
 
   /** The highest level that this program supports. */
-  public static final FeatureLevel NEWEST = V0_7;
+  public static final FeatureLevel NEWEST = V0_8;
 
   private final int number;
   private final String version;

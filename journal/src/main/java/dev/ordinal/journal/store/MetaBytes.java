@@ -29,8 +29,11 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** The newest format that this program reads. It is written from feature level 0.7 on. */
-  static final int FORMAT = 10;
+  /** The newest format that this program reads. It is written from feature level 0.8 on. */
+  static final int FORMAT = 11;
+
+  /** The format at feature level 0.7, which has no pages of superseded versions. */
+  static final int FORMAT_0_7 = 10;
 
   /** The format at feature level 0.4, which has no pools. */
   static final int FORMAT_0_4 = 9;
@@ -60,7 +63,8 @@ final class MetaBytes {
       case V0_1, V0_2 -> FORMAT_0_2;
       case V0_3 -> FORMAT_0_3;
       case V0_4 -> FORMAT_0_4;
-      case V0_7 -> FORMAT;
+      case V0_7 -> FORMAT_0_7;
+      case V0_8 -> FORMAT;
     };
   }
 

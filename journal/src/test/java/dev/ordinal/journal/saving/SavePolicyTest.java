@@ -6,6 +6,7 @@ import dev.ordinal.journal.saving.SavePolicy.Dirty;
 import dev.ordinal.journal.saving.SavePolicy.Trigger;
 import dev.ordinal.journal.saving.SavePolicy.Unflushed;
 import dev.ordinal.journal.saving.SavePolicy.Unsaved;
+import dev.ordinal.journal.settings.FeatureLevel;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -39,6 +40,13 @@ class SavePolicyTest {
     assertThat(actions(1, 300, dirty(1, 10, 0))).as("large delta").isEqualTo("S S S S S S C");
     assertThat(actions(1, 10, dirty(1, 1200, 0))).as("many keys").isEqualTo("C C C C S C C");
     assertThat(actions(1, 10, dirty(1, 10, 2000))).as("tombstones").isEqualTo("C C C C S C C");
+  }
+
+  @Test
+  void onlyALargeCheckpointWritesPagesAndOnlyOnceAllReplicasCanReadThem() {
+    assertThat(POLICY.writesPages(FeatureLevel.V0_8, 150)).isTrue();
+    assertThat(POLICY.writesPages(FeatureLevel.V0_8, 149)).isFalse();
+    assertThat(POLICY.writesPages(FeatureLevel.V0_7, 1_200)).isFalse();
   }
 
   @Test

@@ -77,9 +77,9 @@ final class RandomSlots {
     settings = new StoreSettings(FeatureLevel.V0_3, 0, LastBackup.NONE, random.nextInt(99));
   }
 
-  /** From now on the store is at feature level 0.7, and has pools and allocations. */
+  /** From now on the store is at the newest feature level, and has pools and allocations. */
   void allowPools() {
-    settings = new StoreSettings(FeatureLevel.V0_7, 0, LastBackup.NONE, random.nextInt(99));
+    settings = new StoreSettings(FeatureLevel.NEWEST, 0, LastBackup.NONE, random.nextInt(99));
   }
 
   /** The next slot releases all holds, and raises the floor to the horizon. */

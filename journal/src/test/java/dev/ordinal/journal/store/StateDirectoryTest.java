@@ -108,8 +108,9 @@ class StateDirectoryTest {
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_3)).isEqualTo(8);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_4)).isEqualTo(9);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_7)).isEqualTo(10);
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_8)).isEqualTo(11);
     try (RocksStateStore store = open(dir, RandomSlots.OWNER)) {
-      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_7);
+      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_8);
     }
   }
 

@@ -93,8 +93,8 @@ class StateStoreConformanceTest {
     }
 
     /**
-     * The format rises to 8 at once, at some time, or with the last seed never. Format 10 follows
-     * it.
+     * The format rises to 8 at once, at some time, or with the last seed never. The newest format
+     * follows it.
      */
     void run(long seed) {
       long raisedAt = (seed - 1) * STEPS / (SEEDS - 1);
