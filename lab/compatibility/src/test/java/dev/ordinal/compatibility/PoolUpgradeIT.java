@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store of the last release without pools gets them, while that release's programs use it. */
+/** A store of 0.6.0, which has no pools, gets them while that release's programs use it. */
 @Tag("upgrade")
 @Tag("heavy")
 class PoolUpgradeIT {

@@ -129,7 +129,9 @@ class ReleasedJobsIT {
     "2788363f, Job",
     "2788363f, Schedule",
     "d8edac7b, Job",
-    "d8edac7b, Schedule"
+    "d8edac7b, Schedule",
+    "e34bc3db, Job",
+    "e34bc3db, Schedule"
   })
   void aTeamsLimitsSurviveWhenAReleaseWritesTheRowAgain(String release, String kind)
       throws Exception {

@@ -16,13 +16,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A cluster of the last release is upgraded under load. Then two teams run the shop in it. */
+/** A cluster of 0.6.0 is upgraded under load. Then two teams run the shop in it. */
 @Tag("application")
 @Tag("long")
 @Tag("alone") // Five nodes and three shops need the whole machine.
 class UpgradedTeamsIT {
   /** The MiB of all tasks of a team's shop. */
   private static final int CEILING = 768;
+
+  /** The release 0.6.0, the last one before teams had their own names and volumes. */
+  private static final Release OLD = Release.named("d8edac7b");
 
   private static final List<Team> TEAMS = List.of(new Team("vision", 3), new Team("speech", 5));
 
@@ -39,9 +42,7 @@ class UpgradedTeamsIT {
   @Test
   void noRequestFailsOrReachesTheOtherTeam() throws Exception {
     try (Lan lan = new Lan(folder)) {
-      Shop shop =
-          new Shop(
-              lan, folder, Release.last().install(folder.resolve("released"), Archive.home()), 3);
+      Shop shop = new Shop(lan, folder, OLD.install(folder.resolve("released"), Archive.home()), 3);
       // The first team has a profile of the old release.
       addTeam(shop, TEAMS.getFirst());
       shop.askAt(shop.workers);
