@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * used by nobody else, and keeps its whole journal.
  */
 public final class Load implements RecordedLoad {
+  private static final List<String> LEVELS_WITH_POOLS =
+      Stream.of(FeatureLevel.values())
+          .filter(level -> level.isAtLeast(FeatureLevel.V0_7))
+          .map(FeatureLevel::version)
+          .toList();
+
   /** By prefix; each is followed by one who stays and one who moves. */
   private static final List<String> FOLLOWED =
       List.of(Subscriber.EVERYTHING, AppendJudge.LISTS, "note/");
@@ -146,22 +153,24 @@ public final class Load implements RecordedLoad {
     }
   }
 
-  /** A run may begin with replicas of an earlier release. Returns false if it ends with them. */
+  /**
+   * A run may begin with replicas of a release without pools. Returns false if it ends with them.
+   */
   private boolean awaitPools(Chance chance) throws InterruptedException {
     while (context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
-      if (hasNewestLevel(chance.pick(context.addresses()))) {
+      if (hasPools(chance.pick(context.addresses()))) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean hasNewestLevel(String address) {
+  private boolean hasPools(String address) {
     try {
       return lastReader
           .client()
           .health(address)
-          .filter(health -> health.featureLevel().equals(FeatureLevel.NEWEST.version()))
+          .filter(health -> LEVELS_WITH_POOLS.contains(health.featureLevel()))
           .isPresent();
     } catch (OrdinalException unanswered) {
       return false;

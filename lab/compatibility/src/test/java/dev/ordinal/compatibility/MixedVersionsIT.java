@@ -11,6 +11,7 @@ import dev.ordinal.chaos.cluster.ProcessCluster;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
+import dev.ordinal.chaos.history.PoolJudge;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.ConditionalTransaction;
 import dev.ordinal.client.Key;
@@ -51,6 +52,9 @@ class MixedVersionsIT {
 
   /** The release 0.3.0. It cannot prove that it continues a backup, which then warns. */
   private static final String WITHOUT_PROOFS = "73ed43d0";
+
+  /** The release 0.7.0. */
+  private static final String FIRST_WITH_POOLS = "e34bc3db";
 
   private static final String NEWEST = FeatureLevel.NEWEST.version();
   private static final int NODES = 3;
@@ -229,14 +233,35 @@ class MixedVersionsIT {
   }
 
   private static Harm upgrade(Release release, ProcessCluster cluster, FaultScene scene) {
-    for (int node = 1; node <= NODES; node++) {
-      if (node == NODES && release.name().equals(WITHOUT_RULES)) {
-        assertThatNoRuleIsMade(cluster);
+    boolean hasPools = Release.since(FIRST_WITH_POOLS).contains(release);
+    try (OrdinalClient client = OrdinalClient.connect(cluster.addresses())) {
+      for (int node = 1; node <= NODES; node++) {
+        if (node == NODES && release.name().equals(WITHOUT_RULES)) {
+          assertThatNoRuleIsMade(cluster);
+        }
+        if (hasPools) {
+          awaitPoolChange(client);
+        }
+        cluster.restart(node, Ordinal.launcher());
+        scene.awaitHealthy();
       }
-      cluster.restart(node, Ordinal.launcher());
-      scene.awaitHealthy();
+      awaitLevel(NEWEST, cluster.addresses(), client);
+      awaitPoolChange(client);
     }
     return new Harm("upgraded all replicas", () -> true);
+  }
+
+  /** Shows that the load uses pools with the present mix of versions. */
+  private static void awaitPoolChange(OrdinalClient client) {
+    OrderId before = client.snapshot().order();
+    await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() ->
+            client
+                .snapshot()
+                .scan(KeyRange.prefix(PoolJudge.POOLS))
+                .anyMatch(row -> row.modifiedAt().compareTo(before) > 0));
   }
 
   /** Only a leader of this build knows of rules. */
