@@ -3,13 +3,16 @@ package dev.ordinal.microbench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The programs of the scripts {@code run} and {@code journal}, at a tiny size. */
+/** The programs of the scripts {@code run}, {@code journal} and {@code pair}, at a tiny size. */
 @Tag("benchmarks")
 class MicrobenchmarksIT {
   @TempDir private Path folder;
@@ -36,6 +39,24 @@ class MicrobenchmarksIT {
         .containsPattern("write: [\\d.]+ us")
         .containsPattern("same page: [\\d.]+ us a row")
         .containsPattern("start: \\d+ ms");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void twoEqualBuildsAgreeAndReportEachStage(boolean puts) throws Exception {
+    String classPath = System.getProperty("java.class.path");
+    Files.writeString(
+        folder.resolve("build.args"), "-XX:TieredStopAtLevel=1 -cp \"" + classPath + "\"");
+
+    String output =
+        java(
+            "-DwarmUp=1000 -Doperations=2000 -Dputs=%b %s . . one=build.args two=build.args"
+                .formatted(puts, SideBySide.class.getName()));
+
+    assertThat(output)
+        .containsPattern("apply( +[\\d.]+){3}")
+        .containsPattern("sum( +[\\d.]+){3}")
+        .contains("Both have the same digests");
   }
 
   private String java(String arguments) throws Exception {

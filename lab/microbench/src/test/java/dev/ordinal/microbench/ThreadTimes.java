@@ -55,7 +55,11 @@ record ThreadTimes(Map<Kind, Long> nanos) {
     return name.startsWith("G") || name.startsWith("VM") ? Kind.GC : Kind.APPLY;
   }
 
+  long of(Kind kind) {
+    return nanos.getOrDefault(kind, 0L);
+  }
+
   long since(ThreadTimes before, Kind kind) {
-    return nanos.getOrDefault(kind, 0L) - before.nanos.getOrDefault(kind, 0L);
+    return of(kind) - before.of(kind);
   }
 }

@@ -2,7 +2,7 @@ package dev.ordinal.bench.placement;
 
 /** Amounts of CPU, memory and GPU. The GPUs of a node are one pool. */
 public record Resources(long cpuMilli, long memoryMib, long gpuMilli) {
-  Resources plus(Resources other) {
+  public Resources plus(Resources other) {
     return new Resources(
         cpuMilli + other.cpuMilli, memoryMib + other.memoryMib, gpuMilli + other.gpuMilli);
   }
