@@ -7,9 +7,9 @@ import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 
 /**
- * The highest feature level that a backup program knows. Without pools, a state of level 0.7 is
- * also one of level 0.4. So an older program is shown that level, and can restore all that it
- * saves.
+ * The highest feature level that a backup program knows. The rows of level 0.8 are also valid at
+ * level 0.7, and without pools at level 0.4. So an older program is shown its own level, and can
+ * restore all that it saves.
  */
 record KnownLevel(FeatureLevel level) {
   /** Releases up to 0.6.0 send no number, and have always been shown level 0.4. */
