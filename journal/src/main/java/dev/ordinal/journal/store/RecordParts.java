@@ -27,13 +27,13 @@ final class RecordParts {
     long effectBytes = 0;
     for (int i = 0; i < effects.size(); i++) {
       Effect effect = effects.get(i);
-      long contentBytes = effect.key().length() + RecordSize.bytesOf(effect.state());
-      if (i > 0 && partBytes + EFFECT_BYTES + contentBytes > JournalRows.ROW_BYTES) {
+      long encodedBytes = EFFECT_BYTES + effect.key().length() + PageLimit.bytesOf(effect.state());
+      if (i > 0 && partBytes + encodedBytes > JournalRows.ROW_BYTES) {
         found.add(i);
         partBytes = 0;
       }
-      partBytes += EFFECT_BYTES + contentBytes;
-      effectBytes += RecordSize.ofEffect(contentBytes);
+      partBytes += encodedBytes;
+      effectBytes += RecordSize.of(effect);
     }
     found.add(effects.size());
     boolean isLong = RecordSize.of(List.of(), List.of()) + effectBytes > 2 * JournalRows.ROW_BYTES;
