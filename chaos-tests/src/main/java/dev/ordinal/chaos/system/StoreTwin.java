@@ -138,10 +138,7 @@ final class StoreTwin implements Application.State {
         recorder.saw(RareEvent.MEMBERS_CHANGED);
         yield List.of();
       }
-      case BATCH ->
-          Batch.decode(entry.payload()).stream()
-              .map(command -> CommandCodec.decode(command.bytes()))
-              .toList();
+      case BATCH -> Batch.decode(entry.payload(), CommandCodec::decode);
     };
   }
 

@@ -44,7 +44,7 @@ final class StepDecoder {
 
   /** The steps in a repeated field. */
   List<Step> steps(int field) throws IOException {
-    return in.messages(field, this::step);
+    return in.messages(field, Element.STEP, this::step);
   }
 
   private Step step() throws IOException {
@@ -62,7 +62,7 @@ final class StepDecoder {
     }
     Step branch =
         new Step.Branch(
-            in.messages(Branch.CONDITIONS_FIELD_NUMBER, this::condition),
+            in.messages(Branch.CONDITIONS_FIELD_NUMBER, Element.CONDITION, this::condition),
             steps(Branch.THEN_FIELD_NUMBER),
             steps(Branch.OTHERWISE_FIELD_NUMBER));
     depth--;
