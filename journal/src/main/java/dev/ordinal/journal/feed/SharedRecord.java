@@ -2,6 +2,7 @@ package dev.ordinal.journal.feed;
 
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.store.PageLimit;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,9 @@ final class SharedRecord {
 
   /** The heap of an effect beside its key and value. It is most of a deletion or a counter. */
   private static final int EFFECT_BYTES = 96;
+
+  /** The heap of the numbers of a pool, or of an allocation. */
+  private static final long NUMBERS_BYTES = 192;
 
   private final JournalRecord whole;
   private final long bytes;
@@ -77,6 +81,9 @@ final class SharedRecord {
     long sum = RECORD_BYTES;
     for (Effect effect : effects) {
       sum += EFFECT_BYTES + effect.key().length() + PageLimit.bytesOf(effect.state());
+      sum +=
+          NUMBERS_BYTES
+              * (effect.state() instanceof KeyState.Pool ? 1 : effect.state().allocations().size());
     }
     return sum;
   }

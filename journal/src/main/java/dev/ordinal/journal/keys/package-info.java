@@ -1,4 +1,4 @@
-/** A hash index over keys that are stored in byte arrays. */
+/** Hash tables and sorting for keys, in arrays that give the garbage collector little work. */
 @NullMarked
 package dev.ordinal.journal.keys;
 

@@ -59,8 +59,8 @@ public final class Amounts {
                 .formatted(DIMENSIONS_MAX, terms.name()));
       }
       if (count == amounts.length) {
-        amounts = Arrays.copyOf(amounts, DIMENSIONS_MAX);
-        offsets = Arrays.copyOf(offsets, 2 * DIMENSIONS_MAX);
+        amounts = Arrays.copyOf(amounts, 2 * count);
+        offsets = Arrays.copyOf(offsets, 2 * amounts.length);
       }
       isCanonical &= terms.isCanonical();
       amounts[count] = terms.amount();

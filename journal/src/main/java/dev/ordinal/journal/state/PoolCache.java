@@ -10,9 +10,11 @@ import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * garbage collection copy all busy pools. A full cache is emptied, and fills again.
  */
 final class PoolCache {
-  /** Enough for about 40,000 machines. */
+  /** Enough for about 40,000 machines of a few types, or for 15,000 that all differ. */
   static final long BYTES_MAX = 8 << 20;
 
   /** The heap of an entry, and of a capacity, without their keys, numbers and names. */
@@ -37,8 +39,12 @@ final class PoolCache {
   /** By the numbers of their keys. Null: that pool was deleted. */
   private final List<@Nullable Entry> entries = new ArrayList<>();
 
-  /** Machines of one type share their capacity, which so stays in the processor's cache. */
-  private final Map<Amounts, Amounts> capacities = new HashMap<>();
+  /**
+   * Machines of one type share their capacity, which so stays in the processor's cache. Clients
+   * choose the capacities, and could make their hashes collide.
+   */
+  private final Map<Amounts, Amounts> capacities =
+      new TreeMap<>(Comparator.comparing(Amounts::text, Arrays::compare));
 
   private long bytes;
 

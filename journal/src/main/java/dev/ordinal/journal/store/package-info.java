@@ -30,6 +30,9 @@
  *   a client's scan                         3, 5            merged in key order
  * </pre>
  *
+ * <p>While applying, a lookup asks the {@code PoolCache} between tables 1 and 2. That has only the
+ * newest versions of pools, and follows every commit.
+ *
  * <p>{@link WriteBuffer} has the two instances of table 3. The active one takes new slots and is
  * searched first. The sealed one is being written by a checkpoint.
  *

@@ -300,6 +300,10 @@ final class ReplicaMeters {
         "Heap limit for leases or sessions",
         "sessions",
         () -> journal.heapUse().sessionBytesMax());
+    gauge(
+        "ordinal.pool.cache.bytes",
+        "Heap used by the cache of pools",
+        () -> journal.heapUse().poolCacheBytes());
     for (var part : facts.folder().parts().entrySet()) {
       bytes(
           "ordinal.disk.used",

@@ -6,6 +6,7 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.StampCodec;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Stamp;
+import dev.ordinal.journal.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +17,9 @@ public final class SlotProposal {
 
   /** The heap of one part of a decoded transaction, beside its keys and values. */
   private static final long PART_BYTES = 96;
+
+  /** The same for a demand with its amounts. */
+  private static final long DEMAND_BYTES = 256;
 
   /** Another command can grow by so many times its size. */
   private static final long GROWTH = 9;
@@ -45,8 +49,15 @@ public final class SlotProposal {
     decodedBytes += command.length();
     decodedBytes +=
         decoded instanceof Command.Submit submit && !submit.transaction().isConditional()
-            ? PART_BYTES * (2 + submit.transaction().parts())
+            ? objectBytes(submit.transaction(), command.length())
             : GROWTH * command.length();
+  }
+
+  /** Candidates stay in the bytes that the client sent, and so keep all of them alive. */
+  private static long objectBytes(Transaction transaction, int encodedBytes) {
+    int pools = transaction.namedPools();
+    long demandBytes = pools == 0 ? 0 : DEMAND_BYTES * pools + encodedBytes;
+    return PART_BYTES * (2 + transaction.parts()) + demandBytes;
   }
 
   /** Gives all commands the time and the caller of their records. Call it last, and once. */
