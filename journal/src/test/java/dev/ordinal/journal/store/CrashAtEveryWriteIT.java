@@ -37,6 +37,7 @@ class CrashAtEveryWriteIT {
     run(random, hasPools ? random::allowPools : random::raiseLevel);
     assertThat(database.writes().stream().map(rows -> rows.edits().getFirst().family()))
         .contains(StateFamily.VALUES);
+    assertThat(hasWrittenPages()).isEqualTo(hasPools);
 
     for (int kept = 1; kept <= database.writes().size(); kept++) {
       RowStateStore store = new RowStateStore(database.afterCrash(kept), MEMORY);
@@ -51,6 +52,13 @@ class CrashAtEveryWriteIT {
       long _ = store.flush();
       assertAnswersAsModel(store, crash + " and some more slots");
     }
+  }
+
+  private boolean hasWrittenPages() {
+    return database.writes().stream()
+        .flatMap(rows -> rows.edits().stream())
+        .filter(edit -> edit.family() == StateFamily.SUPERSEDED)
+        .anyMatch(edit -> SupersededPages.runOf(edit.row(), edit.row()) >= 0);
   }
 
   private void run(RandomSlots random, Runnable upgrade) {

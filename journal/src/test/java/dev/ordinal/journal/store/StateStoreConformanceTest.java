@@ -55,10 +55,15 @@ class StateStoreConformanceTest {
 
   /** Both stores, and the slots that a crash may make us write again. */
   private static final class Twins implements AutoCloseable {
+    /** Its checkpoints are so small that most of them write pages. */
+    private static final StateMemory WITH_PAGES =
+        new StateMemory(8 << 20, 2 << 20, 1 << 20, 1 << 20, 8 << 10);
+
     private final Path dir;
     private final RandomSlots slots;
     private final List<Changes> written = new ArrayList<>();
     private final MemoryStateStore memory = new MemoryStateStore(RandomSlots.INITIAL);
+    private final StateMemory memoryBudget;
     private RocksStateStore disk;
 
     /** The last order ID that was written in format 4. */
@@ -67,12 +72,13 @@ class StateStoreConformanceTest {
     Twins(Path dir, long seed) {
       this.dir = dir;
       this.slots = new RandomSlots(seed);
+      this.memoryBudget = seed % 2 == 0 ? StateMemory.SMALL : WITH_PAGES;
       RocksStateStore.format(dir, RandomSlots.CLUSTER, RandomSlots.INITIAL);
       this.disk = reopened();
     }
 
     private RocksStateStore reopened() {
-      return RocksStateStore.open(dir, RandomSlots.OWNER, StateMemory.SMALL);
+      return RocksStateStore.open(dir, RandomSlots.OWNER, memoryBudget);
     }
 
     void beginInFormatFour() throws RocksDBException {
