@@ -234,10 +234,13 @@ public final class Replay {
     int before = readPast();
     journal.close();
     journal = openJournal();
-    return "digest %s, past %x, after a restart %x".formatted(digest, before, readPast());
+    if (readPast() != before) {
+      throw new IllegalStateException("a restart has changed the past");
+    }
+    return "digest %s, past %x".formatted(digest, before);
   }
 
-  /** Scans all keys in the middle of the history, and reads some of them by themselves. */
+  /** Scans up to 20,000 keys in the middle of the history, and reads some of them by themselves. */
   private int readPast() {
     long order = (journal.head().retention().floor() + journal.reader().lastOrder() + 1) / 2;
     PageLimit limit = new PageLimit(20_000, Long.MAX_VALUE);
