@@ -9,7 +9,7 @@ from typing import Any
 import grpc
 import pytest
 
-from ordinal.store import Client, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, _replicas
+from ordinal.store import Client, NotRetainedError, OutcomeUnknownError, Pool, RefusedError, StoreError, _replicas
 from ordinal.store._wire import Message, message, message_type
 
 LOST = ""
@@ -137,3 +137,64 @@ def test_a_mirror_reloads_after_a_gap_and_drops_a_partial_state(replica: Replica
     with client.mirror() as mirror:
         assert mirror.wait_for(9, 300)
         assert [row.key for row in mirror.view().scan("")] == [b"new"]
+
+
+def definition(number: int, key: bytes) -> dict[str, Any]:
+    return {"number": number, "key": key, "dimensions": ["cpu"], "capacities": [8]}
+
+
+def using(cpu: int) -> Pool:
+    return Pool({"cpu": 8}, {"cpu": cpu}, allocations=1, is_closed=False)
+
+
+def test_a_watch_joins_pages_and_lets_pools_change_their_numbers(replica: Replica, client: Client) -> None:
+    moved = [{"number": 0}, definition(2, b"a")]
+    replica.streams = [
+        [
+            {"pools": {"definitions": [definition(0, b"a"), definition(1, b"b")], "uses": [0, 1, 1, 1, 1, 2]}},
+            {"pools": {"order": 4, "definitions": moved, "uses": [2, 1, 3]}},
+            {
+                "pools": {
+                    "order": 5,
+                    "definitions": [definition(0, b"b"), definition(1, b"c")],
+                    "uses": [0, 1, 4, 1, 1, 9],
+                }
+            },
+        ]
+    ]
+    with client.watch_pools() as watch:
+        assert watch.wait_for(5, 300)
+        assert list(watch.view().pools.items()) == [(b"a", using(3)), (b"b", using(4)), (b"c", using(9))]
+        assert watch.view().pools[b"c"].free == {"cpu": 0}
+
+
+def test_a_watch_follows_the_records_of_an_older_replica(replica: Replica, client: Client) -> None:
+    def row(key: bytes, cpu: int) -> dict[str, Any]:
+        return {"key": key, "is_pool": True, "value": b"cpu=%d/8 allocations=1" % cpu}
+
+    replica.streams = [
+        [{"pools": {"order": 2, "definitions": [definition(0, b"gone")], "uses": [0, 1, 1]}}],
+        [
+            {"state": {"order": 3, "rows": [row(b"a", 1), row(b"b", 1), {"key": b"note"}], "last": True}},
+            {"records": {"records": [{"order": 4, "effects": [row(b"a", 2), {"key": b"b", "deleted": {}}]}]}},
+            {"progress": {"order": 6}},
+        ],
+    ]
+    with client.watch_pools() as watch:
+        assert watch.wait_for(6, 300)
+        assert watch.view().pools == {b"a": using(2)}
+    assert set(replica.resumed) == {None}
+
+
+def test_a_replica_that_lags_does_not_take_a_watch_back(replica: Replica, client: Client) -> None:
+    replica.streams = [
+        [{"pools": {"order": order, "definitions": [definition(0, b"a")], "uses": [0, 1, order]}}] for order in (5, 4)
+    ]
+    with client.watch_pools() as watch:
+        assert any(watch.wait_for(6, 0.01) or len(replica.resumed) > 2 for _ in range(30_000))
+        assert (watch.view().order, watch.view().pools) == (5, {b"a": using(5)})
+
+
+def test_a_watch_refuses_a_delay_beyond_a_second(client: Client) -> None:
+    with pytest.raises(ValueError, match="from 0 to 1"):
+        client.watch_pools(delay=2)

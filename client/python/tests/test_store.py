@@ -349,3 +349,26 @@ def test_keys_only_keeps_pools_and_allocations(client: Client) -> None:
             _ = task.text
         client.delete("t/b")
         assert next(records).changes[b"t/b"] is None
+
+
+def test_each_view_of_a_watch_is_a_snapshot_of_the_pools(client: Client) -> None:
+    client.commit(Transaction().create_pool("t/b", {"cpu": 4, "x/gpu": 1}).put("t/note", ""))
+    steps = [
+        (Transaction().create_pool("t/a", {"cpu": 2}), [b"t/a"]),
+        (Transaction().allocate("t/1", "", Demand({"cpu": 3}, ["t/a", "t/b"])), [b"t/b"]),
+        (Transaction().put("t/note", "no pool"), []),
+        (Transaction().resize_pool("t/a", {"memory": 2**62}).close_pool("t/b"), [b"t/a", b"t/b"]),
+        (Transaction().delete("t/a").create_pool("t/c", {}), [b"t/a", b"t/c"]),
+    ]
+    with client.watch_pools("t/", delay=1) as watch:
+        assert watch.wait_for(client.snapshot().order, PATIENCE)
+        views = [watch.view()]
+        for transaction, changed in steps:
+            assert watch.wait_for(client.commit(transaction).order, PATIENCE)
+            views.append(watch.view())
+            assert views[-1].changes_since(views[-2]) == {key: views[-1].pools.get(key) for key in changed}
+    for view in views:
+        rows = client.snapshot(view.order).scan("t/")
+        assert list(view.pools.items()) == [(row.key, row.pool) for row in rows if row.is_pool]
+    with pytest.raises(StoreError, match="the watch is closed"):
+        watch.view()

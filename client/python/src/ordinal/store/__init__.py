@@ -4,6 +4,7 @@ from ._client import Client, Transacted
 from ._errors import DeniedError, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
 from ._lease import Lease
 from ._mirror import Mirror
+from ._pool_watch import PoolView, PoolWatch
 from ._pools import Allocation, Demand, Pool
 from ._security import Tls
 from ._subscription import Subscription
@@ -24,6 +25,8 @@ __all__ = [
     "NotRetainedError",
     "OutcomeUnknownError",
     "Pool",
+    "PoolView",
+    "PoolWatch",
     "Range",
     "Record",
     "Refusal",

@@ -14,6 +14,7 @@ from ._forks import is_inherited, refuse_inherited
 from ._hot_keys import HotKeys
 from ._lease import Lease
 from ._mirror import Mirror
+from ._pool_watch import PoolWatch
 from ._replicas import Replicas
 from ._security import Tls, tls_of, token_of
 from ._sessions import Sessions
@@ -161,12 +162,19 @@ class Client(AbstractContextManager["Client"]):
         """Loads these prefixes, or all keys, into memory, and keeps them current. `keys_only` is as in `subscribe`."""
         return Mirror(self._replicas, list(map(encode, prefixes)), keys_only)
 
+    def watch_pools(self, *prefixes: Data, delay: float = 0.1) -> PoolWatch:
+        """Loads the resource pools under these prefixes, or all, into memory, and keeps them current.
+
+        The store may collect changes for `delay` seconds, at most 1. It sends them sooner after each own commit.
+        """
+        return PoolWatch(self._replicas, list(map(encode, prefixes)), delay)
+
     def lease(self, ttl: float) -> Lease:
         """Grants a lease that ends `ttl` seconds after its last renewal."""
         return Lease(self._replicas, ttl)
 
     def close(self) -> None:
-        """Ends its session, subscriptions and mirrors. Leases that are still open expire."""
+        """Ends its session, subscriptions, mirrors and watches. Leases that are still open expire."""
         if is_inherited():
             return  # The parent still uses them.
         self._sessions.close()

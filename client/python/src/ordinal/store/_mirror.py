@@ -3,13 +3,12 @@
 import threading
 from bisect import bisect_left, insort
 from collections.abc import Iterable, Iterator, Sequence
-from contextlib import AbstractContextManager
 from weakref import WeakSet
 
-from ._errors import NotRetainedError, StoreError
-from ._forks import is_inherited, refuse_inherited
+from ._follower import Follower
+from ._forks import refuse_inherited
 from ._replicas import Replicas
-from ._subscription import Feed
+from ._subscription import Event, Feed
 from ._values import Data, Range, Record, Row, encode
 from ._view import Position, Snapshot, View
 
@@ -69,23 +68,14 @@ class _MirrorView(View):
             return [row for key in keys if (row := self.replaced.get(key, self._table.rows.get(key)))]
 
 
-class Mirror(AbstractContextManager["Mirror"]):
+class Mirror(Follower):
     """Follows some prefixes in a thread. It loads them again if it falls behind the store's retention."""
 
     def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], keys_only: bool) -> None:
-        replicas.begin_use()
-        self._replicas = replicas
+        super().__init__(replicas, Feed(replicas, prefixes, None, keys_only), "mirror")
         self._scope = [Range.of(prefix) for prefix in prefixes or [b""]]
-        self._feed = Feed(replicas, prefixes, None, keys_only)
-        self._changed = threading.Condition()
         self._table = _Table((), self._changed)
-        self._position = Position(-1, 0)
-        self._end: StoreError | None = None
-        threading.Thread(target=self._follow, name="ordinal-mirror", daemon=True).start()
-        if not self.wait_for(0, replicas.timeout):
-            self.close()
-            failure = self._feed.failure
-            raise replicas.unavailable(failure.text if failure else "the mirror is still loading; raise the timeout")
+        self._load()
 
     def view(self) -> View:
         """Returns its present state, which may be stale and never changes. Other keys are read from the store."""
@@ -95,48 +85,9 @@ class Mirror(AbstractContextManager["Mirror"]):
                 raise self._end
             return _MirrorView(self._table, self._scope, Snapshot(self._replicas, self._position))
 
-    def wait_for(self, order: int, timeout: float | None = None) -> bool:
-        """Waits until it has reached an order ID. It returns False after `timeout` seconds."""
-        refuse_inherited()
-        with self._changed:
-            self._changed.wait_for(lambda: self._end or self._position.order >= order, timeout)
-            if self._end:
-                raise self._end
-            return self._position.order >= order
-
-    def close(self) -> None:
-        if is_inherited():
-            return
-        self._stop(StoreError("the mirror is closed"))
-        self._feed.close()
-
-    def __exit__(self, *_: object) -> None:
-        self.close()
-
-    def _follow(self) -> None:
-        try:
-            while self._falls_behind():
-                self._feed.position = None
-        except StoreError as error:
-            self._stop(error)
-        finally:
-            self.close()
-
-    def _falls_behind(self) -> bool:
-        try:
-            for position, event in self._feed.events():
-                with self._changed:
-                    if isinstance(event, list):
-                        self._table = _Table(event, self._changed)
-                    elif event:
-                        self._table.apply(event)
-                    self._position = position
-                    self._changed.notify_all()
-        except NotRetainedError:
-            return True
-        return False
-
-    def _stop(self, error: StoreError) -> None:
-        with self._changed:
-            self._end = self._end or error
-            self._changed.notify_all()
+    def _apply(self, position: Position, event: Event) -> None:
+        if isinstance(event, list):
+            self._table = _Table(event, self._changed)
+        elif isinstance(event, Record):
+            self._table.apply(event)
+        self._position = position

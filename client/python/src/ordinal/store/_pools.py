@@ -42,12 +42,20 @@ class Pool:
 
     @property
     def free(self) -> dict[str, int]:
-        return {name: amount - self.used[name] for name, amount in self.capacity.items()}
+        return {name: max(0, amount - self.used[name]) for name, amount in self.capacity.items()}
 
     def fits(self, amounts: Mapping[str, int]) -> bool:
         """Whether it is open, and has these amounts free."""
         free = self.free
         return not self.is_closed and all(amount <= free.get(name, 0) for name, amount in amounts.items())
+
+
+@dataclass(frozen=True, slots=True)
+class PoolChanges:
+    """The new state of some pools, or None for a deleted one. If it `is_first`, there are no other pools."""
+
+    pools: Mapping[bytes, Pool | None]
+    is_first: bool
 
 
 def write_amounts(amounts: Mapping[str, int]) -> str:

@@ -2,7 +2,7 @@
 
 import logging
 import threading
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager
 from typing import Any
 
@@ -11,16 +11,17 @@ import grpc
 from .._backoff import pauses
 from ._errors import Failure, NotRetainedError, StoreError
 from ._forks import is_inherited, refuse_inherited
+from ._pools import PoolChanges
 from ._replicas import Replicas
 from ._values import Record, Row, read_record, read_row
 from ._view import Position
-from ._wire import message
+from ._wire import Message, message
 
 FAILURES_BEFORE_WARNING = 5
 _LOG = logging.getLogger("ordinal.store")
 
-Event = list[Row] | Record | None
-"""The whole initial state, a record, or mere progress."""
+Event = list[Row] | Record | PoolChanges | None
+"""The whole initial state, a record, an update of pools, or mere progress."""
 
 
 class Feed:
@@ -42,6 +43,8 @@ class Feed:
         self._through = through
         self._closed = threading.Event()
         self._stream: Any = None
+        self._address = ""
+        self._is_moving = False
 
     def events(self) -> Iterator[tuple[Position, Event]]:
         failures, backoff = 0, pauses(0.05, 1)
@@ -57,6 +60,8 @@ class Feed:
             except grpc.RpcError as error:
                 if self._has_ended():
                     return
+                if self._is_moving:
+                    continue
                 previous, self.failure = self.failure, Failure(error)
                 self._replicas.recover(address, self.failure, previous)
                 failures += 1
@@ -66,6 +71,12 @@ class Feed:
                 if not self._has_ended():
                     raise
             self._closed.wait(next(backoff))
+
+    def follow_client(self) -> None:
+        """Continues at the replica that gets the client's calls, if the stream runs elsewhere."""
+        if (stream := self._stream) is not None and self._address != self._replicas.current:
+            self._is_moving = True
+            stream.cancel()
 
     def close(self) -> None:
         self._closed.set()
@@ -77,29 +88,36 @@ class Feed:
         return is_complete or self._closed.is_set() or self._replicas.closed.is_set()
 
     def _read(self, address: str) -> Iterator[tuple[Position, Event]]:
+        self._address, self._is_moving = address, False
+        stream = self._stream = self._replicas.stream(address, "Store/Subscribe", self._request())
+        try:
+            yield from self._decode(() if self._closed.is_set() else stream)
+        finally:
+            stream.cancel()
+            self._stream = None
+
+    def _request(self) -> Message:
         request = message("SubscribeRequest", prefixes=self._prefixes, initial_state=self.position is None)
         request.keys_only = self._keys_only
         if self.position:
             request.after_order, request.history = self.position
             request.through_order = self._through
-        stream = self._stream = self._replicas.stream(address, "Store/Subscribe", request)
+        return request
+
+    def _decode(self, replies: Iterable[Message]) -> Iterator[tuple[Position, Event]]:
         rows: list[Row] = []
-        try:
-            for reply in () if self._closed.is_set() else stream:
-                rows += (read_row(row, row.modified_at) for row in reply.state.rows)
-                if reply.state.last:
-                    yield Position(reply.state.order, reply.history), rows
-                    rows = []
-                for record in reply.records.records:
-                    yield Position(record.order, reply.history), read_record(record)
-                if reply.HasField("progress") and self.position and reply.progress.order >= self.position.order:
-                    yield Position(reply.progress.order, reply.history), None
-                if reply.HasField("snapshot_required"):
-                    text = f"the store has only the records after {reply.snapshot_required.floor}; take a new snapshot"
-                    raise NotRetainedError(text, "NOT_RETAINED")
-        finally:
-            stream.cancel()
-            self._stream = None
+        for reply in replies:
+            rows += (read_row(row, row.modified_at) for row in reply.state.rows)
+            if reply.state.last:
+                yield Position(reply.state.order, reply.history), rows
+                rows = []
+            for record in reply.records.records:
+                yield Position(record.order, reply.history), read_record(record)
+            if reply.HasField("progress") and self.position and reply.progress.order >= self.position.order:
+                yield Position(reply.progress.order, reply.history), None
+            if reply.HasField("snapshot_required"):
+                text = f"the store has only the records after {reply.snapshot_required.floor}; take a new snapshot"
+                raise NotRetainedError(text, "NOT_RETAINED")
 
 
 class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):

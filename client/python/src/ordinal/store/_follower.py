@@ -1,0 +1,83 @@
+"""What a mirror and a watch of pools have in common."""
+
+import threading
+from abc import abstractmethod
+from contextlib import AbstractContextManager
+from typing import Self
+
+from ._errors import NotRetainedError, StoreError
+from ._forks import is_inherited, refuse_inherited
+from ._replicas import Replicas
+from ._subscription import Event, Feed
+from ._view import Position
+
+
+class Follower(AbstractContextManager["Follower"]):
+    """Applies the events of a feed in a thread. It loads the state again if it falls behind the store's retention."""
+
+    def __init__(self, replicas: Replicas, feed: Feed, name: str) -> None:
+        self._replicas = replicas
+        self._feed = feed
+        self._name = name
+        self._changed = threading.Condition()
+        self._position = Position(-1, 0)
+        self._end: StoreError | None = None
+
+    def wait_for(self, order: int, timeout: float | None = None) -> bool:
+        """Waits until it has reached an order ID. It returns False after `timeout` seconds."""
+        refuse_inherited()
+        with self._changed:
+            self._changed.wait_for(lambda: self._end or self._position.order >= order, timeout)
+            if self._end:
+                raise self._end
+            return self._position.order >= order
+
+    def close(self) -> None:
+        if is_inherited():
+            return
+        self._stop(StoreError(f"the {self._name} is closed"))
+        self._feed.close()
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.close()
+
+    @abstractmethod
+    def _apply(self, position: Position, event: Event) -> None:
+        """Takes an event, and moves `_position`. The caller holds the lock."""
+
+    def _load(self) -> None:
+        """Starts the thread, and waits for the first state."""
+        self._replicas.begin_use()
+        threading.Thread(target=self._follow, name=f"ordinal-{self._name}", daemon=True).start()
+        if not self.wait_for(0, self._replicas.timeout):
+            self.close()
+            failure = self._feed.failure
+            cause = failure.text if failure else f"the {self._name} is still loading; raise the timeout"
+            raise self._replicas.unavailable(cause)
+
+    def _follow(self) -> None:
+        try:
+            while self._falls_behind():
+                self._feed.position = None
+        except StoreError as error:
+            self._stop(error)
+        finally:
+            self.close()
+
+    def _falls_behind(self) -> bool:
+        try:
+            for position, event in self._feed.events():
+                with self._changed:
+                    self._apply(position, event)
+                    self._changed.notify_all()
+        except NotRetainedError:
+            return True
+        return False
+
+    def _stop(self, error: StoreError) -> None:
+        with self._changed:
+            self._end = self._end or error
+            self._changed.notify_all()

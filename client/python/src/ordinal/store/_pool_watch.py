@@ -1,0 +1,156 @@
+"""The newest state of some resource pools, in memory."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import chain, islice
+from types import MappingProxyType
+
+from ._follower import Follower
+from ._forks import refuse_inherited
+from ._pools import Pool, PoolChanges
+from ._replicas import Replicas
+from ._subscription import Event, Feed
+from ._values import Record
+from ._view import Position
+from ._wire import Message
+
+
+@dataclass(frozen=True, slots=True)
+class PoolView:
+    """All watched pools at one order ID, ascending by key. It never changes."""
+
+    order: int
+    pools: Mapping[bytes, Pool] = field(hash=False)
+
+    def changes_since(self, earlier: "PoolView") -> dict[bytes, Pool | None]:
+        """Returns the pools that differ from those of `earlier`, with None for a deleted one."""
+        old = earlier.pools
+        changed = {key: pool for key, pool in self.pools.items() if (was := old.get(key)) is not pool and was != pool}
+        return dict.fromkeys(sorted(old.keys() - self.pools.keys())) | changed
+
+
+class _Numbers:
+    """Decodes the updates of one stream, as `PoolUpdate` in store.proto describes them."""
+
+    def __init__(self) -> None:
+        self._definitions: dict[int, tuple[bytes, dict[str, int], bool]] = {}
+        self._pools: dict[int, Pool] = {}
+        # What the next complete state changes: the keys that numbers had in the previous one, and the new pools.
+        self._replaced: list[bytes] = []
+        self._changed: set[int] = set()
+
+    def apply(self, update: Message) -> None:
+        for each in update.definitions:
+            if former := self._definitions.pop(each.number, None):
+                self._replaced.append(former[0])
+                self._changed.discard(each.number)
+            if each.key:
+                capacity = dict(zip(each.dimensions, each.capacities, strict=True))
+                self._definitions[each.number] = each.key, capacity, each.closed
+        uses = iter(update.uses)
+        for number in uses:
+            _, capacity, is_closed = self._definitions[number]
+            allocations = next(uses)
+            used = dict(zip(capacity, islice(uses, len(capacity)), strict=True))
+            self._pools[number] = Pool(capacity, used, allocations, is_closed)
+            self._changed.add(number)
+
+    def take_changes(self) -> dict[bytes, Pool | None]:
+        changed = {self._definitions[number][0]: self._pools[number] for number in self._changed}
+        changes = dict.fromkeys(self._replaced) | changed
+        self._replaced, self._changed = [], set()
+        return changes
+
+
+class _PoolFeed(Feed):
+    """Each stream begins with all pools. Its replica chooses whether to send updates of pools, or rows and records."""
+
+    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], delay: float) -> None:
+        super().__init__(replicas, prefixes, None, keys_only=True)
+        self._delay_millis = round(delay * 1000)
+
+    def _request(self) -> Message:
+        self.position = None
+        request = super()._request()
+        request.pool_delay_millis = self._delay_millis
+        return request
+
+    def _decode(self, replies: Iterable[Message]) -> Iterator[tuple[Position, Event]]:
+        rest = iter(replies)
+        if (first := next(rest, None)) is None:
+            return
+        if not first.HasField("pools"):
+            yield from super()._decode(chain([first], rest))
+            return
+        numbers, is_first = _Numbers(), True
+        for reply in chain([first], rest):
+            numbers.apply(reply.pools)
+            if reply.pools.HasField("order"):
+                yield Position(reply.pools.order, reply.history), PoolChanges(numbers.take_changes(), is_first)
+                is_first = False
+
+
+def _changes_of(event: Event) -> PoolChanges:
+    if isinstance(event, list):
+        return PoolChanges({row.key: row.pool for row in event if row.is_pool}, is_first=True)
+    if isinstance(event, Record):
+        pools = {key: row.pool if row and row.is_pool else None for key, row in event.changes.items()}
+        return PoolChanges(pools, is_first=False)
+    return event or PoolChanges({}, is_first=False)
+
+
+class PoolWatch(Follower):
+    """Follows the resource pools under some prefixes in a thread.
+
+    It costs far less than a mirror, because the store sends only the newest numbers of each pool that has changed.
+    So its views skip order IDs.
+    """
+
+    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], delay: float) -> None:
+        if not 0 <= delay <= 1:
+            raise ValueError(f"the delay is {delay}; give seconds from 0 to 1")
+        super().__init__(replicas, _PoolFeed(replicas, prefixes, delay), "watch")
+        # The pools of the present stream, and a copy of those at `_position` once somebody needs it.
+        self._pools: dict[bytes, Pool] = {}
+        self._is_sorted = True
+        self._view: PoolView | None = None
+        self._load()
+
+    def view(self) -> PoolView:
+        """Returns its present state, which may be stale."""
+        refuse_inherited()
+        with self._changed:
+            if self._end:
+                raise self._end
+            return self._copy()
+
+    def wait_for(self, order: int, timeout: float | None = None) -> bool:
+        """Waits until it has reached an order ID. It returns False after `timeout` seconds.
+
+        The order ID of one of this client's own commits arrives without the watch's delay.
+        """
+        refuse_inherited()
+        self._feed.follow_client()
+        return super().wait_for(order, timeout)
+
+    def _copy(self) -> PoolView:
+        if self._view is None:
+            if not self._is_sorted:
+                self._pools, self._is_sorted = dict(sorted(self._pools.items())), True
+            self._view = PoolView(self._position.order, MappingProxyType(self._pools.copy()))
+        return self._view
+
+    def _apply(self, position: Position, event: Event) -> None:
+        if position.history == self._position.history and position.order < self._position.order:
+            self._copy()  # A new stream comes from a replica that lags. Keep the view until it has caught up.
+        else:
+            self._position, self._view = position, None
+        changes = _changes_of(event)
+        if changes.is_first:
+            self._pools = {}
+        for key, pool in changes.pools.items():
+            if pool is None:
+                self._pools.pop(key, None)
+            else:
+                self._is_sorted &= key in self._pools
+                self._pools[key] = pool
