@@ -22,6 +22,8 @@ public record Anomaly(Kind kind, String detail) {
     WRONG_READ,
     /** A transaction on a partial mirror did not read the state of its order ID. */
     WRONG_MIRROR_READ,
+    /** A watch did not show the pools of its order ID. */
+    WRONG_POOL_VIEW,
     /** Something does not know what was known to a client before it began. */
     OUTDATED,
     /** The store ended something that does not end by itself, too early, or only a part of it. */
@@ -74,6 +76,7 @@ public record Anomaly(Kind kind, String detail) {
         case WRONG_REFUSAL -> Guarantee.JUSTIFIED_REFUSALS;
         case WRONG_READ -> Guarantee.SNAPSHOTS;
         case WRONG_MIRROR_READ -> Guarantee.MIRROR_SNAPSHOTS;
+        case WRONG_POOL_VIEW -> Guarantee.WATCH_SNAPSHOTS;
         case OUTDATED -> Guarantee.REAL_TIME;
         case WRONG_END -> Guarantee.EXPIRY;
         case WRONG_SUBSCRIPTION -> Guarantee.SUBSCRIPTIONS;

@@ -11,6 +11,7 @@ public enum Guarantee {
   JUSTIFIED_REFUSALS("every refusal has a cause", JournalJudge.class, "refusals"),
   SNAPSHOTS("a read is a snapshot", JournalJudge.class, "reads"),
   MIRROR_SNAPSHOTS("a read on a partial mirror is a snapshot", JournalJudge.class, "reads"),
+  WATCH_SNAPSHOTS("a view of watched pools is a snapshot", JournalJudge.class, "views"),
   REAL_TIME("order IDs agree with real time", JournalJudge.class, "operations"),
   EXPIRY("expiry is atomic, and never early", JournalJudge.class, "expirations"),
   SUBSCRIPTIONS("subscriptions are ordered and gap-free", JournalJudge.class, "records"),
@@ -38,12 +39,14 @@ public enum Guarantee {
 
   private long checked(History history) {
     Predicate<SeenOperation.Read> onMirror = read -> history.isBy(ClientRole.PARTIAL_MIRROR, read);
+    Predicate<SeenOperation.Read> onWatch = read -> history.isBy(ClientRole.POOL_WATCH, read);
     return switch (this) {
       case SERIALIZABILITY, AT_MOST_ONCE -> history.journaledCommits();
       case DURABILITY -> history.commits().size() - history.count(Told.Unknown.class);
       case JUSTIFIED_REFUSALS -> history.count(Told.Refused.class);
-      case SNAPSHOTS -> count(history.reads(), onMirror.negate());
+      case SNAPSHOTS -> count(history.reads(), onMirror.or(onWatch).negate());
       case MIRROR_SNAPSHOTS -> count(history.reads(), onMirror);
+      case WATCH_SNAPSHOTS -> count(history.reads(), onWatch);
       case REAL_TIME ->
           history.journaledCommits() + count(history.reads(), SeenOperation.Read::current);
       case EXPIRY -> count(history.journal(), entry -> entry.id().equals(JournalEntry.ENDED));

@@ -154,15 +154,7 @@ public final class JournalJudge {
     List<SeenOperation> operations = byOrder.remove(last);
     for (SeenOperation operation : operations == null ? List.<SeenOperation>of() : operations) {
       switch (operation) {
-        case SeenOperation.Read read -> {
-          List<SeenRow> rows = replay.rows(read.reading().ranges());
-          if (!rows.equals(read.rows())) {
-            boolean onMirror = history.isBy(ClientRole.PARTIAL_MIRROR, read);
-            add(
-                onMirror ? Kind.WRONG_MIRROR_READ : Kind.WRONG_READ,
-                "%s should have shown %s".formatted(read, rows));
-          }
-        }
+        case SeenOperation.Read read -> compare(read);
         case SeenOperation.Commit commit -> {
           if (new Trial(replay, claims, commit.transaction()).misfit() == null
               && !tenures.mayBeOverFor(commit)) {
@@ -170,6 +162,23 @@ public final class JournalJudge {
           }
         }
       }
+    }
+  }
+
+  private void compare(SeenOperation.Read read) {
+    List<SeenRow> rows = replay.rows(read.reading().ranges());
+    Kind kind =
+        history.isBy(ClientRole.PARTIAL_MIRROR, read) ? Kind.WRONG_MIRROR_READ : Kind.WRONG_READ;
+    if (history.isBy(ClientRole.POOL_WATCH, read)) {
+      kind = Kind.WRONG_POOL_VIEW;
+      rows =
+          rows.stream()
+              .filter(row -> row.content() instanceof SeenContent.Pool)
+              .map(row -> SeenRow.watched(row.key(), row.content()))
+              .toList();
+    }
+    if (!rows.equals(read.rows())) {
+      add(kind, "%s should have shown %s".formatted(read, rows));
     }
   }
 

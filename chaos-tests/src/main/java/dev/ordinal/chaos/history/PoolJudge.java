@@ -47,6 +47,7 @@ public final class PoolJudge {
 
   private static List<SeenOperation.Read> wholeReads(History history) {
     return history.reads().stream()
+        .filter(read -> !history.isBy(ClientRole.POOL_WATCH, read))
         .filter(read -> read.reading().ranges().stream().anyMatch(PoolJudge::hasAllKeys))
         .filter(read -> read.rows().stream().anyMatch(row -> KEYS.contains(row.key())))
         .toList();

@@ -94,7 +94,7 @@ public final class Load implements RecordedLoad {
 
   /**
    * The same with {@code clients} processes of the interpreter {@code python}. One Java client
-   * competes with them, beside the usual subscribers, mirrors and holders of leases.
+   * competes with them, beside the usual subscribers, mirrors, watches and holders of leases.
    */
   public static Load withPython(String python, List<String> addresses, int clients, long seed) {
     Load load = start(addresses, 1, seed);
@@ -150,6 +150,9 @@ public final class Load implements RecordedLoad {
       run(
           new MirrorClient(
               nextNumber(ClientRole.PARTIAL_MIRROR), prefixes, context, chance.split()));
+    }
+    for (boolean waits : new boolean[] {false, true}) {
+      run(new PoolWatchClient(nextNumber(ClientRole.POOL_WATCH), waits, context, chance.split()));
     }
   }
 

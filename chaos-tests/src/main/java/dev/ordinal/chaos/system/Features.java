@@ -6,7 +6,7 @@ enum Features {
   FIRST_LEVEL,
   /** It reaches the newest level, and clients then send conditional transactions too. */
   CONDITIONS,
-  /** As {@link #CONDITIONS}, and clients also use resource pools. */
+  /** As {@link #CONDITIONS}, and clients also use and watch resource pools. */
   POOLS;
 
   static Features of(long seed) {

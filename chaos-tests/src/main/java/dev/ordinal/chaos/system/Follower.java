@@ -31,18 +31,11 @@ final class Follower {
   /** So long that what it needs next may be gone. */
   private static final long AWAY_MAX = 200 * Conditions.TICK;
 
-  /** A subscription in one life of one replica. */
-  private record Connection(int node, StoreTwin twin, int life, Subscription subscription) {
-    boolean isAlive(RunContext context) {
-      return twin.life() == life && twin.equals(context.twinAt(node));
-    }
-  }
-
   private final int number;
   private final RunContext context;
   private final Chance chance;
   private final Range range;
-  private @Nullable Connection connection;
+  private @Nullable FeedConnection connection;
 
   /** There may be something to hear. */
   private boolean awake;
@@ -81,7 +74,7 @@ final class Follower {
       context.gateway().after(chance.between(1L, AWAY_MAX), this::act);
       return;
     }
-    Connection present = connection;
+    FeedConnection present = connection;
     if (present == null || !present.isAlive(context) || chance.oneIn(30)) {
       leave();
       connect();
@@ -113,7 +106,7 @@ final class Follower {
           knownThrough == NOWHERE
               ? feed.withState(selection, () -> awake = true)
               : feed.resume(knownThrough, selection, () -> awake = true);
-      connection = new Connection(node, twin, twin.life(), subscription);
+      connection = new FeedConnection(node, twin, twin.life(), subscription);
       awake = true;
       state.clear();
       if (knownThrough > after) {

@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.system;
 
+import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Heard;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.JournalEntry;
@@ -11,6 +12,7 @@ import dev.ordinal.simulation.invariant.Violation;
 import dev.ordinal.simulation.trace.Trace;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,11 +26,16 @@ final class Recorder {
   private final List<Heard> subscriptions = new ArrayList<>();
   private final List<LeaseCall> leases = new ArrayList<>();
   private final Set<RareEvent> sights = EnumSet.noneOf(RareEvent.class);
+  private final Map<Integer, ClientRole> roles = new HashMap<>();
   private final PoolSights pools = new PoolSights();
 
   Recorder(Trace trace, long begin) {
     this.begin = begin;
     this.trace = trace;
+  }
+
+  void assign(int client, ClientRole role) {
+    roles.put(client, role);
   }
 
   void did(long now, SeenOperation operation) {
@@ -82,6 +89,6 @@ final class Recorder {
   }
 
   History history() {
-    return new History(operations, journal, subscriptions, leases, begin, Map.of());
+    return new History(operations, journal, subscriptions, leases, begin, roles);
   }
 }

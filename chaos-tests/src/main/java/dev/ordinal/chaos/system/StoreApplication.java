@@ -32,6 +32,10 @@ final class StoreApplication implements Application {
 
   private final Conditions conditions;
   private final Chance chance;
+
+  /** Apart from {@link #chance}, so that the watch leaves the rest of a seed's run as it is. */
+  private final Chance watchChance;
+
   private final Recorder recorder;
   private final Head initial;
   private final Features features;
@@ -41,9 +45,9 @@ final class StoreApplication implements Application {
   private final List<Follower> followers = new ArrayList<>();
   private @Nullable RunContext context;
 
-  StoreApplication(
-      Conditions conditions, Chance chance, Trace trace, long begin, Features features) {
-    this.features = features;
+  StoreApplication(Conditions conditions, Chance chance, Trace trace, long begin, long seed) {
+    this.features = Features.of(seed);
+    this.watchChance = Chance.of(~seed);
     this.conditions = conditions;
     this.chance = chance;
     this.recorder = new Recorder(trace, begin);
@@ -81,6 +85,9 @@ final class StoreApplication implements Application {
       LeaseHolder.start(last + holder, opened, chance.split(), workload);
     }
     LeaderUpkeep.start(opened, chance.split(), features != Features.FIRST_LEVEL);
+    if (features == Features.POOLS) {
+      PoolWatcher.start(last + LEASE_HOLDERS_MAX + 1, opened, watchChance);
+    }
   }
 
   @Override

@@ -45,7 +45,7 @@ public record SystemRun(
     // Some histories begin where a restore would put them (I12).
     long begin = Math.floorMod(seed, 4) == 3 ? Restore.ORDER_MARGIN : 0;
     StoreApplication application =
-        new StoreApplication(conditions, chance.split(), trace, begin, Features.of(seed));
+        new StoreApplication(conditions, chance.split(), trace, begin, seed);
     String wrong;
     try {
       // The world needs no clients of its own: those of the application are enough.

@@ -56,6 +56,33 @@ class PoolJudgeTest {
   }
 
   @Test
+  void aWatchMustShowThePoolsOfItsOrderIdAndNoOtherRows() {
+    SeenContent unused = new SeenContent.Pool(cpu(4), cpu(0), 0, false);
+    SeenContent.Pool used = new SeenContent.Pool(cpu(4), cpu(3), 1, false);
+
+    assertThat(ofWatch(SeenRow.watched(NODE, used))).isEmpty();
+    assertThat(ofWatch(SeenRow.watched(NODE, unused))).containsExactly(Kind.WRONG_POOL_VIEW);
+    assertThat(ofWatch()).containsExactly(Kind.WRONG_POOL_VIEW);
+  }
+
+  /** The anomalies of reads, if a watch shows {@code pools} after one job was placed. */
+  private static List<Kind> ofWatch(SeenRow... pools) {
+    SeenOperation view = reading(PoolJudge.KEYS, pools).operations().getFirst();
+    History history =
+        new History(
+            List.of(view),
+            List.of(entry(1, "a", new Effect(JOB, PLACED), node(1))),
+            List.of(),
+            List.of(),
+            0,
+            Map.of(view.span().client(), ClientRole.POOL_WATCH));
+    return Judges.judge(history).stream()
+        .map(Anomaly::kind)
+        .filter(kind -> kind != Kind.INVENTED)
+        .toList();
+  }
+
+  @Test
   void anExpiredRowMustFreeItsAllocation() {
     assertThat(kinds(TOLD, List.of(), entry(2, JournalEntry.ENDED, effect(JOB, null), node(0))))
         .isEmpty();

@@ -1,5 +1,6 @@
 package dev.ordinal.server.pools;
 
+import dev.ordinal.journal.feed.FeedEvent;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.JournalRecord;
@@ -22,9 +23,7 @@ import java.util.Map;
  * table is never longer than the most pools that existed at once.
  */
 public final class PoolTable {
-  /** A page of the first state ends at about this size of its slots on the heap. */
-  private static final long PAGE_BYTES = 1L << 20;
-
+  private final long pageBytes;
   private final List<PoolSlot> slots = new ArrayList<>();
   private final Map<Key, PoolSlot> byKey = new HashMap<>();
   private final Deque<PoolSlot> vacant = new ArrayDeque<>();
@@ -37,6 +36,11 @@ public final class PoolTable {
 
   private long order;
   private long bytes;
+
+  /** A page of the first state ends once its slots have {@code pageBytes} on the heap. */
+  public PoolTable(long pageBytes) {
+    this.pageBytes = pageBytes;
+  }
 
   /**
    * What a watch has been sent.
@@ -59,26 +63,31 @@ public final class PoolTable {
   /** A message, and the position of a watch that has been sent it. */
   public record Step(PoolUpdate update, Position position) {}
 
-  /** Takes a part of the state at {@code at}. All parts come before the first record. */
-  public void load(long at, List<Row> rows) {
-    advanceTo(at);
-    rows.forEach(row -> put(row.key(), row.version().state()));
+  /**
+   * Takes the next event of a subscription that has begun with the state.
+   *
+   * @return false if the subscription has ended, and the table can no longer follow
+   */
+  public boolean take(FeedEvent event) {
+    switch (event) {
+      case FeedEvent.State(long at, List<Row> rows, _) -> {
+        order = at;
+        rows.forEach(row -> put(row.key(), row.version().state()));
+      }
+      case FeedEvent.Records(List<JournalRecord> records) -> records.forEach(this::apply);
+      case FeedEvent.Progress(long through) -> order = through;
+      case FeedEvent.SnapshotRequired _ -> {
+        return false;
+      }
+    }
+    return true;
   }
 
-  /** Takes the next record that has selected effects. */
-  public void apply(JournalRecord record) {
-    advanceTo(record.order());
+  private void apply(JournalRecord record) {
+    order = record.order();
     for (Effect effect : record.effects()) {
       put(effect.key(), effect.state());
     }
-  }
-
-  /** Notes that the table lacks no change through {@code through}. */
-  public void advanceTo(long through) {
-    if (through < order) {
-      throw new IllegalArgumentException("order ID %d came after %d".formatted(through, order));
-    }
-    order = through;
   }
 
   private void put(Key key, KeyState state) {
@@ -132,7 +141,7 @@ public final class PoolTable {
     PoolUpdateBuilder update = new PoolUpdateBuilder();
     int known = Math.min(position.known, slots.size());
     int next = known;
-    for (long paged = 0; next < slots.size() && paged < PAGE_BYTES; next++) {
+    for (long paged = 0; next < slots.size() && paged < pageBytes; next++) {
       update.addDefined(slots.get(next));
       paged += slots.get(next).bytes();
     }

@@ -24,12 +24,15 @@ final class PoolAudience implements AutoCloseable {
   /** The most batches of records in one round, so that a backlog does not stall other audiences. */
   private static final int BATCHES_MAX = 4;
 
+  /** Other watches wait while a page of the first state is built: about 1,000 pools. */
+  private static final long PAGE_BYTES = 384 << 10;
+
   private final StoreApi store;
   private final long history;
   private final Subscription subscription;
   private final Executor loader;
   private final Runnable wake;
-  private final PoolTable table = new PoolTable();
+  private final PoolTable table = new PoolTable(PAGE_BYTES);
   private final List<PoolWatcher> watchers = new ArrayList<>();
 
   /** The page that the loader is reading. */
@@ -79,7 +82,7 @@ final class PoolAudience implements AutoCloseable {
       load(round);
       return;
     }
-    for (int batches = 0; batches < BATCHES_MAX; batches++) {
+    for (int batches = 0; batches < BATCHES_MAX && !watchers.isEmpty(); batches++) {
       FeedEvent event = subscription.next();
       if (event == null) {
         return;
@@ -110,15 +113,9 @@ final class PoolAudience implements AutoCloseable {
   }
 
   private void take(@Nullable FeedEvent event) {
-    switch (event) {
-      case null -> {}
-      case FeedEvent.State state -> table.load(state.order(), state.rows());
-      case FeedEvent.Records batch -> batch.records().forEach(table::apply);
-      case FeedEvent.Progress progress -> table.advanceTo(progress.order());
-      case FeedEvent.SnapshotRequired _ -> {
-        watchers.forEach(each -> each.interrupt("the next records are no longer retained"));
-        close();
-      }
+    if (event != null && !table.take(event)) {
+      watchers.forEach(each -> each.interrupt("the next records are no longer retained"));
+      close();
     }
   }
 
