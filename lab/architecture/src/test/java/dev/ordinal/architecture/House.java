@@ -66,7 +66,6 @@ final class House {
     "dev.ordinal.server.etcd.kv..",
     "dev.ordinal.server.etcd.watch.plan..",
     "dev.ordinal.server.membership..",
-    "dev.ordinal.server.pools..",
     "dev.ordinal.server.quota..",
     "dev.ordinal.services.plan..",
   };
