@@ -1,12 +1,12 @@
-package dev.ordinal.chaos.system;
+package dev.ordinal.chaos.load;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.ordinal.chaos.history.SeenAmounts;
 import dev.ordinal.chaos.history.SeenContent;
 import dev.ordinal.chaos.history.SeenRow;
 import dev.ordinal.proto.store.v1.PoolDefinition;
 import dev.ordinal.proto.store.v1.PoolUpdate;
+import dev.ordinal.server.pools.PoolTable;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,16 +14,18 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 
-/** The pools of one stream. It reads the updates as store.proto describes them. */
-final class WatchedPools {
+/** The pools of one simulated stream. It reads the updates as store.proto describes them. */
+public final class WatchedPools {
   private final Map<Integer, PoolDefinition> definitions = new HashMap<>();
   private final Map<Integer, SeenRow> rows = new HashMap<>();
 
-  void apply(ByteString encoded) {
+  /** Returns the order ID of the pools afterwards; none while the first state is incomplete. */
+  public OptionalLong apply(PoolTable.Step step) {
     PoolUpdate update;
     try {
-      update = PoolUpdate.parseFrom(encoded);
+      update = PoolUpdate.parseFrom(step.update().toByteString());
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("an update of pools is malformed", e);
     }
@@ -35,6 +37,7 @@ final class WatchedPools {
       int number = Math.toIntExact(uses.next());
       rows.put(number, row(Objects.requireNonNull(definitions.get(number), "a definition"), uses));
     }
+    return update.hasOrder() ? OptionalLong.of(update.getOrder()) : OptionalLong.empty();
   }
 
   private static SeenRow row(PoolDefinition pool, Iterator<Long> uses) {
@@ -52,7 +55,7 @@ final class WatchedPools {
   }
 
   /** Ascending by key. */
-  List<SeenRow> rows() {
+  public List<SeenRow> rows() {
     return rows.values().stream().sorted(Comparator.comparing(SeenRow::key)).toList();
   }
 }

@@ -5,6 +5,7 @@ import dev.ordinal.chaos.history.PoolJudge;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Span;
+import dev.ordinal.chaos.load.WatchedPools;
 import dev.ordinal.journal.feed.FeedEvent;
 import dev.ordinal.journal.feed.Selection;
 import dev.ordinal.journal.feed.Subscription;
@@ -12,6 +13,7 @@ import dev.ordinal.server.pools.PoolTable;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,10 +100,10 @@ final class PoolWatcher {
     }
     PoolTable.Step step = table.stepFrom(position);
     position = step.position();
-    pools.apply(step.update().toByteString());
-    if (step.update().hasOrder()) {
+    OptionalLong order = pools.apply(step);
+    if (order.isPresent()) {
       long now = context.nanos();
-      Reading reading = new Reading(step.update().getOrder(), List.of(PoolJudge.KEYS));
+      Reading reading = new Reading(order.getAsLong(), List.of(PoolJudge.KEYS));
       context.did(new SeenOperation.Read(new Span(number, now, now), false, reading, pools.rows()));
     }
   }
