@@ -58,7 +58,7 @@ abstract class PoolView implements PoolWatch.View {
         was = before.getValue();
         before = next(olds);
       }
-      if (!after.getValue().equals(was)) {
+      if (was == null || !was.equals(after.getValue())) {
         changes.add(new PoolWatch.Change(after.getKey(), was, after.getValue()));
       }
     }

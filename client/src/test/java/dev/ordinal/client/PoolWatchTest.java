@@ -11,6 +11,7 @@ import dev.ordinal.proto.store.v1.PoolUpdate;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,7 +105,7 @@ class PoolWatchTest {
   void aPoolWhoseUseExceedsItsCapacityIsFull() {
     publish(update(0, 2, 11).setOrder(11));
 
-    Pool pool = viewAt(11).pools().get(B);
+    Pool pool = Objects.requireNonNull(viewAt(11).pools().get(B));
     assertThat(pool.used()).isEqualTo(Amounts.of("cpu", 11));
     assertThat(pool.free()).isEqualTo(Amounts.NONE);
     assertThat(pool.fits(Amounts.of("cpu", 1))).isFalse();

@@ -49,6 +49,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -68,6 +69,8 @@ class PoolWatchIT {
   private final SplittableRandom random = new SplittableRandom(1);
   private final List<OrdinalClient> clients = new ArrayList<>();
   @TempDir private Path folder;
+
+  @SuppressWarnings("NullAway.Init") // Each test starts the store that it needs.
   private TestCluster cluster;
 
   @AfterEach
@@ -160,8 +163,7 @@ class PoolWatchIT {
     Set<OrderId> ofOther = new HashSet<>();
     int commits = 40;
     for (int cpu = 1; cpu <= commits; cpu++) {
-      assertThat(own.awaitOrder(resize(client, cpu)).join().pools().get(POOL).free("cpu"))
-          .isEqualTo(cpu);
+      assertThat(freeCpu(own.awaitOrder(resize(client, cpu)).join())).isEqualTo(cpu);
       ofOther.add(other.view().order());
     }
 
@@ -244,17 +246,17 @@ class PoolWatchIT {
     remove(mint.as("admin", cluster.channel(1)), right);
     OrderId hidden = resize(admin, 2);
 
-    assertThat(sharing.awaitOrder(hidden).join().pools().get(POOL).free("cpu")).isEqualTo(2);
+    assertThat(freeCpu(sharing.awaitOrder(hidden).join())).isEqualTo(2);
     assertThatThrownBy(watch.awaitOrder(hidden)::join)
         .cause()
         .isInstanceOfSatisfying(
             OrdinalException.class,
             refusal -> assertThat(refusal.kind()).isEqualTo(OrdinalException.Kind.REFUSED));
-    assertThat(watch.view().pools().get(POOL).free("cpu")).isEqualTo(1);
+    assertThat(freeCpu(watch.view())).isEqualTo(1);
     await().until(() -> metric(1, WATCHES) == 1);
 
     add(mint.as("admin", cluster.channel(1)), List.of(right));
-    assertThat(watch.awaitOrder(hidden).join().pools().get(POOL).free("cpu")).isEqualTo(2);
+    assertThat(freeCpu(watch.awaitOrder(hidden).join())).isEqualTo(2);
   }
 
   private OrdinalClient connectAs(TokenMint mint, String identity) throws IOException {
@@ -266,6 +268,10 @@ class PoolWatchIT {
 
   private static SubscribeRequest.Builder request() {
     return SubscribeRequest.newBuilder().addPrefixes(bytes("pool/")).setPoolDelayMillis(0);
+  }
+
+  private static long freeCpu(PoolWatch.View view) {
+    return Objects.requireNonNull(view.pools().get(POOL)).free("cpu");
   }
 
   private static OrderId resize(OrdinalClient client, long cpu) {

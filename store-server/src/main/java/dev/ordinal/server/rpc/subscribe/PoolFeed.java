@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
@@ -31,6 +32,7 @@ public final class PoolFeed implements AutoCloseable {
   private final Replies replies;
   private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
   private final Map<Selection, PoolAudience> audiences = new LinkedHashMap<>();
+  private final AtomicInteger watches = new AtomicInteger();
   private final AtomicLong fallbacks = new AtomicLong();
   private final ExecutorService loader =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("pool-load").daemon().factory());
@@ -38,7 +40,6 @@ public final class PoolFeed implements AutoCloseable {
   private volatile boolean closed;
   private volatile boolean woken;
   private volatile boolean wakesOnCommit;
-  private volatile int watches;
   private volatile long bytes;
 
   private record Arrival(StoreApi store, Selection selection, PoolWatcher watcher) {}
@@ -52,7 +53,7 @@ public final class PoolFeed implements AutoCloseable {
 
   /** The number of watches that get updates of pools. */
   public int watches() {
-    return watches;
+    return watches.get();
   }
 
   /** The estimated heap size of their tables. */
@@ -72,7 +73,7 @@ public final class PoolFeed implements AutoCloseable {
 
   /** A client has taken what was sent to it. */
   void onRoom() {
-    if (watches > 0) {
+    if (watches.get() > 0) {
       wake();
     }
   }
@@ -117,7 +118,7 @@ public final class PoolFeed implements AutoCloseable {
               arrival.selection,
               keys -> new PoolAudience(arrival.store, keys, loader, this::wake, this::onCommit))
           .add(arrival.watcher);
-      watches++;
+      watches.incrementAndGet();
     } catch (RuntimeException e) {
       arrival.watcher.fail(replies.explained(e));
     }
@@ -138,7 +139,7 @@ public final class PoolFeed implements AutoCloseable {
         used += audience.bytes();
       }
     }
-    watches = remaining;
+    watches.set(remaining);
     bytes = used;
   }
 
