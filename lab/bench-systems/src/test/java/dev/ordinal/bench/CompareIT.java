@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("benchmarks")
 class CompareIT {
   private static final String COMMAND =
-      "compare --systems=etcd --rows=put-one,placements-1,placements --replicas=1 --keys=1000"
-          + " --warm-up=0 --batches=128 --windows=1 --seconds=1";
+      "compare --systems=etcd-plain --rows=put-one,placements-1,placements --replicas=1 --keys=1000"
+          + " --warm-up=0 --batches=128 --windows=1 --seconds=1 --trial-seconds=1";
 
   private final List<ProcessHandle> others = ProcessHandle.current().children().toList();
 
   @Test
-  void eachRowOfPlacementsHasNewReplicasAndABarInThePlot(@TempDir Path folder) {
+  void eachRowOfPlacementsHasNewReplicasAndAPointInThePlot(@TempDir Path folder) {
     Path plot = folder.resolve("plot.svg");
     StringWriter table = new StringWriter();
     StringWriter progress = new StringWriter();
@@ -48,7 +48,7 @@ class CompareIT {
         BenchMain.commandLine().setOut(new PrintWriter(table)).setErr(observer).execute(words);
 
     assumeFalse(
-        progress.toString().contains("etcd is not measured")
+        progress.toString().contains("etcd-plain is not measured")
             && !"required".equals(System.getenv("ORDINAL_ETCD")),
         "skipped: etcd is not installed");
     assertThat(code).as("%s", progress).isZero();
@@ -58,7 +58,7 @@ class CompareIT {
         .filteredOn(line -> line.endsWith("keys are there"))
         .hasSizeGreaterThanOrEqualTo(3);
     assertThat(table.toString()).contains("put-one", "placements-1");
-    assertThat(plot).content().contains(">1 scheduler<", ">4 schedulers<");
+    assertThat(plot).content().containsSubsequence(">1<", ">4<", "<circle", "<circle");
   }
 
   private List<ProcessHandle> replicas() {

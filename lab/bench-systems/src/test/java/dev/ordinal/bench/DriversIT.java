@@ -24,6 +24,7 @@ import dev.ordinal.client.Value;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -57,7 +58,8 @@ class DriversIT {
 
   private static void check(TestedSystem system) throws InterruptedException {
     try (PeerDelay delay = new PeerDelay(Duration.ofMillis(2));
-        RunningSystem running = system.start(new SystemSetup(3, null, null, 2, 1, delay));
+        RunningSystem running =
+            system.start(new SystemSetup(3, null, null, 2, 1, delay, Map.of()));
         Driver driver = running.connect(BenchRow.TXN);
         Driver other = running.connect(BenchRow.SUBSCRIBERS)) {
       assertThat(running.pids())
@@ -91,7 +93,7 @@ class DriversIT {
       }
       driver.delete(THREE).join();
       assertThatThrownBy(() -> driver.read(THREE).join()).isInstanceOf(CompletionException.class);
-      compete(running);
+      compete(system, running);
     }
   }
 
@@ -99,27 +101,38 @@ class DriversIT {
    * Each cache checks every commit for overbooking, and the end compares the store with the
    * answers.
    */
-  private static void compete(RunningSystem system) {
+  private static void compete(TestedSystem tested, RunningSystem system) {
     ClusterTrace trace = ClusterTrace.builtIn();
     ClusterTrace small = new ClusterTrace(trace.nodes().subList(0, 30), trace.requests());
+    Map<String, String> tuned = new TreeMap<>();
+    tested.settings(3).forEach(setting -> tuned.put(setting.name(), setting.values().getLast()));
     // The second load continues on the tasks and versions of the first.
-    for (int run = 0; run < 2; run++) {
-      RowLoad load =
+    for (Map<String, String> variant : List.of(Map.<String, String>of(), tuned)) {
+      CompetingPlacements load =
           new CompetingPlacements(
-              () -> system.connectScheduler(BenchRow.PLACEMENTS, small),
+              () -> system.connectScheduler(BenchRow.PLACEMENTS, small, variant),
               new Scenario(small, false),
               new Tuning(3, 8));
-
-      AtomicLong placed = new AtomicLong();
       try {
-        await()
-            .atMost(Duration.ofMinutes(3))
-            .until(() ->
-                placed.addAndGet(load.take().operations()) > 200 || !load.failures().isEmpty());
+        awaitPlacements(load);
+        load.pause();
+        Runnable dropHistory = system.markHistory();
+        load.resume();
+        awaitPlacements(load);
+        dropHistory.run();
       } finally {
         load.stop();
       }
       assertThat(load.failures()).isEmpty();
     }
+  }
+
+  private static void awaitPlacements(RowLoad load) {
+    AtomicLong placed = new AtomicLong();
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(
+            () -> placed.addAndGet(load.take().operations()) > 100 || !load.failures().isEmpty());
+    assertThat(load.failures()).isEmpty();
   }
 }

@@ -166,9 +166,14 @@ class PackagesIT {
   void theLaboratoryMeasuresEveryRowAndComparesSystems() throws Exception {
     Ordinal.linkInto(folder);
 
-    // The rows with millions of keys run the same code as those with 100,000.
+    // The rows with millions of keys run the same code as those with 100,000, and so do the
+    // others that run only if they are named.
     List<String> rows =
-        Arrays.stream(BenchRow.values()).map(BenchRow::id).filter(id -> !id.endsWith("m")).toList();
+        Arrays.stream(BenchRow.values())
+            .filter(BenchRow::isDefault)
+            .map(BenchRow::id)
+            .filter(id -> !id.endsWith("m"))
+            .toList();
     JsonNode alone =
         compare("--systems ordinal --connections 1 --batches 8 --rows " + String.join(",", rows));
     assertThat(alone.path("results").values())

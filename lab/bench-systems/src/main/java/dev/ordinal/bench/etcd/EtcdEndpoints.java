@@ -1,24 +1,39 @@
 package dev.ordinal.bench.etcd;
 
+import com.google.common.base.Suppliers;
+import com.google.protobuf.ByteString;
 import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.process.NodeTarget;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
+import dev.ordinal.proto.etcd.CompactionRequest;
+import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.MaintenanceGrpc;
+import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.StatusRequest;
 import dev.ordinal.proto.etcd.StatusResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The ports of loopback at which the replicas of one cluster serve etcd's API. */
 final class EtcdEndpoints {
   private static final int STATUS_SECONDS_MAX = 2;
+  private static final int CALL_MINUTES_MAX = 10;
 
   private final List<Integer> ports;
   private final NodeTarget choice;
+  private long compacted;
+
+  /** Many schedulers connect in a row, and asking for the leader takes a connection too. */
+  private final Supplier<Integer> recentLeader =
+      Suppliers.memoizeWithExpiration(this::leader, Duration.ofSeconds(1));
 
   /** {@code ports} are in order of nodes. */
   EtcdEndpoints(List<Integer> ports) {
@@ -51,8 +66,36 @@ final class EtcdEndpoints {
     return new EtcdDriver(channel(choice.next(workload, this::leader)));
   }
 
-  PlacementStore connectScheduler(BenchRow row) {
-    return new EtcdPlacements(channel(choice.next(row, this::leader)));
+  PlacementStore connectScheduler(BenchRow row, Map<String, String> variant) {
+    return new EtcdPlacements(
+        channel(choice.next(row, recentLeader::get)), EtcdVariant.of(variant));
+  }
+
+  /** The present revision of the store. */
+  long revision() {
+    RangeRequest any = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("any")).build();
+    return call(store -> store.range(any)).getHeader().getRevision();
+  }
+
+  /** Drops the versions before {@code revision}, and waits until the leader has deleted them. */
+  synchronized void compact(long revision) {
+    if (revision > compacted) {
+      compacted = revision;
+      var _ =
+          call(store ->
+              store.compact(
+                  CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build()));
+    }
+  }
+
+  private <T> T call(Function<KVGrpc.KVBlockingStub, T> request) {
+    ManagedChannel channel = channel(Math.max(1, recentLeader.get()));
+    try {
+      return request.apply(
+          KVGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_MINUTES_MAX, TimeUnit.MINUTES));
+    } finally {
+      channel.shutdownNow();
+    }
   }
 
   private ManagedChannel channel(int node) {

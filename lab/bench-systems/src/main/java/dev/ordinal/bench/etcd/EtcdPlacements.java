@@ -5,14 +5,11 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.bench.placement.Binding;
 import dev.ordinal.bench.placement.Decision;
 import dev.ordinal.bench.placement.PlacementStore;
-import dev.ordinal.proto.etcd.CompactionRequest;
-import dev.ordinal.proto.etcd.CompactionResponse;
 import dev.ordinal.proto.etcd.Compare;
 import dev.ordinal.proto.etcd.DeleteRangeRequest;
 import dev.ordinal.proto.etcd.Event;
 import dev.ordinal.proto.etcd.KVGrpc;
 import dev.ordinal.proto.etcd.PutRequest;
-import dev.ordinal.proto.etcd.PutResponse;
 import dev.ordinal.proto.etcd.RangeRequest;
 import dev.ordinal.proto.etcd.RangeResponse;
 import dev.ordinal.proto.etcd.RequestOp;
@@ -29,16 +26,21 @@ import java.util.concurrent.TimeUnit;
  * empty row of the node, unless the row is newer than the cache. So nodes are refused alone, and an
  * end causes no conflict. A comparison of the node's range would need no such row, but would pass
  * all deleted keys until a compaction.
+ *
+ * <p>With several candidates, the failure branch of a nested transaction tries the next node.
  */
 final class EtcdPlacements implements PlacementStore {
   private static final String PREFIX = "task/";
+  private static final String ROWS = "row/";
   private static final ByteString PREFIX_BYTES = ByteString.copyFromUtf8(PREFIX);
 
   private final ManagedChannel channel;
   private final KVGrpc.KVStub store;
+  private final EtcdVariant variant;
 
   /** This closes {@code channel}. */
-  EtcdPlacements(ManagedChannel channel) {
+  EtcdPlacements(ManagedChannel channel, EtcdVariant variant) {
+    this.variant = variant;
     this.channel = channel;
     this.store = KVGrpc.newStub(channel);
   }
@@ -46,18 +48,6 @@ final class EtcdPlacements implements PlacementStore {
   @Override
   public void createNodes() {
     // The first placement on a node creates its row.
-  }
-
-  /** The put makes a revision that is not compacted yet. */
-  @Override
-  public void compact() {
-    EtcdAnswer<PutResponse> put = new EtcdAnswer<>();
-    store.put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("compacted")).build(), put);
-    long revision = put.orTimeout(2, TimeUnit.MINUTES).join().getHeader().getRevision();
-    EtcdAnswer<CompactionResponse> done = new EtcdAnswer<>();
-    store.compact(
-        CompactionRequest.newBuilder().setRevision(revision).setPhysical(true).build(), done);
-    done.orTimeout(10, TimeUnit.MINUTES).join();
   }
 
   @Override
@@ -104,47 +94,82 @@ final class EtcdPlacements implements PlacementStore {
   public CompletableFuture<Answer> commit(Decision decision) {
     TxnRequest.Builder request = TxnRequest.newBuilder();
     for (Binding end : decision.ends()) {
-      request.addSuccess(
-          RequestOp.newBuilder()
-              .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key(end))));
+      request.addSuccess(delete(key(end)));
+      if (variant.hasSmallKeys()) {
+        request.addSuccess(delete(rowKey(end.task())));
+      }
     }
-    List<List<Decision.Choice>> nodes = decision.byNode();
-    nodes.forEach(choices ->
-        request.addSuccess(
-            RequestOp.newBuilder().setRequestTxn(place(choices, decision.position()))));
+    int first = request.getSuccessCount();
+    List<NodeChain> chains = NodeChain.of(decision, variant.candidates());
+    chains.forEach(chain -> request.addSuccess(place(chain, 0, decision.position())));
     EtcdAnswer<TxnResponse> answer = new EtcdAnswer<>();
     store.txn(request.build(), answer);
     return answer.thenApply(response -> {
       List<Binding> placed = new ArrayList<>();
-      for (int i = 0; i < nodes.size(); i++) {
-        if (response.getResponses(decision.ends().size() + i).getResponseTxn().getSucceeded()) {
-          nodes.get(i).forEach(choice -> placed.add(choice.binding(0)));
-        }
+      for (int i = 0; i < chains.size(); i++) {
+        placed.addAll(placed(chains.get(i), response.getResponses(first + i).getResponseTxn()));
       }
       return new Answer(placed, response.getHeader().getRevision());
     });
   }
 
-  private static TxnRequest place(List<Decision.Choice> choices, long revision) {
-    ByteString node = ByteString.copyFromUtf8("node/" + choices.getFirst().nodes().getFirst());
+  /** Tries the nodes of {@code chain} from the index {@code from} on. */
+  private RequestOp place(NodeChain chain, int from, long revision) {
+    int node = chain.nodes().get(from);
+    ByteString guard = ByteString.copyFromUtf8("node/" + node);
     TxnRequest.Builder request =
         TxnRequest.newBuilder()
             .addCompare(
                 Compare.newBuilder()
-                    .setKey(node)
+                    .setKey(guard)
                     .setTarget(Compare.CompareTarget.MOD)
                     .setResult(Compare.CompareResult.LESS)
                     .setModRevision(revision + 1))
-            .addSuccess(RequestOp.newBuilder().setRequestPut(PutRequest.newBuilder().setKey(node)));
-    for (Decision.Choice choice : choices) {
-      request.addSuccess(
-          RequestOp.newBuilder()
-              .setRequestPut(
-                  PutRequest.newBuilder()
-                      .setKey(key(choice.binding(0)))
-                      .setValue(UnsafeByteOperations.unsafeWrap(choice.row().toBytes()))));
+            .addSuccess(put(guard, ByteString.EMPTY));
+    for (Decision.Choice choice : chain.choices()) {
+      ByteString watched = key(new Binding(node, choice.task()));
+      ByteString row = UnsafeByteOperations.unsafeWrap(choice.row().toBytes());
+      if (variant.hasSmallKeys()) {
+        request
+            .addSuccess(put(watched, ByteString.EMPTY))
+            .addSuccess(put(rowKey(choice.task()), row));
+      } else {
+        request.addSuccess(put(watched, row));
+      }
     }
-    return request.build();
+    if (from + 1 < chain.nodes().size()) {
+      request.addFailure(place(chain, from + 1, revision));
+    }
+    return RequestOp.newBuilder().setRequestTxn(request).build();
+  }
+
+  private static List<Binding> placed(NodeChain chain, TxnResponse outermost) {
+    TxnResponse response = outermost;
+    for (int node : chain.nodes()) {
+      if (response.getSucceeded()) {
+        return chain.bindings(node);
+      }
+      if (response.getResponsesCount() > 0) {
+        response = response.getResponses(0).getResponseTxn();
+      }
+    }
+    return List.of();
+  }
+
+  private static RequestOp put(ByteString key, ByteString value) {
+    return RequestOp.newBuilder()
+        .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value))
+        .build();
+  }
+
+  private static RequestOp delete(ByteString key) {
+    return RequestOp.newBuilder()
+        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))
+        .build();
+  }
+
+  private static ByteString rowKey(long task) {
+    return ByteString.copyFromUtf8(ROWS + task);
   }
 
   private static ByteString key(Binding binding) {

@@ -8,6 +8,7 @@ import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.RunningSystem;
+import dev.ordinal.bench.system.Setting;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
 import java.util.List;
@@ -15,14 +16,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * etcd with its defaults, but that it may store more, takes larger transactions, and forgets old
- * versions as Ordinal does.
+ * versions as Ordinal does. In the rows of schedulers, trials tune it and its client.
  */
 public final class EtcdSystem implements TestedSystem {
   private static final long STORED_BYTES_MAX = 8L << 30;
   private static final int VERSIONS_KEPT = 4 << 20;
+
+  /** By how many percent the heap may grow before Go collects it. The default is 100. */
+  private static final Setting COLLECTOR = new Setting("GOGC", List.of("400", "100"), true);
 
   @Override
   public String name() {
@@ -35,16 +40,33 @@ public final class EtcdSystem implements TestedSystem {
   }
 
   @Override
+  public List<Setting> settings(int schedulers) {
+    return Stream.concat(EtcdVariant.settings(schedulers).stream(), Stream.of(COLLECTOR)).toList();
+  }
+
+  /** It needs no warm-up, and its heap grows with the last 100,000 entries of its log. */
+  @Override
+  public boolean prefersNewReplicas() {
+    return true;
+  }
+
+  @Override
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
+    return start(setup, true);
+  }
+
+  /** Unless {@code isCompactionTimed}, it is compacted between the windows of schedulers. */
+  RunningSystem start(SystemSetup setup, boolean isCompactionTimed) throws InterruptedException {
     EtcdProgram program = EtcdProgram.find(setup.etcd());
     ReplicaProcesses processes = new ReplicaProcesses(name(), setup.replicas());
     EtcdEndpoints endpoints = new EtcdEndpoints(processes.ports().clientPorts());
     try {
       for (int node = 1; node <= setup.replicas(); node++) {
-        processes.start(command(program, processes, node, setup.delay()), Map.of());
+        // The settings of its replicas are variables of the environment.
+        processes.start(command(program, processes, node, setup.delay()), setup.variant());
       }
       processes.awaitReady(() -> endpoints.leader() > 0);
-      return new Running(program, processes, endpoints);
+      return new Running(program, processes, endpoints, isCompactionTimed);
     } catch (RuntimeException | InterruptedException | Error failed) {
       processes.close();
       throw failed;
@@ -80,7 +102,11 @@ public final class EtcdSystem implements TestedSystem {
   }
 
   /** Replicas that answer. */
-  private record Running(EtcdProgram program, ReplicaProcesses processes, EtcdEndpoints endpoints)
+  private record Running(
+      EtcdProgram program,
+      ReplicaProcesses processes,
+      EtcdEndpoints endpoints,
+      boolean isCompactionTimed)
       implements RunningSystem {
     @Override
     public String version() {
@@ -93,8 +119,18 @@ public final class EtcdSystem implements TestedSystem {
     }
 
     @Override
-    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
-      return endpoints.connectScheduler(row);
+    public PlacementStore connectScheduler(
+        BenchRow row, ClusterTrace trace, Map<String, String> variant) {
+      return endpoints.connectScheduler(row, variant);
+    }
+
+    @Override
+    public Runnable markHistory() {
+      long revision = endpoints.revision();
+      if (!isCompactionTimed) {
+        endpoints.compact(revision);
+      }
+      return () -> endpoints.compact(revision);
     }
 
     @Override

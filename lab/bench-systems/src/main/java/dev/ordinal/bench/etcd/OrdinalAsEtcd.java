@@ -7,13 +7,17 @@ import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.RunningSystem;
+import dev.ordinal.bench.system.Setting;
 import dev.ordinal.bench.system.SystemSetup;
 import dev.ordinal.bench.system.TestedSystem;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.Ports;
 import dev.ordinal.local.ReplicaProcess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The store of this build behind etcd's API, with the same client as {@link EtcdSystem}. */
@@ -29,18 +33,28 @@ public final class OrdinalAsEtcd implements TestedSystem {
   }
 
   @Override
+  public List<Setting> settings(int schedulers) {
+    return EtcdVariant.settings(schedulers);
+  }
+
+  @Override
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
     List<Integer> ports = Ports.free(setup.replicas());
     LocalCluster cluster =
         OrdinalSystem.startReplicas(
-            setup, layout -> layout.withEtcd(ports), "--etcd-max-txn-ops=" + Filling.ROWS_MAX);
-    return new Running(cluster, new EtcdEndpoints(ports));
+            Launcher.ofThisProgram().serving("--etcd-max-txn-ops=" + Filling.ROWS_MAX),
+            setup,
+            layout -> layout.withEtcd(ports));
+    OrdinalClient observer =
+        OrdinalClient.builder(cluster.addresses()).name("bench-observer").build();
+    return new Running(cluster, new EtcdEndpoints(ports), observer);
   }
 
-  private record Running(LocalCluster cluster, EtcdEndpoints endpoints) implements RunningSystem {
+  private record Running(LocalCluster cluster, EtcdEndpoints endpoints, OrdinalClient observer)
+      implements RunningSystem {
     @Override
     public String version() {
-      return "of this build";
+      return OrdinalSystem.versionOf(cluster);
     }
 
     @Override
@@ -52,8 +66,15 @@ public final class OrdinalAsEtcd implements TestedSystem {
     }
 
     @Override
-    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
-      return endpoints.connectScheduler(row);
+    public PlacementStore connectScheduler(
+        BenchRow row, ClusterTrace trace, Map<String, String> variant) {
+      return endpoints.connectScheduler(row, variant);
+    }
+
+    /** A compaction through etcd's API would not make this store collect anything. */
+    @Override
+    public Runnable markHistory() {
+      return OrdinalSystem.markHistory(observer);
     }
 
     @Override
@@ -63,6 +84,7 @@ public final class OrdinalAsEtcd implements TestedSystem {
 
     @Override
     public void close() {
+      observer.close();
       cluster.close();
     }
   }

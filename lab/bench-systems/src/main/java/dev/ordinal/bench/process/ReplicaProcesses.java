@@ -119,16 +119,10 @@ public final class ReplicaProcesses implements AutoCloseable {
   }
 
   private void end() {
-    processes.forEach(Process::destroy);
+    // Their data is deleted anyway, and a leader of etcd would spend seconds on handing over.
+    processes.forEach(Process::destroyForcibly);
     for (Process process : processes) {
-      try {
-        if (!process.waitFor(STOP_SECONDS_MAX, TimeUnit.SECONDS)) {
-          process.destroyForcibly();
-        }
-      } catch (InterruptedException e) {
-        process.destroyForcibly();
-        Thread.currentThread().interrupt();
-      }
+      process.onExit().completeOnTimeout(process, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
     try {
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);

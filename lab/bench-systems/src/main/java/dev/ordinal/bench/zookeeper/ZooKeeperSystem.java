@@ -182,7 +182,8 @@ public final class ZooKeeperSystem implements TestedSystem {
     }
 
     @Override
-    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+    public PlacementStore connectScheduler(
+        BenchRow row, ClusterTrace trace, Map<String, String> variant) {
       return new ZooKeeperPlacements(connect(row), trace.nodes().size());
     }
 

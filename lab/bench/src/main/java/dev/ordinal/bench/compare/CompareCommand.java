@@ -78,7 +78,7 @@ public final class CompareCommand implements Callable<Integer> {
     List<TestedSystem> systems = new ArrayList<>();
     ServiceLoader.load(TestedSystem.class).forEach(systems::add);
     systems.sort(Comparator.comparing(TestedSystem::name));
-    systems.addFirst(new OrdinalSystem());
+    systems.addAll(0, List.of(new OrdinalSystem(), OrdinalSystem.untrained()));
     return systems;
   }
 }

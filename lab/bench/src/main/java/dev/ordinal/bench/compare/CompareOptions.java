@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +37,9 @@ final class CompareOptions {
       split = ",",
       paramLabel = "ROW",
       completionCandidates = RowIds.class,
-      description = "Rows of the table: ${COMPLETION-CANDIDATES} (default: all but put-10m).")
+      description =
+          "Rows of the table: ${COMPLETION-CANDIDATES} (default: all but steady-early, put-10m and"
+              + " those with 64 or 256 schedulers).")
   private List<String> rows = List.of();
 
   @Option(
@@ -45,8 +47,9 @@ final class CompareOptions {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "Systems to measure: ordinal, etcd, zookeeper (the default), and ordinal-etcd, which is"
-              + " Ordinal with the client of etcd.")
+          "Systems to measure: ordinal, etcd, zookeeper (the default); ordinal-etcd, which is"
+              + " Ordinal with the client of etcd; etcd-plain, which is etcd without tuning; and"
+              + " ordinal-untrained, which ignores the training data of the AOT cache.")
   private List<String> systems = List.of();
 
   @Within(min = 1, max = 100)
@@ -101,8 +104,8 @@ final class CompareOptions {
       paramLabel = "N",
       defaultValue = "2,8,32,128",
       description =
-          "Numbers of tasks that a scheduler places at a time. Each system is measured with"
-              + " its best (default: ${DEFAULT-VALUE}).")
+          "Numbers of tasks that a scheduler places at a time, cut to 2,048 for all schedulers"
+              + " together. Each system is measured with its best (default: ${DEFAULT-VALUE}).")
   private List<Integer> batches = List.of();
 
   @Within(min = 0, max = 100)
@@ -127,7 +130,7 @@ final class CompareOptions {
       converter = Grammar.Seconds.class,
       defaultValue = "2",
       description =
-          "Length of each trial of --connections and --batches (default: ${DEFAULT-VALUE}).")
+          "Length of each trial of connections, batches and variants (default: ${DEFAULT-VALUE}).")
   private int trialSeconds;
 
   @Within(min = 1)
@@ -253,29 +256,49 @@ final class CompareOptions {
   /** In the order of the table: by their keys, which only grow. Schedulers come last. */
   List<BenchRow> rows() {
     return Arrays.stream(BenchRow.values())
-        .filter(row -> rows.isEmpty() ? row != BenchRow.PUT_10M : rows.contains(row.id()))
+        .filter(row -> rows.isEmpty() ? row.isDefault() : rows.contains(row.id()))
         .sorted(
             Comparator.comparing(BenchRow::places)
                 .thenComparingInt(row -> row.isSteady() ? 0 : row.keys(keys)))
         .toList();
   }
 
-  /** Whether {@code system} was chosen, and can do one of the chosen rows. */
+  /**
+   * The chosen rows among the {@code possible} ones of {@code system}. A peer that was named also
+   * runs the rows that Ordinal's own rows of schedulers are compared with.
+   */
+  Set<BenchRow> rows(String system, Set<BenchRow> possible) {
+    Set<BenchRow> chosen = EnumSet.noneOf(BenchRow.class);
+    for (BenchRow row : rows()) {
+      if (possible.contains(row)) {
+        chosen.add(row);
+      } else if (row.places() && systems.contains(system) && possible.contains(row.ofOthers())) {
+        chosen.add(row.ofOthers());
+      }
+    }
+    return chosen;
+  }
+
+  /** Whether {@code system} was chosen, and has a row to do. */
   boolean starts(String system, Set<BenchRow> possible) {
-    return wants(system) && !Collections.disjoint(possible, rows());
+    return wants(system) && !rows(system, possible).isEmpty();
   }
 
   private boolean wants(String system) {
     return systems.isEmpty()
-        ? !system.equals(OrdinalSystem.NAME_AS_ETCD)
+        ? !system.equals(OrdinalSystem.NAME_AS_ETCD) && !Ratio.REFERENCES.contains(system)
         : systems.contains(system);
   }
 
   /** For a system that can do the rows {@code possible}. */
-  SystemSetup setup(Set<BenchRow> possible, PeerDelay delay) {
+  SystemSetup setup(Set<BenchRow> possible, PeerDelay delay, Map<String, String> variant) {
     int most =
-        rows().stream().filter(possible::contains).mapToInt(row -> row.keys(keys)).max().orElse(0);
-    return new SystemSetup(replicas, etcd, memoryText(), most, valueBytes, delay);
+        rows().stream()
+            .filter(row -> row.places() || possible.contains(row))
+            .mapToInt(row -> row.keys(keys))
+            .max()
+            .orElse(0);
+    return new SystemSetup(replicas, etcd, memoryText(), most, valueBytes, delay, variant);
   }
 
   /** What a store holds during {@code row}. */
@@ -291,7 +314,16 @@ final class CompareOptions {
     return RandomRows.large(SEED);
   }
 
-  /** The settings to choose from; empty if {@code row} has no choice. */
+  /** The batches to choose from in a row of schedulers, the largest first. */
+  List<Integer> batches(BenchRow row) {
+    return batches.stream()
+        .map(batch -> Math.min(batch, CompetingScheduler.TASKS_UNDER_WAY_MAX / row.clients()))
+        .distinct()
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
+
+  /** The connections to choose from; empty if {@code row} has no choice. */
   List<Tuning> trials(BenchRow row) {
     List<Tuning> candidates = candidates(row);
     return candidates.size() > 1 ? candidates : List.of();
@@ -304,13 +336,6 @@ final class CompareOptions {
   }
 
   private List<Tuning> candidates(BenchRow row) {
-    if (row.places()) {
-      return batches.stream()
-          .distinct()
-          .sorted()
-          .map(batch -> new Tuning(row.clients(), batch))
-          .toList();
-    }
     return row.spreadsOverConnections()
         ? connections.stream()
             .map(each -> Math.min(each, row.inFlight()))

@@ -21,12 +21,10 @@ import java.util.stream.Stream;
  * that gets slower or faster meanwhile does so for all.
  */
 final class Comparison implements AutoCloseable {
-  private static final Duration REST_LOOK = Duration.ofMillis(100);
   private static final int COLD_SECONDS = 60;
-  private static final int REST_LOOKS_MAX = 30;
 
-  /** Replicas that together use less than half a processor are at rest. */
-  private static final Duration REST_CPU_MAX = REST_LOOK.dividedBy(2);
+  /** The row {@code steady-early} waits this long, and then measures for as long. */
+  private static final int EARLY_SECONDS = 10;
 
   private final CompareOptions options;
   private final PrintWriter progress;
@@ -51,8 +49,7 @@ final class Comparison implements AutoCloseable {
     for (TestedSystem system : systems) {
       say("%s: starting".formatted(system.name()));
       try {
-        RunningSystem running = system.start(options.setup(system.workloads(), delay));
-        contenders.add(new Contender(system, running, options.placing().scenario(), progress));
+        contenders.add(new Contender(system, options, delay, progress));
       } catch (ProgramMissing missing) {
         notes.add("%s is not measured: %s".formatted(system.name(), missing.getMessage()));
         say(notes.getLast());
@@ -69,8 +66,10 @@ final class Comparison implements AutoCloseable {
   private Duration loadTime() {
     int warmed = fullRows().isEmpty() ? 0 : contenders.size();
     return options.rows().stream()
+        .filter(row -> !row.places())
         .map(this::loadTime)
-        .reduce(Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmed), Duration::plus);
+        .reduce(Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmed), Duration::plus)
+        .plus(new SchedulerRows(options, contenders, progress).loadTime());
   }
 
   private Duration loadTime(BenchRow row) {
@@ -78,13 +77,15 @@ final class Comparison implements AutoCloseable {
     if (row == BenchRow.STEADY_COLD) {
       return Course.RAMP.plusSeconds(COLD_SECONDS).multipliedBy(systems);
     }
-    Duration trial = Course.TRIAL_RAMP.plusSeconds(options.trialSeconds());
+    if (row == BenchRow.STEADY_EARLY) {
+      return Duration.ofSeconds(2L * EARLY_SECONDS * options.windows() * systems);
+    }
+    Duration trial = Course.SHORT_RAMP.plusSeconds(options.trialSeconds());
     return Course.RAMP
         .plusSeconds(options.seconds())
         .multipliedBy(options.windows())
         .plus(trial.multipliedBy(options.trials(row).size()))
         .plusSeconds(options.rowWarmUpSeconds())
-        .plusSeconds(row.places() ? options.warmUpSeconds() : 0)
         .multipliedBy(systems);
   }
 
@@ -104,7 +105,7 @@ final class Comparison implements AutoCloseable {
     }
     if (!fullRows().isEmpty()) {
       for (Contender contender : contenders) {
-        warmUp(contender, options.randomRows(fullRows().getFirst()));
+        contender.warmUp(options.randomRows(fullRows().getFirst()), options.warmUpSeconds());
       }
     }
     for (BenchRow row : fullRows()) {
@@ -115,9 +116,7 @@ final class Comparison implements AutoCloseable {
     if (hasOtherRows) {
       examineAll();
     }
-    for (BenchRow row : options.rows().stream().filter(BenchRow::places).toList()) {
-      results.addAll(measure(row));
-    }
+    results.addAll(new SchedulerRows(options, contenders, progress).measure());
     if (!hasOtherRows) {
       examineAll();
     }
@@ -125,53 +124,59 @@ final class Comparison implements AutoCloseable {
     for (Contender contender : contenders) {
       versions.put(contender.name(), contender.system().version());
     }
-    List<Ratio> ratios =
-        options.rows().stream().flatMap(row -> Ratio.of(row, results).stream()).toList();
-    return new ComparisonReport(versions, options.conditions(), results, ratios, endings, notes);
+    results.stream().filter(RowResult::skipsTooMany).map(Comparison::skipping).forEach(notes::add);
+    return new ComparisonReport(
+        versions, options.conditions(), results, Ratio.of(results), endings, notes);
   }
 
-  private void warmUp(Contender contender, RandomRows rows) throws InterruptedException {
-    contender.growTo(rows);
-    contender.warmUp(
-        rows, options.tuning(BenchRow.PUT), options.warmUpSeconds(), options.priorCommits());
+  private static String skipping(RowResult result) {
+    return "%s skipped at least 1 %% of the tasks in %s, so its work was easier"
+        .formatted(result.system(), result.label());
   }
 
-  /** The cold row needs the warm-up too, so that its clients are warm for every system. */
+  private Course course(BenchRow row, Contender contender, Stretches stretches) {
+    return new Course(
+        new Course.Subject(row, contender.name(), false),
+        stretches,
+        options.tuning(row),
+        options.trialSeconds(),
+        progress);
+  }
+
+  /** The rows of new replicas need the warm-up too, so that their clients are warm. */
   private List<RowResult> measureSteadyRows() throws InterruptedException {
     RandomRows rows = options.steadyRows();
     List<Course> courses = new ArrayList<>();
-    for (Contender contender : contenders(BenchRow.STEADY)) {
+    for (Contender contender : contenders) {
       contender.add(rows);
-      courses.add(new Course(contender, BenchRow.STEADY, rows, options.tuning(BenchRow.STEADY)));
+      courses.add(
+          course(
+              BenchRow.STEADY, contender, new ClientStretches(contender, BenchRow.STEADY, rows)));
       say(
           "steady, %s: warming up for %d s"
               .formatted(contender.name(), options.rowWarmUpSeconds()));
       courses.getLast().warmUp(options.rowWarmUpSeconds());
     }
     say("steady: the warm-up is over");
-    List<RowResult> results = new ArrayList<>();
+    List<Course> measured = new ArrayList<>();
     if (options.rows().contains(BenchRow.STEADY)) {
-      measureInTurn(courses);
-      courses.forEach(course -> results.add(course.result(rows.keys())));
+      measureInTurn(courses, options.windows(), Course.RAMP, options.seconds());
+      measured.addAll(courses);
     }
-    if (options.rows().contains(BenchRow.STEADY_COLD)) {
-      for (Contender contender : contenders(BenchRow.STEADY_COLD)) {
-        results.add(measureCold(contender, rows));
-      }
-    }
-    return results;
+    List<Course> cold = onNewReplicas(BenchRow.STEADY_COLD, rows);
+    measureInTurn(cold, 1, Course.RAMP, COLD_SECONDS);
+    measured.addAll(cold);
+    List<Course> early = onNewReplicas(BenchRow.STEADY_EARLY, rows);
+    measureInTurn(early, options.windows(), Duration.ofSeconds(EARLY_SECONDS), EARLY_SECONDS);
+    measured.addAll(early);
+    return measured.stream().map(course -> course.result(rows.keys())).toList();
   }
 
-  private RowResult measureCold(Contender warm, RandomRows rows) throws InterruptedException {
-    say("%s: starting new replicas".formatted(warm.name()));
-    Contender cold = warm.startAnother(options, delay);
-    try (RunningSystem _ = cold.system()) {
-      cold.add(rows);
-      Course course =
-          new Course(cold, BenchRow.STEADY_COLD, rows, options.tuning(BenchRow.STEADY_COLD));
-      say(course.measure(1, 1, COLD_SECONDS));
-      return course.result(rows.keys());
-    }
+  /** Empty if {@code row} was not chosen. */
+  private List<Course> onNewReplicas(BenchRow row, RandomRows rows) {
+    return contenders(row).stream()
+        .map(each -> course(row, each, new ClientStretches(each, row, rows).onNewReplicas()))
+        .toList();
   }
 
   private List<RowResult> measure(BenchRow row) throws InterruptedException {
@@ -180,13 +185,8 @@ final class Comparison implements AutoCloseable {
     List<Course> courses = new ArrayList<>();
     List<RowResult> unfilled = new ArrayList<>();
     for (Contender contender : contenders(row)) {
-      Course course = new Course(contender, row, written, options.tuning(row));
+      Course course = course(row, contender, new ClientStretches(contender, row, written));
       try {
-        if (row.places()) {
-          // etcd keeps the revisions of earlier rows, and gets slower with them.
-          contender.renew(options, delay);
-          warmUp(contender, stored);
-        }
         contender.growTo(stored);
         if (row == BenchRow.PUT_4K) {
           contender.add(written);
@@ -206,43 +206,23 @@ final class Comparison implements AutoCloseable {
   private void run(BenchRow row, List<Course> courses) throws InterruptedException {
     say(row + ": preparing and warming up each system");
     for (Course course : courses) {
-      awaitRest();
+      Rest.await(contenders.size());
       course.warmUp(options.rowWarmUpSeconds());
       if (!options.trials(row).isEmpty()) {
-        say(course.tune(options.trials(row), options.trialSeconds()));
+        course.tune(options.trials(row));
       }
     }
-    measureInTurn(courses);
+    measureInTurn(courses, options.windows(), Course.RAMP, options.seconds());
   }
 
-  private void measureInTurn(List<Course> courses) throws InterruptedException {
-    for (int window = 1; window <= options.windows(); window++) {
+  private void measureInTurn(List<Course> courses, int windows, Duration ramp, int seconds)
+      throws InterruptedException {
+    for (int window = 1; window <= windows; window++) {
       for (Course course : courses) {
-        awaitRest();
-        say(course.measure(window, options.windows(), options.seconds()));
+        Rest.await(contenders.size());
+        course.measure(window, windows, ramp, seconds);
       }
     }
-  }
-
-  /**
-   * Waits up to 3 s for the background work of the last system, which would slow the next one. A
-   * system that is measured alone gets no rest.
-   */
-  private void awaitRest() throws InterruptedException {
-    for (int look = 0; contenders.size() > 1 && look < REST_LOOKS_MAX; look++) {
-      Duration before = cpuOfReplicas();
-      Thread.sleep(REST_LOOK);
-      if (cpuOfReplicas().minus(before).compareTo(REST_CPU_MAX) < 0) {
-        return;
-      }
-    }
-  }
-
-  private static Duration cpuOfReplicas() {
-    return ProcessHandle.current()
-        .children()
-        .flatMap(replica -> replica.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
   }
 
   private void examineAll() throws InterruptedException {
@@ -275,7 +255,7 @@ final class Comparison implements AutoCloseable {
 
   @Override
   public void close() {
-    contenders.forEach(contender -> contender.system().close());
+    contenders.forEach(Contender::close);
     delay.close();
   }
 }

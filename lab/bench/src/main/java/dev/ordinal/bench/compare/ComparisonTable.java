@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** A report as text for people. */
 final class ComparisonTable {
@@ -36,10 +37,10 @@ final class ComparisonTable {
             "RSS MIB",
             "LARGEST",
             report.ratios().isEmpty() ? "" : "RATIO TO THE BETTER"));
-    @Nullable BenchRow last = null;
+    String last = "";
     for (RowResult result : report.results()) {
-      lines.add(line(layout, result, result.row() != last, ratio(report, result)));
-      last = result.row();
+      lines.add(line(layout, result, !result.label().equals(last), ratio(report, result)));
+      last = result.label();
     }
     lines.add("");
     lines.addAll(contention(report));
@@ -54,27 +55,47 @@ final class ComparisonTable {
 
   /** A second table, for the rows of schedulers. */
   private static List<String> contention(ComparisonReport report) {
-    String layout = "%-13s  %-12s  %5s  %9s  %9s  %11s";
+    String layout = names(report) + "  %5s  %9s  %9s  %11s  %s";
     List<String> lines = new ArrayList<>();
     for (RowResult result : report.results()) {
       Contention shares = result.contention();
       if (shares != null) {
         lines.add(
             layout.formatted(
-                result.row(),
+                result.label(),
                 result.system(),
                 result.load().batch(),
                 figure(100 * shares.refused()),
                 figure(100 * shares.skipped()),
-                figure(100 * shares.allocation())));
+                figure(100 * shares.allocation()),
+                variant(result.load().variant())));
       }
     }
     if (!lines.isEmpty()) {
       lines.addFirst(
-          layout.formatted("ROW", "SYSTEM", "BATCH", "REFUSED %", "SKIPPED %", "ALLOCATED %"));
+          layout.formatted(
+              "ROW", "SYSTEM", "BATCH", "REFUSED %", "SKIPPED %", "ALLOCATED %", "VARIANT"));
       lines.add("");
     }
     return lines;
+  }
+
+  static String variant(Map<String, String> variant) {
+    return variant.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+  }
+
+  /** The layout of the columns for the row and the system. */
+  private static String names(ComparisonReport report) {
+    return "%%-%ds  %%-%ds"
+        .formatted(
+            width(report, RowResult::label, "ROW"), width(report, RowResult::system, "SYSTEM"));
+  }
+
+  private static int width(ComparisonReport report, Function<RowResult, String> cell, String head) {
+    return report.results().stream()
+        .map(cell)
+        .mapToInt(String::length)
+        .reduce(head.length(), Math::max);
   }
 
   private static String conditions(ComparisonReport.Conditions on) {
@@ -106,11 +127,8 @@ final class ComparisonTable {
 
   /** The column of the servers grows with their number. */
   private static String layout(ComparisonReport report) {
-    int width =
-        report.results().stream()
-            .mapToInt(result -> servers(result.costs()).length())
-            .reduce(SERVERS.length(), Math::max);
-    return "%-13s  %-12s  %11s  %13s  %12s  %12s  %-" + width + "s  %10s  %8s  %7s  %7s  %s";
+    int width = width(report, result -> servers(result.costs()), SERVERS);
+    return names(report) + "  %11s  %13s  %12s  %12s  %-" + width + "s  %10s  %8s  %7s  %7s  %s";
   }
 
   private static String servers(RowResult.Costs costs) {
@@ -120,7 +138,7 @@ final class ComparisonTable {
   }
 
   private static String line(String layout, RowResult result, boolean first, String ratio) {
-    List<Object> cells = new ArrayList<>(List.of(first ? result.row() : "", result.system()));
+    List<Object> cells = new ArrayList<>(List.of(first ? result.label() : "", result.system()));
     cells.add(result.load().connections());
     List<String> figures = figures(result);
     cells.addAll(result.rate().max() > 0 ? figures : Collections.nCopies(figures.size(), "–"));
@@ -146,11 +164,11 @@ final class ComparisonTable {
   private static String ratio(ComparisonReport report, RowResult result) {
     return report.ratios().stream()
         .filter(ratio -> ratio.row() == result.row() && ratio.system().equals(result.system()))
+        .filter(ratio -> ratio.ownNodes() == result.load().ownNodes())
         .map(ratio ->
             "%.2f × the %s of %s".formatted(ratio.ratio(), ratio.figure(), ratio.other())
                 + (ratio.figure() == BenchRow.Figure.LATENCY ? " (less is better)" : ""))
-        .findFirst()
-        .orElse("");
+        .collect(Collectors.joining("; "));
   }
 
   private static List<String> failures(RowResult result) {
@@ -158,7 +176,7 @@ final class ComparisonTable {
         .map(failure ->
             "FAILED in %s, %s, %s: %s"
                 .formatted(
-                    result.row(), result.system(), times(failure.getValue()), failure.getKey()))
+                    result.label(), result.system(), times(failure.getValue()), failure.getKey()))
         .toList();
   }
 

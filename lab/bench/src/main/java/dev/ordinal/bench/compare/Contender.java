@@ -5,38 +5,51 @@ import dev.ordinal.bench.load.Lanes;
 import dev.ordinal.bench.load.LoadClients;
 import dev.ordinal.bench.load.RandomRows;
 import dev.ordinal.bench.load.Tuning;
-import dev.ordinal.bench.placement.Scenario;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.RunningSystem;
 import dev.ordinal.bench.system.SystemFailure;
 import dev.ordinal.bench.system.TestedSystem;
 import java.io.PrintWriter;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** A running system of a comparison. Its keys only grow, until its replicas are replaced. */
-final class Contender {
+final class Contender implements AutoCloseable {
   private static final int PROGRESS_SECONDS = 10;
 
   private final TestedSystem tested;
-  private final Scenario scenario;
+  private final CompareOptions options;
+  private final PeerDelay delay;
   private final PrintWriter progress;
   private RunningSystem system;
+
+  /** The settings that the replicas were started with. */
+  private Map<String, String> variant = Map.of();
+
   private boolean isUsed;
+  private boolean isRetired;
   private int keys;
   private long saidNanos;
 
-  Contender(TestedSystem tested, RunningSystem system, Scenario scenario, PrintWriter progress) {
-    this.scenario = scenario;
+  /** Starts the replicas, as {@link TestedSystem#start} does. */
+  Contender(TestedSystem tested, CompareOptions options, PeerDelay delay, PrintWriter progress)
+      throws InterruptedException {
     this.tested = tested;
-    this.system = system;
+    this.options = options;
+    this.delay = delay;
     this.progress = progress;
+    this.system = tested.start(options.setup(tested.workloads(), delay, variant));
   }
 
   String name() {
     return tested.name();
+  }
+
+  TestedSystem tested() {
+    return tested;
   }
 
   RunningSystem system() {
@@ -44,29 +57,44 @@ final class Contender {
   }
 
   /** Starts new replicas of the same system. The caller closes them. */
-  Contender startAnother(CompareOptions options, PeerDelay delay) throws InterruptedException {
-    return new Contender(
-        tested, tested.start(options.setup(tested.workloads(), delay)), scenario, progress);
+  Contender startAnother() throws InterruptedException {
+    progress.println(name() + ": starting new replicas");
+    return new Contender(tested, options, delay, progress);
   }
 
-  /** Replaces replicas that have had any load. The old ones stay if the new ones do not start. */
-  void renew(CompareOptions options, PeerDelay delay) throws InterruptedException {
-    if (isUsed) {
-      progress.println(name() + ": starting new replicas");
-      RunningSystem old = system;
-      system = startAnother(options, delay).system();
-      keys = 0;
-      isUsed = false;
-      old.close();
+  /** Lets the next schedulers have new replicas, if these have had any load. */
+  void retireUsedReplicas() {
+    isRetired = isUsed;
+  }
+
+  /** Replaces replicas that are retired or have other settings, and gives new ones their keys. */
+  void prepareForSchedulers(BenchRow row, Tuning tuning) throws InterruptedException {
+    Map<String, String> wanted = new HashMap<>(tuning.variant());
+    tested.settings(row.clients()).stream()
+        .filter(setting -> !setting.isOfReplicas())
+        .forEach(setting -> wanted.remove(setting.name()));
+    if (isRetired || !wanted.equals(variant)) {
+      renew(wanted);
+    }
+    if (!isUsed) {
+      warmUp(options.randomRows(row), 0);
     }
   }
 
-  LoadClients start(BenchRow row, RandomRows rows, Tuning tuning) {
-    return LoadClients.start(system, row, rows, tuning, scenario);
+  /** The old replicas stay if the new ones do not start. */
+  private void renew(Map<String, String> wanted) throws InterruptedException {
+    progress.println(name() + ": starting new replicas");
+    RunningSystem old = system;
+    system = tested.start(options.setup(tested.workloads(), delay, wanted));
+    variant = wanted;
+    keys = 0;
+    isUsed = false;
+    isRetired = false;
+    old.close();
   }
 
   boolean does(BenchRow row) {
-    return tested.workloads().contains(row);
+    return options.rows(name(), tested.workloads()).contains(row);
   }
 
   /** Creates those of {@code rows} that an earlier call has not created. */
@@ -108,11 +136,16 @@ final class Contender {
         });
   }
 
-  /** Puts for at least {@code seconds}, and until it has made {@code commitsMin} commits. */
-  void warmUp(RandomRows rows, Tuning tuning, int seconds, long commitsMin)
-      throws InterruptedException {
+  /** Creates {@code rows}, and puts for at least {@code seconds} and the prior commits. */
+  void warmUp(RandomRows rows, int seconds) throws InterruptedException {
+    growTo(rows);
+    long commitsMin = options.priorCommits();
+    if (seconds == 0 && commitsMin == 0) {
+      return;
+    }
     long commits = 0;
-    try (LoadClients clients = start(BenchRow.PUT, rows, tuning)) {
+    try (LoadClients clients =
+        LoadClients.start(system, BenchRow.PUT, rows, options.tuning(BenchRow.PUT))) {
       for (int second = 1; second <= seconds || commits < commitsMin; second++) {
         TimeUnit.SECONDS.sleep(1);
         commits += clients.load().take().operations();
@@ -125,5 +158,10 @@ final class Contender {
         }
       }
     }
+  }
+
+  @Override
+  public void close() {
+    system.close();
   }
 }

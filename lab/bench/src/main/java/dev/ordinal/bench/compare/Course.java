@@ -1,11 +1,10 @@
 package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.load.Lanes;
-import dev.ordinal.bench.load.LoadClients;
-import dev.ordinal.bench.load.RandomRows;
-import dev.ordinal.bench.load.RowLoad;
 import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.Setting;
+import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,99 +17,106 @@ final class Course {
   /** The start of each stretch of load, which is not measured. */
   static final Duration RAMP = Duration.ofSeconds(1);
 
-  /** A trial only ranks the settings, so a shorter start will do. */
-  static final Duration TRIAL_RAMP = Duration.ofMillis(500);
+  /** Enough for a trial, which only ranks settings, and for schedulers that have only paused. */
+  static final Duration SHORT_RAMP = Duration.ofMillis(500);
 
-  private final Contender contender;
-  private final BenchRow row;
-  private final RandomRows rows;
-  private final List<RowResult.Trial> trials = new ArrayList<>();
+  private final Subject subject;
+  private final Stretches stretches;
+  private final PrintWriter progress;
+  private final Trials trials;
   private final List<Window> windows = new ArrayList<>();
   private final Map<String, Long> failures = new TreeMap<>();
   private Tuning tuning;
 
+  /**
+   * What a course measures.
+   *
+   * @param ownNodes whether its schedulers try their own nodes first
+   */
+  record Subject(BenchRow row, String system, boolean ownNodes) {
+    @Override
+    public String toString() {
+      return RowResult.label(row, ownNodes) + ", " + system;
+    }
+  }
+
   /** {@code tuning} is used unless trials choose another. */
-  Course(Contender contender, BenchRow row, RandomRows rows, Tuning tuning) {
-    this.contender = contender;
-    this.row = row;
-    this.rows = rows;
+  Course(
+      Subject subject, Stretches stretches, Tuning tuning, int trialSeconds, PrintWriter progress) {
+    this.subject = subject;
+    this.stretches = stretches;
     this.tuning = tuning;
+    this.progress = progress;
+    this.trials = new Trials(candidate -> trial(candidate, trialSeconds));
   }
 
   void warmUp(int seconds) throws InterruptedException {
     run(tuning, Duration.ZERO, seconds);
   }
 
-  /** Tries each of {@code candidates}, and keeps the fastest. Returns a line of progress. */
-  String tune(List<Tuning> candidates, int seconds) throws InterruptedException {
-    for (Tuning candidate : candidates) {
-      double rate = run(candidate, TRIAL_RAMP, seconds).map(Window::rate).orElse(0.0);
-      trials.add(new RowResult.Trial(candidate.connections(), candidate.batch(), rate));
-    }
-    tuning = RowResult.Trial.best(trials);
-    return "%s, %s, by %s: %s"
-        .formatted(
-            row,
-            contender.name(),
-            row.places() ? "batch" : "connections",
-            trials.stream()
-                .map(trial ->
-                    "%d: %,.0f/s"
-                        .formatted(
-                            row.places() ? trial.batch() : trial.connections(), trial.rate()))
-                .toList());
+  /** Tries each of {@code candidates}, and keeps the fastest. */
+  void tune(List<Tuning> candidates) throws InterruptedException {
+    tuning = trials.tryAll(candidates);
   }
 
-  /** Measures one more window. Returns a line of progress. */
-  String measure(int window, int of, int seconds) throws InterruptedException {
-    Optional<Window> measured = run(tuning, RAMP, seconds);
+  /** Keeps what {@link Trials#search} finds. */
+  void tune(List<Integer> batches, List<Setting> settings) throws InterruptedException {
+    tuning = trials.search(tuning, batches, settings);
+    progress.println("%s: chose %s".formatted(subject, describe(tuning)));
+  }
+
+  private RowResult.Trial trial(Tuning candidate, int seconds) throws InterruptedException {
+    Window window = run(candidate, SHORT_RAMP, seconds).orElse(Window.NOTHING);
+    progress.println("%s, trial of %s: %s".formatted(subject, describe(candidate), window));
+    return RowResult.Trial.of(candidate, window);
+  }
+
+  private String describe(Tuning settings) {
+    return subject.row.places()
+        ? "batch %d %s"
+            .formatted(settings.batch(), ComparisonTable.variant(settings.variant()))
+            .strip()
+        : settings.connections() + " connections";
+  }
+
+  /** Measures one more window. */
+  void measure(int window, int of, Duration ramp, int seconds) throws InterruptedException {
+    Optional<Window> measured = run(tuning, ramp, seconds);
     measured.ifPresent(windows::add);
-    return "%s, %s, %d of %d: %s"
-        .formatted(
-            row,
-            contender.name(),
-            window,
-            of,
-            measured
-                .map(Window::toString)
-                .orElse("FAILED: " + String.join("; ", failures.keySet())));
+    String figures =
+        measured.map(Window::toString).orElse("FAILED: " + String.join("; ", failures.keySet()));
+    progress.println("%s, %d of %d: %s".formatted(subject, window, of, figures));
   }
 
   RowResult result(int keys) {
     return RowResult.of(
-        row,
-        contender.name(),
-        new RowResult.Load(keys, tuning.connections(), tuning.batch(), trials),
+        subject.row,
+        subject.system,
+        new RowResult.Load(
+            keys,
+            tuning.connections(),
+            tuning.batch(),
+            tuning.variant(),
+            subject.ownNodes,
+            trials.done()),
         windows,
         failures);
+  }
+
+  /** Ends its clients. A further stretch connects new ones. */
+  void disconnect() {
+    stretches.disconnect();
   }
 
   /** One stretch of load, and what it showed after {@code ramp}; empty if it broke off. */
   private Optional<Window> run(Tuning clients, Duration ramp, int seconds)
       throws InterruptedException {
-    contender.system().deleteObsoleteFiles();
     try {
-      LoadClients started = contender.start(row, rows, clients);
-      try (started) {
-        Thread.sleep(ramp);
-        return Optional.of(window(started.load(), seconds));
-      } finally {
-        // A load checks its result when it stops.
-        started.load().failures().forEach(this::failed);
-      }
+      return Optional.of(stretches.run(clients, ramp, seconds, this::failed));
     } catch (RuntimeException failure) {
       failed(Lanes.reason(failure), 1);
       return Optional.empty();
     }
-  }
-
-  private Window window(RowLoad load, int seconds) throws InterruptedException {
-    List<Long> pids = contender.system().pids();
-    load.take();
-    Window.Usage before = Window.Usage.now(pids);
-    Thread.sleep(Duration.ofSeconds(seconds));
-    RowLoad.Interval done = load.take();
-    return Window.between(before, Window.Usage.now(pids), done);
   }
 
   void failed(String reason, long times) {

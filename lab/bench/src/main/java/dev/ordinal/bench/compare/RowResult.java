@@ -4,8 +4,6 @@ import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.placement.PlacementTally.Contention;
 import dev.ordinal.bench.system.BenchRow;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,20 +50,41 @@ record RowResult(
    * What the windows ran with.
    *
    * @param keys in the store
-   * @param trials how {@code connections} or {@code batch} was chosen; empty if there was no choice
+   * @param variant the values of the system's own settings
+   * @param ownNodes whether each scheduler tried its own nodes first
+   * @param trials how the other components were chosen; empty if there was no choice
    */
-  record Load(int keys, int connections, int batch, List<Trial> trials) {
+  record Load(
+      int keys,
+      int connections,
+      int batch,
+      Map<String, String> variant,
+      boolean ownNodes,
+      List<Trial> trials) {
     Load {
       trials = List.copyOf(trials);
     }
   }
 
-  /** The operations a second in a short run with these settings. */
-  record Trial(int connections, int batch, double rate) {
-    /** The settings of the fastest of {@code trials}. */
-    static Tuning best(List<Trial> trials) {
-      Trial best = Collections.max(trials, Comparator.comparingDouble(Trial::rate));
-      return new Tuning(best.connections, best.batch);
+  /** The operations a second in a short run with these settings, and the share of skipped tasks. */
+  record Trial(
+      int connections, int batch, Map<String, String> variant, double rate, double skipped) {
+    static Trial of(Tuning tuning, Window window) {
+      Contention contention = window.contention();
+      return new Trial(
+          tuning.connections(),
+          tuning.batch(),
+          tuning.variant(),
+          window.rate(),
+          contention == null ? 0 : contention.skipped());
+    }
+
+    Tuning tuning() {
+      return new Tuning(connections, batch, variant);
+    }
+
+    boolean isValid() {
+      return rate > 0 && skipped < Contention.SKIPPED_MAX;
     }
   }
 
@@ -108,6 +127,19 @@ record RowResult(
             median(all, Contention::refused),
             median(all, Contention::skipped),
             median(all, Contention::allocation));
+  }
+
+  /** How the tables name a row under a policy. */
+  static String label(BenchRow row, boolean ownNodes) {
+    return row + (ownNodes ? " own" : "");
+  }
+
+  String label() {
+    return label(row, load.ownNodes);
+  }
+
+  boolean skipsTooMany() {
+    return contention != null && contention.skipped() >= Contention.SKIPPED_MAX;
   }
 
   /** The figure by which this row compares systems. */

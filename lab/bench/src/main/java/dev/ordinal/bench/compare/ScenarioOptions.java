@@ -21,6 +21,11 @@ final class ScenarioOptions {
   private boolean ownNodes;
 
   @Option(
+      names = "--both-policies",
+      description = "Measure each row of schedulers with --own-nodes, and then without.")
+  private boolean bothPolicies;
+
+  @Option(
       names = "--nodes",
       paramLabel = "FILE",
       description = "Nodes as CSV, as for demo (default: those of the openb trace).")
@@ -32,15 +37,19 @@ final class ScenarioOptions {
       description = "Tasks as CSV, as for demo (default: those of the openb trace).")
   private @Nullable Path pods;
 
-  private @Nullable Scenario scenario;
+  private @Nullable ClusterTrace trace;
 
   /** Reads the files. Returns what is wrong, in words. */
   List<String> problems(boolean hasSchedulers) {
-    if (!hasSchedulers && !notes().isEmpty()) {
-      return List.of("--own-nodes, --nodes and --pods need a row of schedulers in --rows");
+    if (!hasSchedulers && (bothPolicies || !notes().isEmpty())) {
+      return List.of(
+          "--own-nodes, --both-policies, --nodes and --pods need a row of schedulers in --rows");
+    }
+    if (ownNodes && bothPolicies) {
+      return List.of("--own-nodes and --both-policies exclude each other");
     }
     try {
-      return scenario().trace().hasWork()
+      return trace().hasWork()
           ? List.of()
           : List.of("no task of --pods needs resources that a node has");
     } catch (UncheckedIOException e) {
@@ -48,11 +57,20 @@ final class ScenarioOptions {
     }
   }
 
-  Scenario scenario() {
-    if (scenario == null) {
-      scenario = new Scenario(ClusterTrace.of(workload()), ownNodes);
+  /** For each policy to measure, whether it has own nodes. A single scheduler owns all nodes. */
+  List<Boolean> policies(int schedulers) {
+    return bothPolicies && schedulers > 1 ? List.of(true, false) : List.of(ownNodes);
+  }
+
+  Scenario scenario(boolean withOwnNodes) {
+    return new Scenario(trace(), withOwnNodes);
+  }
+
+  private ClusterTrace trace() {
+    if (trace == null) {
+      trace = ClusterTrace.of(workload());
     }
-    return scenario;
+    return trace;
   }
 
   private PlacementWorkload workload() {

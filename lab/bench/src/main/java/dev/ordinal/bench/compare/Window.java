@@ -3,6 +3,7 @@ package dev.ordinal.bench.compare;
 import dev.ordinal.bench.load.RowLoad;
 import dev.ordinal.bench.placement.PlacementTally.Contention;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -48,7 +49,16 @@ record Window(
     }
   }
 
-  static Window between(Usage before, Usage after, RowLoad.Interval done) {
+  /** Lets {@code load} run for {@code seconds}. {@code servers} has the leader's process first. */
+  static Window measure(List<Long> servers, RowLoad load, int seconds) throws InterruptedException {
+    load.take();
+    Usage before = Usage.now(servers);
+    Thread.sleep(Duration.ofSeconds(seconds));
+    RowLoad.Interval done = load.take();
+    return between(before, Usage.now(servers), done);
+  }
+
+  private static Window between(Usage before, Usage after, RowLoad.Interval done) {
     // A window without any operation shows what was used in all.
     double operations = Math.max(1, done.operations());
     List<Double> cpu = new ArrayList<>();

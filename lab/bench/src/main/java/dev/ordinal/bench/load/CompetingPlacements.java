@@ -12,13 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** The load of competing schedulers. It continues on the tasks that an earlier load has left. */
+/**
+ * The load of competing schedulers. It continues on the tasks that an earlier load has left.
+ *
+ * <p>It can pause while another system is measured. The schedulers then keep their connections,
+ * their caches and their refused tasks, so even a short window shows their steady state.
+ */
 public final class CompetingPlacements implements RowLoad {
   private static final int ROW_BYTES = 256;
   private static final int FILLING_ROUNDS_MAX = 1_000;
@@ -30,15 +36,19 @@ public final class CompetingPlacements implements RowLoad {
   private final Scenario scenario;
   private final RandomRows rows = new RandomRows(1, ROW_BYTES, 1);
   private final List<CompetingScheduler> schedulers;
-  private final Lanes lanes;
+  private Lanes lanes;
+  private boolean isPaused;
+  private long pausedNanos;
 
-  /** Fills the cluster if it is empty, and starts a scheduler on each connection. */
+  /**
+   * Fills the cluster if it is empty, and starts a scheduler on each connection, as {@link #resume}
+   * does.
+   */
   public CompetingPlacements(Supplier<PlacementStore> connect, Scenario scenario, Tuning tuning) {
     this.scenario = scenario;
 
     List<Binding> present;
     try (PlacementStore store = connect.get()) {
-      store.compact();
       present = store.list();
       if (present.isEmpty()) {
         present = fill(store);
@@ -49,10 +59,45 @@ public final class CompetingPlacements implements RowLoad {
         stores.add(connect.get());
       }
       this.schedulers = follow(stores, present, tuning.batch());
-      this.lanes = Lanes.start(schedulers.stream().<Lanes.Lane>map(each -> each::round).toList());
+      this.lanes = startRounds();
     } catch (RuntimeException | Error failed) {
       disconnect();
       throw failed;
+    }
+  }
+
+  /** The first rounds all begin together, on equal caches. So this waits until they are over. */
+  private Lanes startRounds() {
+    List<CompletableFuture<?>> firstRounds = new ArrayList<>();
+    List<Lanes.Lane> rounds = new ArrayList<>();
+    for (CompetingScheduler scheduler : schedulers) {
+      CompletableFuture<Boolean> first = new CompletableFuture<>();
+      firstRounds.add(first.completeOnTimeout(false, ROUND_MINUTES_MAX, TimeUnit.MINUTES));
+      rounds.add(() -> scheduler.round().whenComplete((_, _) -> first.complete(true)));
+    }
+    Lanes started = Lanes.start(rounds);
+    firstRounds.forEach(CompletableFuture::join);
+    return started;
+  }
+
+  /** Ends the rounds under way, and compares the store with the answers. */
+  public void pause() {
+    if (!isPaused) {
+      isPaused = true;
+      lanes.stop();
+      pausedNanos = System.nanoTime();
+      if (lanes.failures().isEmpty()) {
+        compareWithStore();
+      }
+    }
+  }
+
+  /** Continues after a pause without failures, and waits until each scheduler has had a round. */
+  public void resume() {
+    if (isPaused) {
+      isPaused = false;
+      tally.paused(System.nanoTime() - pausedNanos);
+      lanes = startRounds();
     }
   }
 
@@ -98,10 +143,7 @@ public final class CompetingPlacements implements RowLoad {
   @Override
   public void stop() {
     try {
-      lanes.stop();
-      if (lanes.failures().isEmpty()) {
-        compareWithStore();
-      }
+      pause();
     } finally {
       disconnect();
     }

@@ -1,6 +1,5 @@
 package dev.ordinal.bench.load;
 
-import dev.ordinal.bench.placement.Scenario;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.RunningSystem;
@@ -11,7 +10,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 
-/** The clients of one workload on one system, and the load that they are. */
+/** The clients of one workload on one system, except schedulers, and their load. */
 public final class LoadClients implements AutoCloseable {
   private static final int STEADY_PER_SECOND = 300;
   private static final Key COUNTER = Key.of("bench-counter");
@@ -23,13 +22,12 @@ public final class LoadClients implements AutoCloseable {
   private final List<Driver> drivers = new ArrayList<>();
   private final RowLoad load;
 
-  private LoadClients(
-      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning, Scenario scenario) {
+  private LoadClients(RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning) {
     this.system = system;
     this.workload = workload;
     this.rows = rows;
     try {
-      this.load = started(tuning, scenario);
+      this.load = started(tuning);
     } catch (RuntimeException | Error failed) {
       drivers.forEach(Driver::close);
       throw failed;
@@ -38,20 +36,15 @@ public final class LoadClients implements AutoCloseable {
 
   /** Connects the clients and starts the load, which is spread evenly over the connections. */
   public static LoadClients start(
-      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning, Scenario scenario) {
-    return new LoadClients(system, workload, rows, tuning, scenario);
+      RunningSystem system, BenchRow workload, RandomRows rows, Tuning tuning) {
+    return new LoadClients(system, workload, rows, tuning);
   }
 
   public RowLoad load() {
     return load;
   }
 
-  private RowLoad started(Tuning tuning, Scenario scenario) {
-    if (workload.places()) {
-
-      return new CompetingPlacements(
-          () -> system.connectScheduler(workload, scenario.trace()), scenario, tuning);
-    }
+  private RowLoad started(Tuning tuning) {
     int connections = tuning.connections();
     List<Driver> clients =
         IntStream.range(0, connections).mapToObj(_ -> connect(workload)).toList();
@@ -85,7 +78,16 @@ public final class LoadClients implements AutoCloseable {
 
   private Lanes.Lane lane(Driver driver, int lane, int lanes) {
     return switch (workload) {
-      case STEADY, STEADY_COLD, PUT, PUT_UNARY, PUT_ONE, PUT_100K, PUT_4K, PUT_1M, PUT_10M ->
+      case STEADY,
+          STEADY_COLD,
+          STEADY_EARLY,
+          PUT,
+          PUT_UNARY,
+          PUT_ONE,
+          PUT_100K,
+          PUT_4K,
+          PUT_1M,
+          PUT_10M ->
           () -> driver.put(rows.key(), rows.value());
       case READ -> () -> driver.read(rows.key());
       case HOT_KEY -> () -> driver.update(HOT_KEY, rows.value());
@@ -105,7 +107,11 @@ public final class LoadClients implements AutoCloseable {
           READ_SETS_16,
           POOLS_1,
           POOLS,
-          POOLS_16 ->
+          POOLS_16,
+          PLACEMENTS_64,
+          POOLS_64,
+          PLACEMENTS_256,
+          POOLS_256 ->
           throw new IllegalArgumentException(workload + " have no lanes");
     };
   }

@@ -22,6 +22,12 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   /** The largest batch. With its ends, it stays within every system's limit of operations. */
   public static final int BATCH_MAX = 128;
 
+  /**
+   * The most tasks that all schedulers should place at a time. More would not fit into the free
+   * tenth of the openb cluster and the capacity that their ends free, and would be skipped.
+   */
+  public static final int TASKS_UNDER_WAY_MAX = 2_048;
+
   private static final int ENDS_MAX = 2 * BATCH_MAX;
   private static final double ALLOCATION = 0.9;
 
@@ -99,7 +105,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
     Resources[] free = cache.freeAfter(ends);
     List<Decision.Choice> choices = new ArrayList<>();
     List.copyOf(waiting.keySet()).forEach(task -> choose(task, free, choices));
-    long now = System.nanoTime();
+    long now = run.tally.now();
     for (int drawn = 0; choices.size() < run.batch && drawn < trace.requests().size(); drawn++) {
       long task = run.tasks.getAsLong();
       waiting.put(task, now);
@@ -132,7 +138,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   }
 
   private synchronized CompletableFuture<Long> answered(PlacementStore.Answer answer) {
-    long now = System.nanoTime();
+    long now = run.tally.now();
     long before = held;
     for (Binding binding : answer.placed()) {
       run.tally.placed(now - Objects.requireNonNull(waiting.remove(binding.task())));

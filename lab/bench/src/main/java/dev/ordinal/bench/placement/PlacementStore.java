@@ -31,9 +31,6 @@ public interface PlacementStore extends AutoCloseable {
   /** Creates the rows of the nodes, unless they exist. */
   void createNodes();
 
-  /** Drops the history of earlier loads, if that makes the store faster. It is not measured. */
-  default void compact() {}
-
   /** Reads all bindings. */
   List<Binding> list();
 

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.placement;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
@@ -14,6 +15,7 @@ public final class PlacementTally {
   private final LongAdder skipped = new LongAdder();
   private final LongAdder decisions = new LongAdder();
   private final DoubleAdder allocations = new DoubleAdder();
+  private final AtomicLong pausedNanos = new AtomicLong();
 
   /**
    * How hard schedulers competed, in shares from 0 to 1.
@@ -22,10 +24,22 @@ public final class PlacementTally {
    * @param skipped of all tasks: those that fitted on no node
    * @param allocation of the scarcest resource, as the mean over all decisions
    */
-  public record Contention(double refused, double skipped, double allocation) {}
+  public record Contention(double refused, double skipped, double allocation) {
+    /** A store that skips more has had easier work than the others. */
+    public static final double SKIPPED_MAX = 0.01;
+  }
 
   /** The time of each placement in nanoseconds, including its refused attempts. */
   public record Taken(Histogram latencies, Contention contention) {}
+
+  /** The clock for latencies, in nanoseconds. It stands still while the schedulers pause. */
+  long now() {
+    return System.nanoTime() - pausedNanos.get();
+  }
+
+  public void paused(long pauseNanos) {
+    pausedNanos.addAndGet(pauseNanos);
+  }
 
   void decided(double allocation) {
     decisions.increment();

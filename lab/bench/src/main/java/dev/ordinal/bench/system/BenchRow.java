@@ -9,6 +9,8 @@ public enum BenchRow {
   STEADY("steady", 1, 0, Figure.LATENCY),
   /** The same, in the first minute of new replicas. */
   STEADY_COLD("steady-cold", 1, 0, Figure.LATENCY),
+  /** The same, in the seconds 10 to 20 of new replicas. */
+  STEADY_EARLY("steady-early", 1, 0, Figure.LATENCY),
   /** Blind puts; a client may send many together. */
   PUT("put", 1, 256, Figure.RATE),
   /** Blind puts, one call each. */
@@ -43,7 +45,7 @@ public enum BenchRow {
   PUT_1M("put-1m", 256, 1_000_000),
   /** As {@link #TXN}, over a million keys. */
   TXN_1M("txn-1m", 64, 1_000_000),
-  /** As {@link #PUT}, over ten million keys. It runs only if it is named. */
+  /** As {@link #PUT}, over ten million keys. */
   PUT_10M("put-10m", 256, 10_000_000),
   /** One scheduler places and ends tasks. Ordinal uses counters and alternatives. */
   PLACEMENTS_1("placements-1", 1, 1, Figure.RATE),
@@ -62,7 +64,15 @@ public enum BenchRow {
   /** The same on Ordinal with resource pools. */
   POOLS_16("pools-16", 16, 1, Figure.RATE),
   /** The same on Ordinal with plain read sets. */
-  READ_SETS_16("read-sets-16", 16, 1, Figure.RATE);
+  READ_SETS_16("read-sets-16", 16, 1, Figure.RATE),
+  /** As {@link #PLACEMENTS_1}, with 64 competing schedulers. */
+  PLACEMENTS_64("placements-64", 64, 1, Figure.RATE),
+  /** The same on Ordinal with resource pools. */
+  POOLS_64("pools-64", 64, 1, Figure.RATE),
+  /** As {@link #PLACEMENTS_1}, with 256 competing schedulers. */
+  PLACEMENTS_256("placements-256", 256, 1, Figure.RATE),
+  /** The same on Ordinal with resource pools. */
+  POOLS_256("pools-256", 256, 1, Figure.RATE);
 
   /** By which figure systems are compared. */
   public enum Figure {
@@ -118,7 +128,15 @@ public enum BenchRow {
             READ_SETS_16,
             POOLS_1,
             POOLS,
-            POOLS_16));
+            POOLS_16,
+            POOLS_64,
+            POOLS_256));
+  }
+
+  /** Whether it runs if no rows are named. The others take long. */
+  public boolean isDefault() {
+    return !EnumSet.of(STEADY_EARLY, PUT_10M, PLACEMENTS_64, POOLS_64, PLACEMENTS_256, POOLS_256)
+        .contains(this);
   }
 
   /** The row of the other systems that this one is compared with. */
@@ -128,13 +146,16 @@ public enum BenchRow {
       case READ_SETS_1, POOLS_1 -> PLACEMENTS_1;
       case READ_SETS, POOLS -> PLACEMENTS;
       case READ_SETS_16, POOLS_16 -> PLACEMENTS_16;
+      case POOLS_64 -> PLACEMENTS_64;
+      case POOLS_256 -> PLACEMENTS_256;
       default -> this;
     };
   }
 
   /** Whether its clients are schedulers. */
   public boolean places() {
-    return EnumSet.of(PLACEMENTS_1, PLACEMENTS, PLACEMENTS_16).contains(ofOthers());
+    return EnumSet.of(PLACEMENTS_1, PLACEMENTS, PLACEMENTS_16, PLACEMENTS_64, PLACEMENTS_256)
+        .contains(ofOthers());
   }
 
   /** Whether its clients are schedulers that do without Ordinal's counters and alternatives. */
@@ -143,7 +164,7 @@ public enum BenchRow {
   }
 
   public boolean placesByPools() {
-    return EnumSet.of(POOLS_1, POOLS, POOLS_16).contains(this);
+    return EnumSet.of(POOLS_1, POOLS, POOLS_16, POOLS_64, POOLS_256).contains(this);
   }
 
   public int clients() {
@@ -157,7 +178,7 @@ public enum BenchRow {
 
   /** Whether it has the everyday load, on keys of its own. */
   public boolean isSteady() {
-    return this == STEADY || this == STEADY_COLD;
+    return this == STEADY || this == STEADY_COLD || this == STEADY_EARLY;
   }
 
   /** The keys in the store: this row's own number, or else {@code chosen}. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -29,12 +30,31 @@ public final class OrdinalSystem implements TestedSystem {
   /** The same store, measured through etcd's API. */
   public static final String NAME_AS_ETCD = "ordinal-etcd";
 
+  /** The same store, with a JIT compiler that ignores the training data of the AOT cache. */
+  public static final String NAME_UNTRAINED = "ordinal-untrained";
+
+  private static final String JAVA_OPTIONS = "ORDINAL_JAVA_OPTS";
   private static final Duration RESTART_MAX = Duration.ofMinutes(3);
   private static final Duration LOOK = Duration.ofMillis(100);
 
+  private final String name;
+
+  public OrdinalSystem() {
+    this(NAME);
+  }
+
+  private OrdinalSystem(String name) {
+    this.name = name;
+  }
+
+  /** The system {@value #NAME_UNTRAINED}. */
+  public static OrdinalSystem untrained() {
+    return new OrdinalSystem(NAME_UNTRAINED);
+  }
+
   @Override
   public String name() {
-    return NAME;
+    return name;
   }
 
   @Override
@@ -44,24 +64,47 @@ public final class OrdinalSystem implements TestedSystem {
 
   @Override
   public RunningSystem start(SystemSetup setup) throws InterruptedException {
-    LocalCluster cluster = startReplicas(setup, layout -> layout);
+    LocalCluster cluster = startReplicas(launcher(), setup, layout -> layout);
     OrdinalClient observer =
         OrdinalClient.builder(cluster.addresses()).name("bench-observer").build();
     return new Running(cluster, observer);
   }
 
+  private Launcher launcher() {
+    Launcher launcher = Launcher.ofThisProgram();
+    if (!name.equals(NAME_UNTRAINED)) {
+      return launcher;
+    }
+    String variable =
+        "%s=%s -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+            .formatted(JAVA_OPTIONS, System.getenv().getOrDefault(JAVA_OPTIONS, ""));
+    return new Launcher(List.of("env", variable, launcher.words().getFirst()), List.of());
+  }
+
+  /** Says whether the replicas have the AOT cache, without which they warm up more slowly. */
+  public static String versionOf(LocalCluster cluster) {
+    boolean hasCache =
+        ProcessHandle.of(cluster.replicas().getFirst().pid())
+            .flatMap(replica -> replica.info().commandLine())
+            .filter(command -> command.contains("-XX:AOTCache="))
+            .isPresent();
+    return hasCache
+        ? "of this build"
+        : "of this build, WITHOUT ITS AOT CACHE: run the script learn to make it";
+  }
+
   /** Starts replicas in a temporary folder, on the ports that {@code ports} makes of free ones. */
   public static LocalCluster startReplicas(
-      SystemSetup setup, UnaryOperator<LocalCluster.Layout> ports, String... moreOptions)
+      Launcher launcher, SystemSetup setup, UnaryOperator<LocalCluster.Layout> ports)
       throws InterruptedException {
-    List<String> options = new ArrayList<>(List.of(moreOptions));
+    List<String> options = new ArrayList<>(launcher.serverOptions());
     if (setup.memory() != null) {
       options.addAll(List.of("--memory", setup.memory()));
     }
     LocalCluster.Layout layout =
         ports.apply(LocalCluster.Layout.onFreePorts(temporaryFolder(), setup.replicas()));
     return LocalCluster.start(
-        Launcher.ofThisProgram().serving(options.toArray(String[]::new)),
+        launcher.serving(options.toArray(String[]::new)),
         layout,
         true,
         new DelayedPeers(layout.peerPorts(), setup.delay()));
@@ -90,6 +133,12 @@ public final class OrdinalSystem implements TestedSystem {
         : new CounterPlacements(client, trace);
   }
 
+  /** As {@link RunningSystem#markHistory}. The replicas collect what lies below the floor. */
+  public static Runnable markHistory(OrdinalClient client) {
+    OrderId mark = client.snapshot().order();
+    return () -> client.retention().moveFloor(mark);
+  }
+
   private static Path temporaryFolder() {
     try {
       return Files.createTempDirectory("ordinal-bench-");
@@ -101,7 +150,7 @@ public final class OrdinalSystem implements TestedSystem {
   private record Running(LocalCluster cluster, OrdinalClient observer) implements RunningSystem {
     @Override
     public String version() {
-      return "of this build";
+      return versionOf(cluster);
     }
 
     @Override
@@ -126,9 +175,15 @@ public final class OrdinalSystem implements TestedSystem {
     }
 
     @Override
-    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+    public PlacementStore connectScheduler(
+        BenchRow row, ClusterTrace trace, Map<String, String> variant) {
       return scheduler(
           OrdinalClient.builder(cluster.addresses()).name("bench-scheduler").build(), row, trace);
+    }
+
+    @Override
+    public Runnable markHistory() {
+      return OrdinalSystem.markHistory(observer);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.ordinal.bench.system;
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.placement.PlacementStore;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Replicas that run. */
@@ -19,8 +20,17 @@ public interface RunningSystem extends AutoCloseable {
   /** Deletes files that the system would remove only after hours. Called while no load runs. */
   default void deleteObsoleteFiles() {}
 
-  /** A new connection for a scheduler, in a row of placements. */
-  PlacementStore connectScheduler(BenchRow row, ClusterTrace trace);
+  /** A new connection for a scheduler. {@code variant} has values for the {@link Setting}s. */
+  PlacementStore connectScheduler(BenchRow row, ClusterTrace trace, Map<String, String> variant);
+
+  /**
+   * Notes how far the history reaches now. Called while no load runs.
+   *
+   * @return an action that drops the history up to that point, unless it is gone already
+   */
+  default Runnable markHistory() {
+    return () -> {};
+  }
 
   /**
    * What only Ordinal is asked after all rows.

@@ -1,6 +1,7 @@
 package dev.ordinal.bench.system;
 
 import java.nio.file.Path;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param keys the most keys that the system will hold
  * @param valueBytes the size of their values
  * @param delay stands between the replicas
+ * @param variant values for the {@link Setting}s of the replicas; the others keep their defaults
  */
 public record SystemSetup(
     int replicas,
@@ -18,4 +20,5 @@ public record SystemSetup(
     @Nullable String memory,
     int keys,
     int valueBytes,
-    PeerDelay delay) {}
+    PeerDelay delay,
+    Map<String, String> variant) {}

@@ -1,5 +1,6 @@
 package dev.ordinal.bench.system;
 
+import java.util.List;
 import java.util.Set;
 
 /** A system that can be measured on this machine. Others than Ordinal are found as services. */
@@ -9,6 +10,19 @@ public interface TestedSystem {
 
   /** What it can do. */
   Set<BenchRow> workloads();
+
+  /** What trials choose, beside the batch, in a row with this number of schedulers. */
+  default List<Setting> settings(int schedulers) {
+    return List.of();
+  }
+
+  /**
+   * Whether it is fastest on new replicas, and therefore gets them for each row of schedulers.
+   * Other systems keep their warm replicas from one such row to the next.
+   */
+  default boolean prefersNewReplicas() {
+    return false;
+  }
 
   /**
    * Starts replicas on loopback, and waits until they answer. Every one syncs its log before it

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.bench.load.Tuning;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.PeerDelay;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,11 +18,12 @@ class CompareOptionsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--rows, 'put,get', '--rows must be one of steady, steady-cold,"
+    "--rows, 'put,get', '--rows must be one of steady, steady-cold, steady-early,"
         + " put, put-unary, put-one, txn, hot-key,"
         + " hot-key-plain, counter, read, subscribers, deliveries, put-100k, txn-100k, pages,"
         + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements-1, pools-1, read-sets-1,"
-        + " placements, pools, read-sets, placements-16, pools-16, read-sets-16, was ''get'''",
+        + " placements, pools, read-sets, placements-16, pools-16, read-sets-16,"
+        + " placements-64, pools-64, placements-256, pools-256, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
     "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
@@ -51,12 +51,13 @@ class CompareOptionsTest {
   }
 
   @Test
-  void withoutOptionsEverythingButTenMillionKeysIsMeasured() {
+  void withoutOptionsTheLongestRowsAreLeftOut() {
     CompareOptions options = options();
 
     assertThat(options.problems(SYSTEMS)).isEmpty();
     assertThat(options.rows())
-        .containsExactlyElementsOf(EnumSet.complementOf(EnumSet.of(BenchRow.PUT_10M)));
+        .contains(BenchRow.STEADY_COLD, BenchRow.PUT_1M, BenchRow.POOLS_16)
+        .doesNotContain(BenchRow.PUT_10M, BenchRow.POOLS_64, BenchRow.PLACEMENTS_256);
     assertThat(SYSTEMS).allMatch(system -> options.starts(system, Set.of(BenchRow.PUT)));
   }
 
@@ -81,7 +82,8 @@ class CompareOptionsTest {
   void aSystemIsSizedForTheRowsThatItDoes() {
     CompareOptions options = options("--rows", "put,put-1m,put-10m");
 
-    assertThat(options.setup(BenchRow.common(), PeerDelay.NONE).keys()).isEqualTo(1_000_000);
+    assertThat(options.setup(BenchRow.common(), PeerDelay.NONE, Map.of()).keys())
+        .isEqualTo(1_000_000);
   }
 
   @Test
@@ -91,14 +93,34 @@ class CompareOptionsTest {
     assertThat(options.trials(BenchRow.PUT_1M))
         .extracting(Tuning::connections)
         .containsExactly(1, 6, 16);
-    assertThat(options.trials(BenchRow.READ_SETS_16))
-        .allMatch(each -> each.connections() == 16)
-        .extracting(Tuning::batch)
-        .containsExactly(2, 8, 32, 128);
     assertThat(options.trials(BenchRow.PUT_ONE)).isEmpty();
     assertThat(options.tuning(BenchRow.PUT_ONE).connections()).isOne();
     assertThat(options.trials(BenchRow.HOT_KEY_PLAIN)).isEmpty();
     assertThat(options.tuning(BenchRow.HOT_KEY_PLAIN).connections()).isEqualTo(16);
+  }
+
+  @Test
+  void manySchedulersHaveSmallerBatches() {
+    assertThat(options().batches(BenchRow.POOLS_16)).containsExactly(128, 32, 8, 2);
+    assertThat(options().batches(BenchRow.POOLS_256)).containsExactly(8, 2);
+    assertThat(options("--batches=128").batches(BenchRow.POOLS_64)).containsExactly(32);
+  }
+
+  @Test
+  void aNamedPeerRunsTheRowsThatPoolsAreComparedWith() {
+    assertThat(options("--rows=pools-64", "--systems=ordinal,etcd").rows("etcd", BenchRow.common()))
+        .containsExactly(BenchRow.PLACEMENTS_64);
+    assertThat(options("--rows=pools-64").starts("etcd", BenchRow.common())).isFalse();
+  }
+
+  @Test
+  void aSingleSchedulerIsMeasuredOnceForBothPolicies() {
+    ScenarioOptions both = options("--both-policies").placing();
+
+    assertThat(both.policies(1)).containsExactly(false);
+    assertThat(both.policies(16)).containsExactly(true, false);
+    assertThat(options("--both-policies", "--own-nodes").problems(SYSTEMS))
+        .containsExactly("--own-nodes and --both-policies exclude each other");
   }
 
   @Test
@@ -116,8 +138,9 @@ class CompareOptionsTest {
   }
 
   @Test
-  void etcdsApiIsMeasuredOnlyIfItIsNamed() {
-    assertThat(options().starts("ordinal-etcd", BenchRow.common())).isFalse();
+  void etcdsApiAndTheReferencesAreMeasuredOnlyIfTheyAreNamed() {
+    assertThat(List.of("ordinal-etcd", "etcd-plain", "ordinal-untrained"))
+        .noneMatch(system -> options().starts(system, BenchRow.common()));
     assertThat(options("--systems", "ordinal-etcd").starts("ordinal-etcd", BenchRow.common()))
         .isTrue();
   }

@@ -3,6 +3,7 @@ package dev.ordinal.bench.compare;
 import static dev.ordinal.bench.compare.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.bench.placement.PlacementTally.Contention;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.RunningSystem.Findings;
 import java.util.Collections;
@@ -25,7 +26,9 @@ class ComparisonTableTest {
                 List.of(
                     result(BenchRow.PUT, "ordinal", 12_345, 15.5),
                     result(BenchRow.PUT, "etcd", 10_000, 20)),
-                List.of(new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 1.2345, "etcd")),
+                List.of(
+                    new Ratio(
+                        BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 1.2345, "etcd", false)),
                 List.of("zookeeper is not measured: it is missing")));
 
     assertThat(text)
@@ -38,6 +41,18 @@ class ComparisonTableTest {
         .contains("ordinal: applying waited at most 12 ms for a save or checkpoint")
         .contains("ordinal: a replica, killed after the last row, had all commits again in 5.3 s")
         .endsWith("zookeeper is not measured: it is missing");
+  }
+
+  @Test
+  void aRowOfSchedulersNamesItsPolicyAndTheVariantThatTrialsChose() {
+    var load = new RowResult.Load(1_000, 16, 32, Map.of("candidates", "3"), true, List.of());
+    var contention = new Contention(0.25, 0.005, 0.9);
+    Window window =
+        new Window(900, new Window.Latency(1, 2, 3), 8, List.of(1.0), 0, List.of(1L), contention);
+    RowResult etcd = RowResult.of(BenchRow.PLACEMENTS_16, "etcd", load, List.of(window), Map.of());
+
+    assertThat(ComparisonTable.of(report(List.of(etcd), List.of(), List.of())))
+        .containsPattern("placements-16 own +etcd +32 +25.0 +0.50 +90.0 +candidates=3\n");
   }
 
   @Test
@@ -55,7 +70,9 @@ class ComparisonTableTest {
     ComparisonReport report =
         report(
             List.of(result(BenchRow.PUT_ONE, "ordinal", 900, 1)),
-            List.of(new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 0.8, "etcd")),
+            List.of(
+                new Ratio(
+                    BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 0.8, "etcd", false)),
             List.of());
 
     assertThat(ComparisonTable.of(report)).contains("0.80 × the p50 of etcd (less is better)");
@@ -109,7 +126,9 @@ class ComparisonTableTest {
     ComparisonReport report =
         report(
             List.of(result(BenchRow.PUT_ONE, "etcd", 900, 1)),
-            List.of(new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 1.5, "etcd")),
+            List.of(
+                new Ratio(
+                    BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 1.5, "etcd", false)),
             List.of());
 
     JsonNode json = JsonMapper.builder().build().valueToTree(report);

@@ -11,27 +11,27 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PlacementPlotTest {
   @Test
-  void barsHaveOneScaleAndAFailedResultHasNone() {
+  void bothPoliciesShareTheScaleAndTheSingleSchedulerAndAFailedResultHasNoPoint() {
     String plot =
         PlacementPlot.of(
             List.of(
                 Results.result(BenchRow.PUT, "ordinal", 90_000, 1),
-                Results.result(BenchRow.PLACEMENTS_16, "ordinal", 4_000, 1),
-                Results.result(BenchRow.PLACEMENTS_16, "etcd", 1_000, 1),
+                Results.result(BenchRow.POOLS_1, "ordinal", 2_000, 1),
+                Results.onOwnNodes(BenchRow.POOLS_16, "ordinal", 4_000),
+                Results.result(BenchRow.POOLS_16, "ordinal", 3_000, 1),
+                Results.result(BenchRow.PLACEMENTS_256, "etcd", 1_000, 1),
                 Results.result(
-                    BenchRow.PLACEMENTS_16, "zookeeper", 9_000, 1, Map.of("overbooked", 1L)),
-                Results.result(BenchRow.READ_SETS_16, "ordinal", 2_000, 1)));
+                    BenchRow.PLACEMENTS_16, "zookeeper", 9_000, 1, Map.of("overbooked", 1L))));
 
     assertThat(plot)
         .containsSubsequence(
-            "16 schedulers",
-            "counters",
-            "350.0",
-            "4,000",
-            "plain read sets",
-            "175.0",
-            "etcd",
-            "87.5")
+            "own nodes first",
+            "points='20.0,-120.0 160.0,-240.0'",
+            "any node",
+            "points='20.0,-120.0 160.0,-180.0'",
+            "points='300.0,-60.0'",
+            "ordinal, pools",
+            "etcd")
         .doesNotContain("zookeeper", "90,000");
   }
 

@@ -2,6 +2,7 @@ package dev.ordinal.bench.compare;
 
 import static dev.ordinal.bench.compare.Results.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.ordinal.bench.system.BenchRow;
 import java.util.List;
@@ -16,8 +17,9 @@ class RatioTest {
             result(BenchRow.PUT, "etcd", 15_000, 16),
             result(BenchRow.PUT, "zookeeper", 10_000, 4));
 
-    assertThat(Ratio.of(BenchRow.PUT, results))
-        .containsExactly(new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "etcd"));
+    assertThat(Ratio.of(results))
+        .containsExactly(
+            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "etcd", false));
   }
 
   @Test
@@ -28,9 +30,9 @@ class RatioTest {
             result(BenchRow.PUT_ONE, "etcd", 900, 1),
             result(BenchRow.PUT_ONE, "zookeeper", 800, 0.5));
 
-    assertThat(Ratio.of(BenchRow.PUT_ONE, results))
+    assertThat(Ratio.of(results))
         .containsExactly(
-            new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 3, "zookeeper"));
+            new Ratio(BenchRow.PUT_ONE, "ordinal", BenchRow.Figure.LATENCY, 3, "zookeeper", false));
   }
 
   @Test
@@ -39,7 +41,7 @@ class RatioTest {
         List.of(
             result(BenchRow.PUT_ONE, "ordinal", 700, 1.5), result(BenchRow.PUT_ONE, "etcd", 0, 0));
 
-    assertThat(Ratio.of(BenchRow.PUT_ONE, results)).isEmpty();
+    assertThat(Ratio.of(results)).isEmpty();
   }
 
   @Test
@@ -50,9 +52,10 @@ class RatioTest {
             result(BenchRow.PUT, "etcd", 10_000, 16),
             result(BenchRow.PUT_UNARY, "ordinal", 15_000, 12));
 
-    assertThat(Ratio.of(BenchRow.PUT_UNARY, results))
+    assertThat(Ratio.of(results))
         .containsExactly(
-            new Ratio(BenchRow.PUT_UNARY, "ordinal", BenchRow.Figure.RATE, 1.5, "etcd"));
+            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 3, "etcd", false),
+            new Ratio(BenchRow.PUT_UNARY, "ordinal", BenchRow.Figure.RATE, 1.5, "etcd", false));
   }
 
   @Test
@@ -63,20 +66,39 @@ class RatioTest {
             result(BenchRow.PUT_1M, "etcd", 40_000, 16),
             result(BenchRow.PUT_10M, "ordinal", 15_000, 12));
 
-    assertThat(Ratio.of(BenchRow.PUT_10M, results))
-        .containsExactly(
-            new Ratio(BenchRow.PUT_10M, "ordinal", BenchRow.Figure.RATE, 0.5, "put-1m"));
+    assertThat(Ratio.of(results))
+        .endsWith(
+            new Ratio(BenchRow.PUT_10M, "ordinal", BenchRow.Figure.RATE, 0.5, "put-1m", false));
   }
 
   @Test
-  void theFastestTrialChoosesTheConnections() {
-    List<RowResult.Trial> trials =
+  void aReferenceHasItsOwnRatioAndIsNoPeer() {
+    List<RowResult> results =
         List.of(
-            new RowResult.Trial(1, 1, 7),
-            new RowResult.Trial(6, 1, 21),
-            new RowResult.Trial(16, 1, 19));
+            result(BenchRow.POOLS_64, "ordinal", 6_000, 1),
+            result(BenchRow.PLACEMENTS_64, "etcd", 1_000, 1),
+            result(BenchRow.PLACEMENTS_64, "etcd-plain", 2_000, 1),
+            result(BenchRow.PLACEMENTS_64, "ordinal-untrained", 3_000, 1),
+            result(BenchRow.POOLS_64, "ordinal-untrained", 4_000, 1));
 
-    assertThat(RowResult.Trial.best(trials).connections()).isEqualTo(6);
+    assertThat(Ratio.of(results))
+        .extracting(Ratio::other, Ratio::ratio)
+        .containsExactly(
+            tuple("etcd", 6.0), tuple("etcd-plain", 3.0), tuple("ordinal-untrained", 1.5));
+  }
+
+  @Test
+  void onlyResultsOfTheSamePolicyAreCompared() {
+    List<RowResult> results =
+        List.of(
+            Results.onOwnNodes(BenchRow.POOLS_16, "ordinal", 8_000),
+            Results.onOwnNodes(BenchRow.PLACEMENTS_16, "etcd", 4_000),
+            result(BenchRow.POOLS_16, "ordinal", 6_000, 1),
+            result(BenchRow.PLACEMENTS_16, "etcd", 1_000, 1));
+
+    assertThat(Ratio.of(results))
+        .extracting(Ratio::ownNodes, Ratio::ratio)
+        .containsExactly(tuple(true, 2.0), tuple(false, 6.0));
   }
 
   @Test
@@ -88,10 +110,10 @@ class RatioTest {
             result(BenchRow.PUT, "ordinal-etcd", 30_000, 16),
             result(BenchRow.PUT, "zookeeper", 20_000, 4));
 
-    assertThat(Ratio.of(BenchRow.PUT, results))
+    assertThat(Ratio.of(results))
         .containsExactly(
-            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "zookeeper"),
-            new Ratio(BenchRow.PUT, "ordinal-etcd", BenchRow.Figure.RATE, 3, "etcd"));
+            new Ratio(BenchRow.PUT, "ordinal", BenchRow.Figure.RATE, 2, "zookeeper", false),
+            new Ratio(BenchRow.PUT, "ordinal-etcd", BenchRow.Figure.RATE, 3, "etcd", false));
   }
 
   @Test
@@ -100,6 +122,6 @@ class RatioTest {
         List.of(
             result(BenchRow.PUT, "ordinal", 30_000, 8), result(BenchRow.READ, "etcd", 15_000, 16));
 
-    assertThat(Ratio.of(BenchRow.PUT, results)).isEmpty();
+    assertThat(Ratio.of(results)).isEmpty();
   }
 }

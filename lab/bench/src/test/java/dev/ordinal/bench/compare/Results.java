@@ -7,10 +7,18 @@ import java.util.Map;
 /** Results to compare, of one window each. */
 final class Results {
   static final RowResult.Load LOAD =
-      new RowResult.Load(
-          10_000, 6, 1, List.of(new RowResult.Trial(1, 1, 7), new RowResult.Trial(6, 1, 21)));
+      new RowResult.Load(10_000, 6, 1, Map.of(), false, List.of(trial(1, 7), trial(6, 21)));
 
   private Results() {}
+
+  private static RowResult.Trial trial(int connections, double rate) {
+    return new RowResult.Trial(connections, 1, Map.of(), rate, 0);
+  }
+
+  static RowResult onOwnNodes(BenchRow row, String system, double rate) {
+    var load = new RowResult.Load(10_000, row.clients(), 8, Map.of(), true, List.of());
+    return RowResult.of(row, system, load, List.of(window(rate, 1)), Map.of());
+  }
 
   static RowResult result(BenchRow row, String system, double rate, double p50) {
     return result(row, system, rate, p50, Map.of());

@@ -15,6 +15,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.embedded.EmbeddedStore;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,9 +39,9 @@ class LoadClientsIT {
       run(system, BenchRow.PAGES, 20);
       run(system, BenchRow.DELIVERIES, 3_000);
       run(system, BenchRow.CREATE_DELETE, 4_000);
-      run(system, BenchRow.PLACEMENTS, 500);
-      run(system, BenchRow.READ_SETS, 500);
-      run(system, BenchRow.POOLS, 500);
+      compete(system, client, BenchRow.PLACEMENTS);
+      compete(system, client, BenchRow.READ_SETS);
+      compete(system, client, BenchRow.POOLS);
 
       assertThat(client.snapshot().scan(KeyRange.prefix(RandomRows.PREFIX)).count())
           .as("each lane leaves at most nine of its keys")
@@ -49,16 +50,40 @@ class LoadClientsIT {
   }
 
   private static void run(RunningSystem system, BenchRow row, int operations) {
-    LoadClients clients =
-        LoadClients.start(
-            system, row, ROWS, new Tuning(3, 32), new Scenario(ClusterTrace.builtIn(), false));
+    LoadClients clients = LoadClients.start(system, row, ROWS, new Tuning(3, 1));
     try (clients) {
-      for (long done = 0; done < operations; done += clients.load().take().operations()) {
-        assertThat(clients.load().failures()).as(row.id()).isEmpty();
-        LockSupport.parkNanos(5_000_000);
-      }
+      await(clients.load(), row, operations);
     }
     assertThat(clients.load().failures()).as(row.id()).isEmpty();
+  }
+
+  /** The schedulers continue after a pause, and after the store has dropped its history. */
+  private static void compete(RunningSystem system, OrdinalClient observer, BenchRow row) {
+    ClusterTrace trace = ClusterTrace.builtIn();
+    CompetingPlacements load =
+        new CompetingPlacements(
+            () -> system.connectScheduler(row, trace, Map.of()),
+            new Scenario(trace, false),
+            new Tuning(3, 32));
+    try {
+      await(load, row, 250);
+      load.pause();
+      Runnable dropHistory = OrdinalSystem.markHistory(observer);
+      load.resume();
+      dropHistory.run();
+      load.take();
+      await(load, row, 250);
+    } finally {
+      load.stop();
+    }
+    assertThat(load.failures()).as(row.id()).isEmpty();
+  }
+
+  private static void await(RowLoad load, BenchRow row, int operations) {
+    for (long done = 0; done < operations; done += load.take().operations()) {
+      assertThat(load.failures()).as(row.id()).isEmpty();
+      LockSupport.parkNanos(5_000_000);
+    }
   }
 
   private record InProcess(EmbeddedStore store) implements RunningSystem {
@@ -77,7 +102,8 @@ class LoadClientsIT {
     }
 
     @Override
-    public PlacementStore connectScheduler(BenchRow row, ClusterTrace trace) {
+    public PlacementStore connectScheduler(
+        BenchRow row, ClusterTrace trace, Map<String, String> variant) {
       return OrdinalSystem.scheduler(client(), row, trace);
     }
 

@@ -1,0 +1,32 @@
+package dev.ordinal.bench.compare;
+
+import java.time.Duration;
+
+/** The wait for the background work of the last system, which would slow the next one. */
+final class Rest {
+  private static final Duration LOOK = Duration.ofMillis(100);
+  private static final int LOOKS_MAX = 30;
+
+  /** Replicas that together use less than half a processor are at rest. */
+  private static final Duration CPU_MAX = LOOK.dividedBy(2);
+
+  private Rest() {}
+
+  /** Waits up to 3 s. A system that is measured alone gets no rest. */
+  static void await(int systems) throws InterruptedException {
+    for (int look = 0; systems > 1 && look < LOOKS_MAX; look++) {
+      Duration before = cpuOfReplicas();
+      Thread.sleep(LOOK);
+      if (cpuOfReplicas().minus(before).compareTo(CPU_MAX) < 0) {
+        return;
+      }
+    }
+  }
+
+  private static Duration cpuOfReplicas() {
+    return ProcessHandle.current()
+        .children()
+        .flatMap(replica -> replica.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+}

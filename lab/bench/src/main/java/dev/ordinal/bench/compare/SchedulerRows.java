@@ -1,0 +1,180 @@
+package dev.ordinal.bench.compare;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import dev.ordinal.bench.load.Tuning;
+import dev.ordinal.bench.system.BenchRow;
+import dev.ordinal.bench.system.Setting;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * Measures the rows of schedulers. All that are compared with each other, because they have the
+ * same number of schedulers and the same policy, form a heat, in which their windows alternate.
+ */
+final class SchedulerRows {
+  /**
+   * A system warms up in the row that is nearest to this, which has conflicts and large batches.
+   */
+  private static final int WARM_UP_SCHEDULERS = 16;
+
+  private final CompareOptions options;
+  private final PrintWriter progress;
+  private final List<Entry> entries = new ArrayList<>();
+
+  /** One system in one row. */
+  private record Entry(Contender contender, BenchRow row) {
+    int schedulers() {
+      return row.clients();
+    }
+
+    /** Equal for the entries that run the same code. */
+    List<?> mechanism() {
+      return List.of(contender, row.placesByPools(), row.placesByReadSets());
+    }
+
+    List<Setting> settings() {
+      return contender.tested().settings(schedulers());
+    }
+  }
+
+  private record Heat(List<Entry> entries, boolean ownNodes) {}
+
+  SchedulerRows(CompareOptions options, List<Contender> contenders, PrintWriter progress) {
+    this.options = options;
+    this.progress = progress;
+    for (BenchRow row : BenchRow.values()) {
+      contenders.stream()
+          .filter(contender -> row.places() && contender.does(row))
+          .forEach(contender -> entries.add(new Entry(contender, row)));
+    }
+  }
+
+  private List<Heat> heats() {
+    List<Heat> heats = new ArrayList<>();
+    entries.stream()
+        .collect(groupingBy(Entry::schedulers, LinkedHashMap::new, toList()))
+        .forEach((schedulers, rivals) ->
+            options
+                .placing()
+                .policies(schedulers)
+                .forEach(own -> heats.add(new Heat(rivals, own))));
+    return heats;
+  }
+
+  private List<Entry> warmUps() {
+    Comparator<Entry> distance =
+        Comparator.comparingInt(entry -> Math.abs(entry.schedulers() - WARM_UP_SCHEDULERS));
+    return entries.stream()
+        .collect(groupingBy(Entry::mechanism, LinkedHashMap::new, toList()))
+        .values()
+        .stream()
+        .map(alike -> Collections.min(alike, distance))
+        .toList();
+  }
+
+  /** The least time for which these rows put load on the systems. */
+  Duration loadTime() {
+    Duration time = Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmUps().size());
+    for (Heat heat : heats()) {
+      for (Entry entry : heat.entries) {
+        int batches = Math.min(2, options.batches(entry.row).size());
+        int trials = hasChoice(entry) ? batches + entry.settings().size() : 0;
+        time =
+            time.plusSeconds(options.rowWarmUpSeconds())
+                .plus(Course.SHORT_RAMP.plusSeconds(options.trialSeconds()).multipliedBy(trials))
+                .plusSeconds(options.trialSeconds())
+                .plus(
+                    Course.SHORT_RAMP
+                        .plusSeconds(options.seconds())
+                        .multipliedBy(options.windows()));
+      }
+    }
+    return time;
+  }
+
+  List<RowResult> measure() throws InterruptedException {
+    entries.forEach(entry -> entry.contender.retireUsedReplicas());
+    // This warms up the clients too, so even a system that gets new replicas later needs it.
+    for (Entry entry : warmUps()) {
+      Course course = course(entry, options.placing().policies(entry.schedulers()).getLast());
+      warmUp(entry, course, options.warmUpSeconds());
+      course.disconnect();
+    }
+    List<RowResult> results = new ArrayList<>();
+    for (Heat heat : heats()) {
+      results.addAll(measure(heat));
+    }
+    return results;
+  }
+
+  private List<RowResult> measure(Heat heat) throws InterruptedException {
+    List<Course> courses =
+        heat.entries.stream().map(entry -> course(entry, heat.ownNodes)).toList();
+    try {
+      for (int i = 0; i < courses.size(); i++) {
+        Rest.await(courses.size());
+        prepare(heat.entries.get(i), courses.get(i));
+      }
+      for (Course course : courses) {
+        // Refused tasks take a while to pile up.
+        course.warmUp(options.trialSeconds());
+      }
+      for (int window = 1; window <= options.windows(); window++) {
+        for (Course course : courses) {
+          Rest.await(courses.size());
+          course.measure(window, options.windows(), Course.SHORT_RAMP, options.seconds());
+        }
+      }
+    } finally {
+      courses.forEach(Course::disconnect);
+    }
+    int keys = options.randomRows(heat.entries.getFirst().row).keys();
+    return courses.stream().map(course -> course.result(keys)).toList();
+  }
+
+  private void prepare(Entry entry, Course course) throws InterruptedException {
+    warmUp(entry, course, options.rowWarmUpSeconds());
+    if (hasChoice(entry)) {
+      course.tune(options.batches(entry.row), entry.settings());
+    }
+    course.disconnect();
+    if (entry.contender.tested().prefersNewReplicas()) {
+      entry.contender.retireUsedReplicas();
+    }
+  }
+
+  private boolean hasChoice(Entry entry) {
+    return options.batches(entry.row).size() > 1 || !entry.settings().isEmpty();
+  }
+
+  /** In stretches as long as a window, so that the store drops its history as it will later. */
+  private void warmUp(Entry entry, Course course, int seconds) throws InterruptedException {
+    if (seconds > 0) {
+      progress.println(
+          "%s, %s: warming up for %d s".formatted(entry.row, entry.contender.name(), seconds));
+    }
+    for (int left = seconds; left > 0; left -= options.seconds()) {
+      course.warmUp(Math.min(left, options.seconds()));
+    }
+  }
+
+  private Course course(Entry entry, boolean ownNodes) {
+    Tuning first = new Tuning(entry.schedulers(), options.batches(entry.row).getFirst());
+    for (Setting setting : entry.settings()) {
+      first = first.with(setting.name(), setting.values().getFirst());
+    }
+    return new Course(
+        new Course.Subject(entry.row, entry.contender.name(), ownNodes),
+        new SchedulerStretches(entry.contender, entry.row, options.placing().scenario(ownNodes)),
+        first,
+        options.trialSeconds(),
+        progress);
+  }
+}

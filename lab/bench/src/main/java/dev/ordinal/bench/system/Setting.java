@@ -1,0 +1,16 @@
+package dev.ordinal.bench.system;
+
+import java.util.List;
+
+/**
+ * A choice in how a system serves schedulers, which trials decide. A value for each setting of a
+ * system is a <i>variant</i>.
+ *
+ * @param values in the order in which they are tried
+ * @param isOfReplicas whether another value needs new replicas
+ */
+public record Setting(String name, List<String> values, boolean isOfReplicas) {
+  public Setting {
+    values = List.copyOf(values);
+  }
+}
