@@ -221,9 +221,9 @@ class LauncherTest {
 
   @Test
   void aNewerJavaGetsNoFlagsThatItMayHaveRemoved() throws Exception {
-    assertThat(shell("bash ordinal server")).contains("InitiatingHeap", "AOTReplay");
+    assertThat(shell("bash ordinal server")).contains("InitiatingHeap", "ProfileDelay");
     jdk("runtime", "28");
-    assertThat(shell("bash ordinal server")).doesNotContain("InitiatingHeap", "AOTReplay");
+    assertThat(shell("bash ordinal server")).doesNotContain("InitiatingHeap", "ProfileDelay");
   }
 
   /** No machine has these versions, so only the JDKs of this test count. */

@@ -50,15 +50,27 @@ class LauncherTest {
   }
 
   @Test
-  void onlyTheReplicasOfTheDemoAreCompiledByWhatTheDemoTaught() throws Exception {
+  void replicasButNoSchedulersAreCompiledByWhatTheTrainingTaught() throws Exception {
     Files.writeString(
         java.resolve("bin/java"), "#!/bin/sh\necho \"$* brief=${ORDINAL_BRIEF:-no}\"\n");
 
-    assertThat(run("server", "")).contains("-XX:-AOTReplayTraining");
+    assertThat(run("server", ""))
+        .contains("-XX:Tier2ProfileDelayFactor=1")
+        .doesNotContain("-XX:-AOTReplayTraining", "TieredStopAtLevel");
     assertThat(run("batch", "")).contains("-XX:-AOTReplayTraining");
     assertThat(run("up", "")).contains("brief=no");
     assertThat(run("demo", "")).contains("brief=1");
-    assertThat(run("server", "ORDINAL_BRIEF=1")).doesNotContain("-XX:-AOTReplayTraining");
+    assertThat(run("server", "ORDINAL_BRIEF=1")).doesNotContain("ProfileDelayFactor");
+  }
+
+  /** A method that was recorded at tier 1 would never be optimised in a later replica. */
+  @Test
+  void theReplicaOfTheTrainingRecordsAtTierTwo() throws Exception {
+    Files.writeString(java.resolve("bin/java"), "#!/bin/sh\necho \"$*\"\n");
+    Files.createDirectory(java.resolve("server.server"));
+
+    assertThat(run("server", "ORDINAL_LEARN=" + java))
+        .containsSubsequence("AOTMode=record", "TieredStopAtLevel=2");
   }
 
   @Test
