@@ -59,16 +59,17 @@ final class Course {
     tuning = trials.tryAll(candidates);
   }
 
-  /** Keeps what {@link Trials#search} finds. */
-  void tune(List<Integer> batches, List<Setting> settings) throws InterruptedException {
+  /** Keeps and returns what {@link Trials#search} finds. */
+  Tuning tune(List<Integer> batches, List<Setting> settings) throws InterruptedException {
     tuning = trials.search(tuning, batches, settings);
     progress.println("%s: chose %s".formatted(subject, describe(tuning)));
+    return tuning;
   }
 
   private RowResult.Trial trial(Tuning candidate, int seconds) throws InterruptedException {
     Window window = run(candidate, SHORT_RAMP, seconds).orElse(Window.NOTHING);
     progress.println("%s, trial of %s: %s".formatted(subject, describe(candidate), window));
-    return RowResult.Trial.of(candidate, window);
+    return RowResult.Trial.of(candidate, window.rate());
   }
 
   private String describe(Tuning settings) {

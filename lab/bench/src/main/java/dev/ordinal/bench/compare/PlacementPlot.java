@@ -120,8 +120,9 @@ final class PlacementPlot {
 
   private void axes() {
     for (long rate = 0; rate <= top; rate += step) {
-      draw("<path d='M0 %.1fh%d' stroke='#dee2e6'/>", y(rate), PANEL_WIDTH);
-      draw("<text x='-6' y='%.1f' dy='4' text-anchor='end'>%,d</text>", y(rate), rate);
+      double y = y((double) rate);
+      draw("<path d='M0 %.1fh%d' stroke='#dee2e6'/>", y, PANEL_WIDTH);
+      draw("<text x='-6' y='%.1f' dy='4' text-anchor='end'>%,d</text>", y, rate);
     }
     for (int count : counts) {
       draw("<text x='%.1f' y='%d' text-anchor='middle'>%d</text>", x(count), LINE, count);
@@ -180,6 +181,7 @@ final class PlacementPlot {
     return 0 - rate * PANEL_HEIGHT / top;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // This module lacks that annotation.
   private void draw(String element, Object... values) {
     body.append(String.format(Locale.ROOT, element, values)).append('\n');
   }

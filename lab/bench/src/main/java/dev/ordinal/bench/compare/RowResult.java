@@ -66,25 +66,14 @@ record RowResult(
     }
   }
 
-  /** The operations a second in a short run with these settings, and the share of skipped tasks. */
-  record Trial(
-      int connections, int batch, Map<String, String> variant, double rate, double skipped) {
-    static Trial of(Tuning tuning, Window window) {
-      Contention contention = window.contention();
-      return new Trial(
-          tuning.connections(),
-          tuning.batch(),
-          tuning.variant(),
-          window.rate(),
-          contention == null ? 0 : contention.skipped());
+  /** The operations a second in a short run with these settings. */
+  record Trial(int connections, int batch, Map<String, String> variant, double rate) {
+    static Trial of(Tuning tuning, double rate) {
+      return new Trial(tuning.connections(), tuning.batch(), tuning.variant(), rate);
     }
 
     Tuning tuning() {
       return new Tuning(connections, batch, variant);
-    }
-
-    boolean isValid() {
-      return rate > 0 && skipped < Contention.SKIPPED_MAX;
     }
   }
 

@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Measures the rows of schedulers. All that are compared with each other, because they have the
@@ -27,6 +29,11 @@ final class SchedulerRows {
   private final CompareOptions options;
   private final PrintWriter progress;
   private final List<Entry> entries = new ArrayList<>();
+
+  /**
+   * For each system, what its first trials chose. The settings of its replicas stay as they are.
+   */
+  private final Map<Contender, Tuning> firstChoices = new HashMap<>();
 
   /** One system in one row. */
   private record Entry(Contender contender, BenchRow row) {
@@ -85,7 +92,7 @@ final class SchedulerRows {
     for (Heat heat : heats()) {
       for (Entry entry : heat.entries) {
         int batches = Math.min(2, options.batches(entry.row).size());
-        int trials = hasChoice(entry) ? batches + entry.settings().size() : 0;
+        int trials = hasChoice(entry) ? batches : 0;
         time =
             time.plusSeconds(options.rowWarmUpSeconds())
                 .plus(Course.SHORT_RAMP.plusSeconds(options.trialSeconds()).multipliedBy(trials))
@@ -142,7 +149,10 @@ final class SchedulerRows {
   private void prepare(Entry entry, Course course) throws InterruptedException {
     warmUp(entry, course, options.rowWarmUpSeconds());
     if (hasChoice(entry)) {
-      course.tune(options.batches(entry.row), entry.settings());
+      boolean isFirst = !firstChoices.containsKey(entry.contender);
+      List<Setting> open =
+          entry.settings().stream().filter(each -> isFirst || !each.isOfReplicas()).toList();
+      firstChoices.putIfAbsent(entry.contender, course.tune(options.batches(entry.row), open));
     }
     course.disconnect();
     if (entry.contender.tested().prefersNewReplicas()) {
@@ -167,8 +177,12 @@ final class SchedulerRows {
 
   private Course course(Entry entry, boolean ownNodes) {
     Tuning first = new Tuning(entry.schedulers(), options.batches(entry.row).getFirst());
+    Tuning chosen = firstChoices.getOrDefault(entry.contender, first);
     for (Setting setting : entry.settings()) {
-      first = first.with(setting.name(), setting.values().getFirst());
+      String start = setting.values().getFirst();
+      String value =
+          setting.isOfReplicas() ? chosen.variant().getOrDefault(setting.name(), start) : start;
+      first = first.with(setting.name(), value);
     }
     return new Course(
         new Course.Subject(entry.row, entry.contender.name(), ownNodes),

@@ -51,7 +51,7 @@ final class SchedulerStretches implements Stretches {
     CompetingPlacements load = running(system, tuning);
     boolean isIntact = false;
     try {
-      Thread.sleep(ramp);
+      load.runFor(ramp);
       CompletableFuture<Void> dropped =
           CompletableFuture.runAsync(drop, Thread::startVirtualThread);
       Window window = Window.measure(pids, load, seconds);

@@ -9,9 +9,6 @@ import java.util.List;
 
 /** The search for the best settings of one system in one row. */
 final class Trials {
-  private static final Comparator<RowResult.Trial> BETTER =
-      Comparator.comparing(RowResult.Trial::isValid).thenComparingDouble(RowResult.Trial::rate);
-
   private final Runner runner;
   private final List<RowResult.Trial> done = new ArrayList<>();
 
@@ -49,18 +46,18 @@ final class Trials {
     return best().tuning();
   }
 
-  /** Tries {@code steps} in their order, until one is no better than a valid trial before it. */
+  /** Tries {@code steps} in their order, until one is no better than a trial before it. */
   private void climb(List<Tuning> steps) throws InterruptedException {
     for (Tuning step : steps) {
       done.add(runner.run(step));
-      if (best().isValid() && !best().tuning().equals(step)) {
+      if (!best().tuning().equals(step)) {
         return;
       }
     }
   }
 
   private RowResult.Trial best() {
-    return Collections.max(done, BETTER);
+    return Collections.max(done, Comparator.comparingDouble(RowResult.Trial::rate));
   }
 
   List<RowResult.Trial> done() {

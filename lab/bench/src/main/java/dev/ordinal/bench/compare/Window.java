@@ -53,7 +53,7 @@ record Window(
   static Window measure(List<Long> servers, RowLoad load, int seconds) throws InterruptedException {
     load.take();
     Usage before = Usage.now(servers);
-    Thread.sleep(Duration.ofSeconds(seconds));
+    load.runFor(Duration.ofSeconds(seconds));
     RowLoad.Interval done = load.take();
     return between(before, Usage.now(servers), done);
   }

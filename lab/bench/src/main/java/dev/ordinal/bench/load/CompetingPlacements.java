@@ -5,6 +5,7 @@ import dev.ordinal.bench.placement.CompetingScheduler;
 import dev.ordinal.bench.placement.PlacementStore;
 import dev.ordinal.bench.placement.PlacementTally;
 import dev.ordinal.bench.placement.Scenario;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 public final class CompetingPlacements implements RowLoad {
   private static final int ROW_BYTES = 256;
   private static final int FILLING_ROUNDS_MAX = 1_000;
-  private static final int ROUND_MINUTES_MAX = 2;
+  private static final int ROUND_SECONDS_MAX = 120;
 
   private final List<PlacementStore> stores = new ArrayList<>();
   private final PlacementTally tally = new PlacementTally();
@@ -36,14 +36,12 @@ public final class CompetingPlacements implements RowLoad {
   private final Scenario scenario;
   private final RandomRows rows = new RandomRows(1, ROW_BYTES, 1);
   private final List<CompetingScheduler> schedulers;
+  private final AtomicLong rounds = new AtomicLong();
   private Lanes lanes;
   private boolean isPaused;
   private long pausedNanos;
 
-  /**
-   * Fills the cluster if it is empty, and starts a scheduler on each connection, as {@link #resume}
-   * does.
-   */
+  /** Fills the cluster if it is empty, and starts a scheduler on each connection. */
   public CompetingPlacements(Supplier<PlacementStore> connect, Scenario scenario, Tuning tuning) {
     this.scenario = scenario;
 
@@ -66,25 +64,34 @@ public final class CompetingPlacements implements RowLoad {
     }
   }
 
-  /** The first rounds all begin together, on equal caches. So this waits until they are over. */
   private Lanes startRounds() {
-    List<CompletableFuture<?>> firstRounds = new ArrayList<>();
-    List<Lanes.Lane> rounds = new ArrayList<>();
-    for (CompetingScheduler scheduler : schedulers) {
-      CompletableFuture<Boolean> first = new CompletableFuture<>();
-      firstRounds.add(first.completeOnTimeout(false, ROUND_MINUTES_MAX, TimeUnit.MINUTES));
-      rounds.add(() -> scheduler.round().whenComplete((_, _) -> first.complete(true)));
+    return Lanes.start(
+        schedulers.stream()
+            .<Lanes.Lane>map(each -> () -> each.round().thenRun(rounds::incrementAndGet))
+            .toList());
+  }
+
+  /**
+   * Goes on until the schedulers have had a whole number of rounds, on average. With many of them a
+   * round can take seconds, and its placements come in a burst, which a fixed time might just miss.
+   */
+  @Override
+  public void runFor(Duration time) throws InterruptedException {
+    long first = rounds.get();
+    Thread.sleep(time);
+    int count = schedulers.size();
+    long last = first + count * Math.max(1, Math.ceilDiv(rounds.get() - first, count));
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(ROUND_SECONDS_MAX);
+    while (rounds.get() < last && lanes.alive() == count && System.nanoTime() < deadline) {
+      Thread.sleep(2);
     }
-    Lanes started = Lanes.start(rounds);
-    firstRounds.forEach(CompletableFuture::join);
-    return started;
   }
 
   /** Ends the rounds under way, and compares the store with the answers. */
   public void pause() {
     if (!isPaused) {
       isPaused = true;
-      lanes.stop();
+      lanes.stop(ROUND_SECONDS_MAX);
       pausedNanos = System.nanoTime();
       if (lanes.failures().isEmpty()) {
         compareWithStore();
@@ -92,7 +99,7 @@ public final class CompetingPlacements implements RowLoad {
     }
   }
 
-  /** Continues after a pause without failures, and waits until each scheduler has had a round. */
+  /** Continues after a pause without failures. */
   public void resume() {
     if (isPaused) {
       isPaused = false;
@@ -106,7 +113,7 @@ public final class CompetingPlacements implements RowLoad {
     CompetingScheduler alone =
         follow(List.of(store), List.of(), CompetingScheduler.BATCH_MAX).getFirst();
     for (int round = 0; round < FILLING_ROUNDS_MAX && !alone.isFull(); round++) {
-      alone.round().orTimeout(ROUND_MINUTES_MAX, TimeUnit.MINUTES).join();
+      alone.round().orTimeout(ROUND_SECONDS_MAX, TimeUnit.SECONDS).join();
     }
     tally.take();
     return alone.running();

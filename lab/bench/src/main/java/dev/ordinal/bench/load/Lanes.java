@@ -65,12 +65,16 @@ public final class Lanes implements RowLoad {
 
   @Override
   public void stop() {
+    stop(DRAIN_SECONDS_MAX);
+  }
+
+  /** As {@link #stop()}, for operations that may take {@code secondsMax}. */
+  void stop(int secondsMax) {
     stopping = true;
     try {
-      running.awaitAdvanceInterruptibly(running.arrive(), DRAIN_SECONDS_MAX, TimeUnit.SECONDS);
+      running.awaitAdvanceInterruptibly(running.arrive(), secondsMax, TimeUnit.SECONDS);
     } catch (TimeoutException _) {
-      failures.merge(
-          "no answer within %d s".formatted(DRAIN_SECONDS_MAX), (long) alive() + 1, Long::sum);
+      failures.merge("no answer within %d s".formatted(secondsMax), (long) alive() + 1, Long::sum);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

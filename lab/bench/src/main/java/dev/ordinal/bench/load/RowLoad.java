@@ -1,6 +1,7 @@
 package dev.ordinal.bench.load;
 
 import dev.ordinal.bench.placement.PlacementTally.Contention;
+import java.time.Duration;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,11 @@ public interface RowLoad {
   }
 
   Interval take();
+
+  /** Returns when the load has run for at least {@code time}. */
+  default void runFor(Duration time) throws InterruptedException {
+    Thread.sleep(time);
+  }
 
   /** Why operations did not take effect, and how many, since the start. */
   Map<String, Long> failures();

@@ -43,8 +43,11 @@ public record ClusterTrace(List<Resources> nodes, List<Resources> requests) {
     ToLongFunction<Resources> scarcest = scarcest();
     return requests.stream()
         .distinct()
-        .anyMatch(need ->
-            scarcest.applyAsLong(need) > 0 && nodes.stream().anyMatch(node -> node.covers(need)));
+        .anyMatch(need -> scarcest.applyAsLong(need) > 0 && fitsAnEmptyNode(need));
+  }
+
+  boolean fitsAnEmptyNode(Resources need) {
+    return nodes.stream().anyMatch(node -> node.covers(need));
   }
 
   /** The resource that the tasks use up first. */

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scheduler with its own connection and cache. In each round it ends its oldest tasks and places
  * new ones, so that it keeps its part of a cluster that is 90 % full.
+ *
+ * <p>A task that fits nowhere is skipped, as long as the {@link SkipBudget} allows that. Otherwise
+ * it waits, and the next round ends one more task for it. So a list of tasks that cannot fill 90 %
+ * lowers the allocation, and no store gains by skipping.
  */
 public final class CompetingScheduler implements PlacementStore.Listener {
   /** The largest batch. With its ends, it stays within every system's limit of operations. */
@@ -42,6 +46,9 @@ public final class CompetingScheduler implements PlacementStore.Listener {
 
   /** The tasks that are not placed yet, with the time of their first attempt. */
   private final Map<Long, Long> waiting = new LinkedHashMap<>();
+
+  /** The waiting tasks that fitted nowhere in the last round. */
+  private int unfit;
 
   private long held;
   private long lastPlaced;
@@ -99,23 +106,32 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   private synchronized Decision decide() {
     run.tally.decided(cache.allocation());
     List<Binding> ends = new ArrayList<>();
-    while (isFull() && ends.size() < ENDS_MAX && !running.isEmpty()) {
+    while (isFull() && canEnd(ends)) {
+      ends.add(endOldest());
+    }
+    for (int i = 0; i < unfit && canEnd(ends); i++) {
       ends.add(endOldest());
     }
     Resources[] free = cache.freeAfter(ends);
     List<Decision.Choice> choices = new ArrayList<>();
     List.copyOf(waiting.keySet()).forEach(task -> choose(task, free, choices));
     long now = run.tally.now();
-    for (int drawn = 0; choices.size() < run.batch && drawn < trace.requests().size(); drawn++) {
+    for (int drawn = 0; waiting.size() < run.batch && drawn < trace.requests().size(); drawn++) {
       long task = run.tasks.getAsLong();
       waiting.put(task, now);
+      run.tally.skips().taskArrived();
       choose(task, free, choices);
     }
     if (choices.isEmpty() && ends.isEmpty() && !running.isEmpty()) {
-      // Fragmentation keeps some lists of tasks below the share.
+      // A transaction must do something.
       ends.add(endOldest());
     }
+    unfit = waiting.size() - choices.size();
     return new Decision(position, ends, choices);
+  }
+
+  private boolean canEnd(List<Binding> ends) {
+    return ends.size() < ENDS_MAX && !running.isEmpty();
   }
 
   private Binding endOldest() {
@@ -128,8 +144,11 @@ public final class CompetingScheduler implements PlacementStore.Listener {
     Resources need = trace.need(task);
     List<Integer> nodes = policy.of(need, free);
     if (nodes.isEmpty()) {
-      waiting.remove(task);
-      run.tally.skipped();
+      // Without a task to end, waiting would not help.
+      if (run.tally.skips().trySkip() || running.isEmpty() || !trace.fitsAnEmptyNode(need)) {
+        waiting.remove(task);
+        run.tally.skipped();
+      }
       return;
     }
     int best = nodes.getFirst();
@@ -145,7 +164,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
       hold(binding);
     }
     lastPlaced = held - before;
-    run.tally.refused(waiting.size());
+    run.tally.refused(waiting.size() - unfit);
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }

@@ -15,6 +15,7 @@ public final class PlacementTally {
   private final LongAdder skipped = new LongAdder();
   private final LongAdder decisions = new LongAdder();
   private final DoubleAdder allocations = new DoubleAdder();
+  private final SkipBudget skips = new SkipBudget();
   private final AtomicLong pausedNanos = new AtomicLong();
 
   /**
@@ -39,6 +40,10 @@ public final class PlacementTally {
 
   public void paused(long pauseNanos) {
     pausedNanos.addAndGet(pauseNanos);
+  }
+
+  SkipBudget skips() {
+    return skips;
   }
 
   void decided(double allocation) {

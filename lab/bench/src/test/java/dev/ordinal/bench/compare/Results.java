@@ -12,7 +12,7 @@ final class Results {
   private Results() {}
 
   private static RowResult.Trial trial(int connections, double rate) {
-    return new RowResult.Trial(connections, 1, Map.of(), rate, 0);
+    return new RowResult.Trial(connections, 1, Map.of(), rate);
   }
 
   static RowResult onOwnNodes(BenchRow row, String system, double rate) {

@@ -12,19 +12,13 @@ import org.junit.jupiter.api.Test;
 class TrialsTest {
   private static final List<Integer> BATCHES = List.of(128, 32, 8, 2);
 
-  private static Trials of(ToDoubleFunction<Tuning> rate, ToDoubleFunction<Tuning> skipped) {
-    return new Trials(each ->
-        new RowResult.Trial(
-            each.connections(),
-            each.batch(),
-            each.variant(),
-            rate.applyAsDouble(each),
-            skipped.applyAsDouble(each)));
+  private static Trials of(ToDoubleFunction<Tuning> rate) {
+    return new Trials(each -> RowResult.Trial.of(each, rate.applyAsDouble(each)));
   }
 
   @Test
   void theFastestTrialChoosesTheConnections() throws InterruptedException {
-    Trials trials = of(each -> 100 - Math.abs(each.connections() - 6), _ -> 0);
+    Trials trials = of(each -> 100 - Math.abs(each.connections() - 6));
 
     assertThat(trials.tryAll(List.of(new Tuning(1, 1), new Tuning(6, 1), new Tuning(16, 1))))
         .isEqualTo(new Tuning(6, 1));
@@ -33,13 +27,11 @@ class TrialsTest {
   @Test
   void theSearchFollowsEachSettingAsLongAsItHelps() throws InterruptedException {
     Trials trials =
-        of(
-            each ->
-                200
-                    - Math.abs(each.batch() - 32)
-                    + (each.variant().containsValue("3") ? 10 : 0)
-                    - (each.variant().containsValue("small") ? 10 : 0),
-            _ -> 0);
+        of(each ->
+            200
+                - Math.abs(each.batch() - 32)
+                + (each.variant().containsValue("3") ? 10 : 0)
+                - (each.variant().containsValue("small") ? 10 : 0));
 
     Tuning best =
         trials.search(
@@ -51,12 +43,5 @@ class TrialsTest {
 
     assertThat(best).isEqualTo(new Tuning(16, 32, Map.of("nodes", "3", "keys", "large")));
     assertThat(trials.done()).extracting(RowResult.Trial::batch).doesNotContain(2).hasSize(6);
-  }
-
-  @Test
-  void aFasterBatchThatSkipsTooManyTasksIsNotChosen() throws InterruptedException {
-    Trials trials = of(Tuning::batch, each -> each.batch() > 8 ? 0.02 : 0.005);
-
-    assertThat(trials.search(new Tuning(16, 128), BATCHES, List.of()).batch()).isEqualTo(8);
   }
 }
