@@ -23,6 +23,9 @@ import java.util.Map;
  * table is never longer than the most pools that existed at once.
  */
 public final class PoolTable {
+  /** The definitions in one update have at most the size of this many pages. */
+  private static final int UPDATE_PAGES_MAX = 4;
+
   private final long pageBytes;
   private final List<PoolSlot> slots = new ArrayList<>();
   private final Map<Key, PoolSlot> byKey = new HashMap<>();
@@ -33,6 +36,9 @@ public final class PoolTable {
    * than keeping the slots sorted by it for every commit.
    */
   private long[] changedAt = new long[0];
+
+  /** The last order ID that has created, resized, closed, opened or deleted a pool. */
+  private long lastDefinedAt;
 
   private long order;
   private long bytes;
@@ -109,6 +115,7 @@ public final class PoolTable {
     }
     bytes += slot.bytes();
     changedAt[slot.number()] = order;
+    lastDefinedAt = Math.max(lastDefinedAt, slot.definedAt());
   }
 
   private PoolSlot addSlot() {
@@ -135,9 +142,29 @@ public final class PoolTable {
    * The next message for a watch at {@code position}.
    *
    * <p>The first state is sent in pages, and the table may change between them. The last page
-   * therefore adds what has changed since the first one. That needs no snapshot for the watch.
+   * therefore adds what has changed since the first one. That needs no snapshot for the watch. If
+   * very many pools are new or resized, a watch gets all pools in pages again.
    */
   public Step stepFrom(Position position) {
+    return position.isLoaded() && redefinesMuch(position.order)
+        ? step(Position.START)
+        : step(position);
+  }
+
+  private boolean redefinesMuch(long known) {
+    if (lastDefinedAt <= known) {
+      return false;
+    }
+    long defined = 0;
+    for (int number = 0; number < slots.size(); number++) {
+      if (changedAt[number] > known && slots.get(number).definedAt() > known) {
+        defined += slots.get(number).bytes();
+      }
+    }
+    return defined > UPDATE_PAGES_MAX * pageBytes;
+  }
+
+  private Step step(Position position) {
     PoolUpdateBuilder update = new PoolUpdateBuilder();
     int known = Math.min(position.known, slots.size());
     int next = known;

@@ -14,12 +14,13 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.proto.store.v1.PoolUpdate;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a watch is sent. The simulator of the whole system compares that with snapshots. */
 class PoolTableTest {
   /** Each page has one pool. */
-  private final PoolTable table = new PoolTable(1);
+  private final PoolTable table = new PoolTable(256);
 
   private PoolTable.Position position = PoolTable.Position.START;
 
@@ -57,6 +58,28 @@ class PoolTableTest {
     put("a", "cpu=5/8 allocations=1");
     assertThat(next()).isEqualTo("page: 1=b[8] [1, 0, 0]");
     assertThat(next()).isEqualTo("at 4: 2=c[8] [2, 0, 0, 0, 1, 5]");
+  }
+
+  @Test
+  void manyNewPoolsArriveInPages() throws Exception {
+    PoolTable paged = new PoolTable(1_000);
+    PoolTable.Step step = paged.stepFrom(PoolTable.Position.START);
+    KeyState pool =
+        new KeyState.Pool(ResourcePool.parse("cpu=0/8 allocations=0".getBytes(US_ASCII)));
+    List<Row> rows =
+        IntStream.range(0, 100)
+            .mapToObj(i -> new Row(Key.of("pool/" + i), new Version(1, pool)))
+            .toList();
+    assertThat(paged.take(new FeedEvent.State(1, rows, true))).isTrue();
+
+    int defined = 0;
+    do {
+      step = paged.stepFrom(step.position());
+      assertThat(step.update().getDefinitionsCount()).isBetween(1, 4);
+      defined += step.update().getDefinitionsCount();
+    } while (!step.update().hasOrder());
+
+    assertThat(defined).isEqualTo(100);
   }
 
   @Test

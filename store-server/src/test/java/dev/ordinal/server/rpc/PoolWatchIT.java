@@ -135,7 +135,7 @@ class PoolWatchIT {
   }
 
   @Test
-  void aFollowerServesAWatchUntilItsClientWaitsForIt() {
+  void aFollowerServesAWatchUntilItsClientWaitsAfterACommit() {
     OrdinalClient writer = start(3);
     int follower = cluster.aFollower();
     int leader = cluster.awaitLeader();
@@ -168,6 +168,7 @@ class PoolWatchIT {
     }
 
     assertThat(ofOther).hasSizeLessThan(commits / 2);
+    assertThat(freeCpu(other.awaitOrder(own.view().order()).join())).isEqualTo(commits);
   }
 
   @Test
@@ -205,7 +206,7 @@ class PoolWatchIT {
   }
 
   @Test
-  void beyondTheLimitTheNewestWatchGetsRecordsUntilMemoryIsFree() {
+  void beyondTheLimitTheNewestWatchGetsRecordsAndALaterOneGetsTheFreedMemory() {
     OrdinalClient client = start(1);
     // Each selection has its own table, of 3 MiB here. Ten of them fit.
     var _ = sizeLongKeys(client, 0, 4_096, 1);

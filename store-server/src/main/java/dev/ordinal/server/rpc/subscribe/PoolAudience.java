@@ -27,6 +27,9 @@ final class PoolAudience implements AutoCloseable {
   /** Other watches wait while a page of the first state is built: about 1,000 pools. */
   private static final long PAGE_BYTES = 384 << 10;
 
+  /** What an audience counts even without pools. It bounds their number, and so a round. */
+  private static final long OWN_BYTES = 16 << 10;
+
   private final StoreApi store;
   private final long history;
   private final Subscription subscription;
@@ -58,7 +61,7 @@ final class PoolAudience implements AutoCloseable {
   }
 
   long bytes() {
-    return table.bytes();
+    return OWN_BYTES + table.bytes();
   }
 
   void removeCancelled() {
@@ -73,13 +76,19 @@ final class PoolAudience implements AutoCloseable {
 
   /** Brings the table up to date, as far as one round may. */
   void read(PoolRound round) {
+    boolean isWanted = round.readsAll();
     for (PoolWatcher watcher : watchers) {
       if (watcher.takeAnswered()) {
         watcher.owe(store.head().order().order());
       }
+      isWanted |= watcher.isOwed() || round.admitsDelayed(watcher.dueNanos());
     }
     if (isLoading()) {
       load(round);
+      return;
+    }
+    if (!isWanted) {
+      round.hasSkipped(); // So idle watches of other keys do not delay a scheduler's update.
       return;
     }
     for (int batches = 0; batches < BATCHES_MAX && !watchers.isEmpty(); batches++) {

@@ -93,10 +93,12 @@ public final class PoolFeed implements AutoCloseable {
 
   private void run() {
     long pausedUntilNanos = System.nanoTime();
+    long readAllAtNanos = pausedUntilNanos;
     while (!closed) {
       woken = false;
       wakesOnCommit = true; // The round may miss a commit, and then find that it needs one.
-      PoolRound round = new PoolRound(System.nanoTime(), pausedUntilNanos);
+      PoolRound round = new PoolRound(System.nanoTime(), pausedUntilNanos, readAllAtNanos);
+      readAllAtNanos = round.readsAll() ? round.nowNanos() : readAllAtNanos;
       for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
         join(next);
       }

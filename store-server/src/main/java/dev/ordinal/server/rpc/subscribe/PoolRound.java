@@ -11,13 +11,18 @@ final class PoolRound {
 
   private final long nowNanos;
   private final long pausedUntilNanos;
+  private final long readAllAtNanos;
   private long nextNanos;
-  private boolean hasRead;
+  private boolean readsSoon;
   private boolean awaitsCommit;
   private int delayedUpdates;
 
-  /** No update that has waited for its delay is sent before {@code pausedUntilNanos}. */
-  PoolRound(long nowNanos, long pausedUntilNanos) {
+  /**
+   * @param pausedUntilNanos no update that has waited for its delay is sent before this time
+   * @param readAllAtNanos the time of the last round that {@linkplain #readsAll read all tables}
+   */
+  PoolRound(long nowNanos, long pausedUntilNanos, long readAllAtNanos) {
+    this.readAllAtNanos = readAllAtNanos;
     this.nowNanos = nowNanos;
     this.pausedUntilNanos = pausedUntilNanos;
     this.nextNanos = nowNanos + REST_NANOS_MAX;
@@ -44,8 +49,19 @@ final class PoolRound {
     return true;
   }
 
+  /** Whether even the tables that no watch waits for read their records in this round. */
+  boolean readsAll() {
+    return nowNanos - readAllAtNanos >= READ_NANOS;
+  }
+
+  /** A table has left its records to the next round that reads all. */
+  void hasSkipped() {
+    readsSoon = true;
+    repeatAt(readAllAtNanos + READ_NANOS);
+  }
+
   void hasRead() {
-    hasRead = true;
+    readsSoon = true;
     repeatAt(nowNanos + READ_NANOS);
   }
 
@@ -64,7 +80,7 @@ final class PoolRound {
 
   /** Whether a commit must begin the next round. On a busy store the timer is cheaper. */
   boolean repeatsOnCommit() {
-    return awaitsCommit || !hasRead;
+    return awaitsCommit || !readsSoon;
   }
 
   /** How many updates were sent because their delay had passed. */

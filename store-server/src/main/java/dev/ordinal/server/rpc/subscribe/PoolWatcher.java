@@ -24,6 +24,7 @@ final class PoolWatcher {
   private PoolTable.Position position = PoolTable.Position.START;
   private long owedOrder;
   private long dueNanos;
+  private boolean hasEnded;
 
   /** Set by the threads that answer. A new watch is owed the present state too. */
   private volatile boolean wasAnswered = true;
@@ -108,6 +109,7 @@ final class PoolWatcher {
 
   void fallBack() {
     sendRecords.run();
+    hasEnded = true;
   }
 
   /** Ends the stream so that the client subscribes again. */
@@ -115,8 +117,12 @@ final class PoolWatcher {
     fail(Status.UNAVAILABLE.withDescription(why).asRuntimeException());
   }
 
+  /** Does nothing if the call has been ended, or serves records now. */
   void fail(RuntimeException error) {
-    reply.onError(error);
+    if (!hasEnded) {
+      hasEnded = true;
+      reply.onError(error);
+    }
   }
 
   void close() {
