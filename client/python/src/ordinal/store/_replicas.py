@@ -89,6 +89,12 @@ class Replicas:
         with self._lock:
             return stub(self._channel(address).unary_stream, method)(request, metadata=headers)
 
+    def connection(self, address: str | None = None) -> object:
+        """Returns a value that identifies the present connection to a replica, by default the one that gets calls."""
+        with self._lock:
+            chosen = address or self.current
+            return chosen, self._channels.get(chosen)
+
     def recover(self, address: str, failure: Failure, previous: Failure | None) -> None:
         """Chooses the replica for the next attempt, or raises the error if a retry does not help."""
         # A certificate or token may have been renewed since the connection or stream was opened.

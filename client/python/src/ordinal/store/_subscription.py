@@ -43,7 +43,7 @@ class Feed:
         self._through = through
         self._closed = threading.Event()
         self._stream: Any = None
-        self._address = ""
+        self._connection: object = None
         self._is_moving = False
 
     def events(self) -> Iterator[tuple[Position, Event]]:
@@ -73,8 +73,8 @@ class Feed:
             self._closed.wait(next(backoff))
 
     def follow_client(self) -> None:
-        """Continues at the replica that gets the client's calls, if the stream runs elsewhere."""
-        if (stream := self._stream) is not None and self._address != self._replicas.current:
+        """Continues at the replica that gets the client's calls, if the stream uses another connection."""
+        if (stream := self._stream) is not None and self._connection != self._replicas.connection():
             self._is_moving = True
             stream.cancel()
 
@@ -88,8 +88,10 @@ class Feed:
         return is_complete or self._closed.is_set() or self._replicas.closed.is_set()
 
     def _read(self, address: str) -> Iterator[tuple[Position, Event]]:
-        self._address, self._is_moving = address, False
-        stream = self._stream = self._replicas.stream(address, "Store/Subscribe", self._request())
+        self._is_moving = False
+        stream = self._replicas.stream(address, "Store/Subscribe", self._request())
+        self._connection = self._replicas.connection(address)
+        self._stream = stream
         try:
             yield from self._decode(() if self._closed.is_set() else stream)
         finally:

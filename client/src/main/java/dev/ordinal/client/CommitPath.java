@@ -35,6 +35,9 @@ interface CommitPath {
     /** All answers of one reply have been delivered. */
     void onAnswersEnd();
 
+    /** The next answers belong to this history. */
+    void onHistory(long history);
+
     void onRoom();
 
     /** The path is closed. Its transactions in flight have been answered as lost. */

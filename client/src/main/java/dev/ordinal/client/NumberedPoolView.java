@@ -10,8 +10,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pools in an array, by the numbers that their stream has given them. A new view copies that array,
- * which costs less than a message does. Views share their {@link Index} until a pool is created or
+ * Pools in an array, by the numbers that their stream has given them. A view with changes copies
+ * that array, at four bytes a pool. Views share their {@link Index} until a pool is created or
  * deleted, and they share the pools that have not changed.
  */
 final class NumberedPoolView extends PoolView {

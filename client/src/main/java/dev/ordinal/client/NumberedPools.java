@@ -26,6 +26,10 @@ final class NumberedPools {
   private @Nullable PoolShape[] shapes = {};
   private @Nullable Pool[] pools = {};
 
+  /** The pools of the last view. An update after a commit of other keys leaves them as they are. */
+  private @Nullable Pool[] published = {};
+
+  private boolean hasChanged;
   private NumberedPoolView.Index index = NumberedPoolView.Index.EMPTY;
 
   /** Whether {@link #index} is out of date. */
@@ -39,6 +43,7 @@ final class NumberedPools {
     for (int at = 0; at < update.getUsesCount(); ) {
       at = readUse(update, at);
     }
+    hasChanged |= update.getDefinitionsCount() > 0 || update.getUsesCount() > 0;
     if (!update.hasOrder()) {
       return null;
     }
@@ -46,7 +51,9 @@ final class NumberedPools {
       index = sorted();
       hasNewKeys = false;
     }
-    return new NumberedPoolView(history, OrderId.of(update.getOrder()), index, pools.clone());
+    published = hasChanged ? pools.clone() : published;
+    hasChanged = false;
+    return new NumberedPoolView(history, OrderId.of(update.getOrder()), index, published);
   }
 
   private void define(PoolDefinition definition) throws StreamGapException {

@@ -38,6 +38,7 @@ final class Replicas {
   private final List<String> known;
   private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
   private final LatestHistory history = new LatestHistory();
+  private final LastOutcome lastOutcome = new LastOutcome();
 
   /** Channels that take no new calls, and may not have ended yet. */
   private final List<ManagedChannel> retired = new ArrayList<>();
@@ -187,6 +188,11 @@ final class Replicas {
   /** An outcome arrived, so earlier failures no longer explain a timeout. */
   void answered() {
     problem = "the store did not answer in time: send less at once, or allow a longer timeout";
+    lastOutcome.arrived(leader);
+  }
+
+  LastOutcome lastOutcome() {
+    return lastOutcome;
   }
 
   void failed(Failure failure) {

@@ -130,6 +130,7 @@ final class StreamPath implements CommitPath {
       return;
     }
     grant(frame);
+    events.onHistory(frame.getHistory());
     for (Run run : frame.getRunsList()) {
       for (int i = 0; i < run.getCount(); i++) {
         PendingCommit commit = unanswered.remove(run.getFirstTag() + i);

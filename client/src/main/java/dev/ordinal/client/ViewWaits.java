@@ -32,7 +32,7 @@ final class ViewWaits<V> {
 
   /**
    * @param current fetches an order ID that covers every acknowledged commit
-   * @param onWait runs on the feed's thread after a wait has begun
+   * @param onWait runs on the feed's thread when a wait begins
    */
   ViewWaits(
       ClientLoop loop,
@@ -56,13 +56,13 @@ final class ViewWaits<V> {
   private void begin(OrderId order, CompletableFuture<V> wait) {
     boolean unused =
         feed.run(() -> {
+          onWait.run();
           if (reached != null && !reached.order.isBefore(order)) {
             wait.complete(reached.view);
           } else {
             add(order, wait);
             feed.askAgainIfRefused();
           }
-          onWait.run();
         });
   }
 

@@ -162,6 +162,44 @@ class PoolWatchTest {
   }
 
   @Test
+  void noWaitEndsWithAViewFromBeforeARestore() {
+    store.dropSubscribers();
+    awaitSubscriptions(2);
+    store.publish(reply().setHistory(99).setPools(PoolUpdate.newBuilder()).build());
+    await().until(this::hasToWait);
+
+    CompletableFuture<PoolWatch.View> wait = watch.awaitOrder(OrderId.of(3));
+    store.publish(reply().setHistory(99).setPools(PoolUpdate.newBuilder().setOrder(3)).build());
+
+    assertThat(wait.join().history()).isEqualTo(new HistoryId(99));
+  }
+
+  /** A wait begins on the event loop, which has run it by the end of a later read. */
+  private boolean hasToWait() {
+    CompletableFuture<PoolWatch.View> wait = watch.awaitOrder(OrderId.of(3));
+    var _ = client.snapshot().order();
+    return wait.cancel(false);
+  }
+
+  @Test
+  void aWaitDoesNotLeaveAWorkingReplicaForOneThatHasNeverAnswered() {
+    ScriptedStore dead = new ScriptedStore(new ModelJournal());
+    List<String> addresses = List.of(dead.address(), store.address());
+    dead.close();
+    try (OrdinalClient reader = OrdinalClient.connect(addresses)) {
+      PoolWatch onlyWatching = reader.watchPools(List.of(Key.of("node/")));
+      awaitSubscriptions(2);
+      for (long order = 11; order <= 12; order++) {
+        CompletableFuture<PoolWatch.View> wait = onlyWatching.awaitOrder(OrderId.of(order));
+        publish(PoolUpdate.newBuilder().setOrder(order));
+        await().until(wait::isDone);
+      }
+
+      assertThat(store.subscriptions()).hasSize(2);
+    }
+  }
+
+  @Test
   void closingFailsTheWaitsAndLeavesTheClientRunning() {
     CompletableFuture<PoolWatch.View> later = watch.awaitOrder(OrderId.of(11));
     watch.close();
