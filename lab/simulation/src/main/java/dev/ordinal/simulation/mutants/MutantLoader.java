@@ -17,6 +17,7 @@ public final class MutantLoader extends ClassLoader {
           "dev.ordinal.consensus.",
           "dev.ordinal.journal.",
           "dev.ordinal.simulation.",
+          "dev.ordinal.server.pools.",
           "dev.ordinal.chaos.");
 
   /** The prefixes of the classes that this loader defines. */
