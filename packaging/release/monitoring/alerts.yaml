@@ -167,7 +167,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} cannot run tasks."
-          manual: ../containers/instance-health.md
+          manual: ../containers/diagnosis.md#an-impaired-instance
       - alert: OrdinalNetworkPathBroken
         expr: max by (cluster, container_instance, peer, cause) (ordinal_instance_broken_path) > 0
         for: 2m
@@ -188,7 +188,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Tasks fail to start on instance {{ $labels.container_instance }} of {{ $labels.cluster }}, or on one of its GPUs."
-          manual: ../containers/instance-health.md
+          manual: ../containers/diagnosis.md#quarantine
       - alert: OrdinalSchedulerAbsent
         expr: max by (cluster, scheduler) (ordinal_queue_jobs_without_scheduler) > 0
         for: 5m
@@ -202,14 +202,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} has lost its agent."
-          manual: ../containers/instance-health.md
+          manual: ../containers/diagnosis.md#a-lost-connection
       - alert: OrdinalUnknownTasks
         expr: max by (cluster, container_instance) (ordinal_instance_unknown_tasks) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "Instance {{ $labels.container_instance }} of {{ $labels.cluster }} runs tasks that the store does not know."
-          manual: ../containers/instance-health.md
+          manual: ../containers/diagnosis.md#unknown-tasks
   # For the join ports of the servers of "ordinal node".
   - name: ordinal-nodes
     rules:

@@ -1,6 +1,6 @@
 /**
  * PURE. The life of work that runs to its end: why an attempt has ended, what that costs, and when
- * a machine counts as lost. docs/containers/task-life.md states these rules for users.
+ * a machine counts as lost. docs/containers/tasks.md states these rules for users.
  */
 @Internal
 @NullMarked
