@@ -174,7 +174,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The path from instance {{ $labels.container_instance }} of {{ $labels.cluster }} to {{ $labels.peer }} is broken: {{ $labels.cause }}."
-          manual: ../containers/network.md
+          manual: ../containers/network.md#when-a-path-breaks
       - alert: OrdinalInstanceWithoutNetwork
         expr: max by (cluster, container_instance) (ordinal_instance_without_network) > 0
         for: 2m
