@@ -37,23 +37,24 @@ import software.amazon.awssdk.services.ecs.EcsClient;
 @ParameterizedClass
 @MethodSource("apis")
 class FieldTableTest {
-  private static final String GENERATED = "<!-- generated: everything below -->\n";
+  private static final Path MANUAL = Path.of("..", "..", "docs", "containers", "compatibility.md");
+  private static final String END = "\n<!-- end -->\n";
 
   private final List<String> problems = new ArrayList<>();
   private final FieldTable table;
   private final Class<?> client;
-  private final Path manual;
+  private final String begin;
 
-  FieldTableTest(FieldTable table, Class<?> client, String page) {
+  FieldTableTest(FieldTable table, Class<?> client, String api) {
     this.table = table;
     this.client = client;
-    this.manual = Path.of("..", "..", "docs", "containers", page);
+    this.begin = "<!-- generated: " + api + " -->\n";
   }
 
   static Stream<Arguments> apis() {
     return Stream.of(
-        Arguments.of(FieldTable.ECS, EcsClient.class, "compatibility.md"),
-        Arguments.of(FieldTable.BATCH, BatchClient.class, "batch-api.md"));
+        Arguments.of(FieldTable.ECS, EcsClient.class, "Amazon ECS"),
+        Arguments.of(FieldTable.BATCH, BatchClient.class, "AWS Batch"));
   }
 
   @Test
@@ -109,24 +110,25 @@ class FieldTableTest {
 
   @Test
   void theManualShowsTheTable() throws IOException {
-    String present = Files.readString(manual);
-    assertThat(present).contains(GENERATED);
-    StringBuilder page = new StringBuilder(present.substring(0, present.indexOf(GENERATED)));
-    page.append(GENERATED);
+    String present = Files.readString(MANUAL);
+    assertThat(present).containsSubsequence(begin, END);
+    int start = present.indexOf(begin) + begin.length();
+    StringBuilder page = new StringBuilder(present.substring(0, start));
     String section = "";
     for (Row row : table.rows()) {
       if (!row.section().equals(section)) {
         section = row.section();
-        page.append("\n## " + section + "\n\n");
+        page.append("\n### " + section + "\n\n");
         page.append("| operation or object | fields | support | note |\n|---|---|---|---|\n");
       }
       page.append(line(row));
     }
+    page.append(present.substring(present.indexOf(END, start)));
     if (System.getProperty("ordinal.regenerate") != null) {
-      Files.writeString(manual, page);
+      Files.writeString(MANUAL, page);
     }
-    assertThat(manual)
-        .as("%s is stale; run this test with -Dordinal.regenerate", manual)
+    assertThat(MANUAL)
+        .as("%s is stale; run this test with -Dordinal.regenerate", MANUAL)
         .usingCharset(StandardCharsets.UTF_8)
         .hasContent(page.toString());
   }
