@@ -135,7 +135,7 @@ class ProductionGuidesIT {
                   .replace("1.pem", node + ".pem --memory 512m"));
         }
       }
-      for (String command : commands(page("containers/by-hand.md"))) {
+      for (String command : commands(page("containers/production.md"))) {
         run(
             reader,
             command
