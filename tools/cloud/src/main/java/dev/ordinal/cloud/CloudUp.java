@@ -190,7 +190,7 @@ final class CloudUp extends Verb {
       ./ordinal cluster logs hello%6$s
       ./ordinal cluster why hello%6$s
 
-    To run a task on every instance, use Blox, at %3$s (docs/containers/blox.md):
+    To run a task on every instance, use Blox, at %3$s (docs/containers/programs.md):
       ./ordinal blox --help
 
     Stop with Ctrl-C; the data is kept.
