@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The state of all clusters, built from the rows in the journal (docs/containers/keys.md lists the
- * keys).
+ * The state of all clusters, built from the rows in the journal (cluster/README.md lists the keys).
  */
 final class Ledger {
   private final JsonMapper mapper = Times.MILLIS.mapper();

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the keys of the {@link Archive}. docs/containers/keys.md has the table. */
+/** Builds the keys of the {@link Archive}. cluster/README.md has the table. */
 @Internal
 public final class ArchiveKeys {
   private static final String ROOT_TEXT = "ecs/~archive/";

@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of records. All keys are {@code ecs/KIND/…}; docs/containers/keys.md has the table. */
+/** The kinds of records. All keys are {@code ecs/KIND/…}; cluster/README.md has the table. */
 @Internal
 public enum Keys {
   CLUSTERS,

@@ -29,8 +29,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Checks the rows of a store against a workload. It reads the keys that docs/containers/keys.md
- * describes with its own code, because it has to find the engine's mistakes.
+ * Checks the rows of a store against a workload. It reads the keys that cluster/README.md describes
+ * with its own code, because it has to find the engine's mistakes.
  */
 public final class StoreCheck {
   /** The prefix of the tasks' records. */
