@@ -1,4 +1,4 @@
-# Any verb of Ordinal, a replica first of all, from what `./ordinal build` has built (docs/operate/docker.md). The base has a Java 25
+# Any verb of Ordinal, a replica first of all, from what `./ordinal build` has built (docs/operate/restarts.md). The base has a Java 25
 # runtime, bash and the usual small programs; where no registry is, `packaging/scripts/base-image NAME` makes one.
 ARG ORDINAL_BASE=eclipse-temurin:25-jre
 FROM ${ORDINAL_BASE} AS production

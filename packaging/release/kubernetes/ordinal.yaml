@@ -2,7 +2,7 @@
 #
 # Before the first start, set `cluster` to a new UUID. When all replicas are ready, set `start` to "join": from then on a replica
 # that has lost its volume joins the others as a new disk, instead of voting again after it has forgotten what it promised.
-# With `start: restore`, each empty volume is filled from the backup in backup.yaml: see docs/operate/kubernetes.md.
+# With `start: restore`, each empty volume is filled from the backup in backup.yaml: see docs/operate/restarts.md.
 apiVersion: v1
 kind: ConfigMap
 metadata:
