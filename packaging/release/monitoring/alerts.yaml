@@ -88,7 +88,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: A node asks to join. Admit it, or stop it.
-          manual: admission.md
+          manual: tls.md#admit-a-node
       - alert: OrdinalBackupHasStalled
         expr: max by (job) (ordinal_backup_followers) > 0 and min by (job) (ordinal_backup_age_seconds) > 300
         for: 5m

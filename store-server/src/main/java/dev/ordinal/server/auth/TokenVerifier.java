@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies signed tokens (JWT, RFC 7519) in the header {@code authorization}, and finds the
- * identity that each proves. docs/operate/tokens.md lists what a token needs.
+ * identity that each proves. docs/operate/tls.md lists what a token needs.
  */
 public final class TokenVerifier {
   /** How far the clock of an issuer may differ from this machine's. */
