@@ -238,4 +238,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The servers' backup makes no progress. 'ordinal node status' says why."
-          manual: cluster-backup.md
+          manual: backup.md#when-a-clusters-backup-fails

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** What docs/operate/restore.md says about a cluster whose store is restored under its agents. */
+/** What docs/operate/backup.md says about a cluster whose store is restored under its agents. */
 @Tag("backup")
 class RestoredManagerIT {
   private static final String CLUSTER = "default";
