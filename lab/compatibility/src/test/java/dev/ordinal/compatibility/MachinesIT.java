@@ -450,7 +450,7 @@ class MachinesIT {
             .isGreaterThan(written.toString()));
   }
 
-  /** The command with this {@code start} on the page "When things go wrong". */
+  /** The command with this {@code start} on the page "Recover from failures". */
   private static String advice(String start) {
     return Page.read(Page.PROJECT.resolve("docs/operate/emergencies.md")).blocks().stream()
         .flatMap(block -> block.text().lines())

@@ -34,7 +34,7 @@ class MonitoringIT {
                 served.stream(),
                 Stream.concat(
                         find(METRIC, METRICS.resolveSibling("manager-metrics.md")),
-                        find(METRIC, Page.PROJECT.resolve("docs/operate/node.md")))
+                        find(METRIC, Page.PROJECT.resolve("docs/operate/machines.md")))
                     .map(MatchResult::group))
             .toList();
     for (String file : List.of("alerts.yaml", "dashboard.json")) {
