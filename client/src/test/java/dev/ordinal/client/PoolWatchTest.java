@@ -177,7 +177,7 @@ class PoolWatchTest {
   /** A wait begins on the event loop, which has run it by the end of a later read. */
   private boolean hasToWait() {
     CompletableFuture<PoolWatch.View> wait = watch.awaitOrder(OrderId.of(3));
-    var _ = client.snapshot().order();
+    var unused = client.snapshot().order();
     return wait.cancel(false);
   }
 

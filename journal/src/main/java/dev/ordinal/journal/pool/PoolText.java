@@ -78,7 +78,7 @@ final class PoolText {
   /** Estimates the digits from the bits, as 1233 / 4096 is about log10(2), and corrects that. */
   private static int digits(long number) {
     long odd = number | 1; // It has as many digits, and is not 0.
-    int estimate = (Long.SIZE - Long.numberOfLeadingZeros(odd)) * 1233 >>> 12;
+    int estimate = (Long.SIZE - Long.numberOfLeadingZeros(odd)) * 1233 / 4096;
     return odd >= POWERS_OF_TEN[estimate] ? estimate + 1 : estimate;
   }
 

@@ -1,5 +1,6 @@
 package dev.ordinal.journal.state;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.pool.Amounts;
@@ -7,6 +8,7 @@ import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Value;
@@ -23,21 +25,19 @@ final class PoolCacheTest {
 
   @Test
   void itReturnsOnlyNewestVersionsAndStaysWithinItsBound() {
-    Map<Key, Effect> newest = new HashMap<>();
-    Map<Key, Long> orders = new HashMap<>();
+    Map<Key, Version> newest = new HashMap<>();
     int hits = 0;
     for (long order = 1; order <= 3_000; order++) {
       Key key = someKey();
       boolean existed = newest.containsKey(key) && newest.get(key).state().exists();
       Effect effect = new Effect(key, someState(), existed ? 1 : 0, new KeyAge(1, order));
       cache.apply(effect, order);
-      newest.put(key, effect);
-      orders.put(key, order);
+      newest.put(key, effect.version(order));
 
       Key asked = someKey();
       VersionHeader found = cache.find(asked);
       if (found != null) {
-        assertThat(found).isEqualTo(VersionHeader.of(newest.get(asked).version(orders.get(asked))));
+        assertThat(found).isEqualTo(VersionHeader.of(requireNonNull(newest.get(asked))));
         hits++;
       }
       assertThat(cache.bytes()).isLessThan(BYTES_MAX + 1_024);
@@ -50,9 +50,11 @@ final class PoolCacheTest {
     Key key = Key.of("pool");
     ResourcePool empty = ResourcePool.of(Amounts.of("cpu=8"), Amounts.of(""), 0, false);
     cache.offer(key, new VersionHeader(1, KeyAge.first(1), 0, 0, new KeyState.Pool(empty)));
-    VersionHeader before = cache.find(key);
+    VersionHeader before = requireNonNull(cache.find(key));
 
-    cache.apply(new Effect(key, new KeyState.Pool(empty.allocate(Amounts.of("cpu=5"))), 1), 2);
+    cache.apply(
+        new Effect(key, new KeyState.Pool(requireNonNull(empty.allocate(Amounts.of("cpu=5")))), 1),
+        2);
 
     assertThat(before.state()).isEqualTo(new KeyState.Pool(empty));
   }

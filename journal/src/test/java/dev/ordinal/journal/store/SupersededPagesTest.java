@@ -1,5 +1,6 @@
 package dev.ordinal.journal.store;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -76,7 +77,7 @@ final class SupersededPagesTest {
   void aPageThatIsCutOffIsReportedAsDamage() {
     checkpoint(1, true, twoSmallRows());
     byte[] key = storedRows().getFirst();
-    byte[] page = database.get(StateFamily.SUPERSEDED, key);
+    byte[] page = requireNonNull(database.get(StateFamily.SUPERSEDED, key));
 
     for (int length = 0; length < page.length; length++) {
       database.write(new RowBatch().put(StateFamily.SUPERSEDED, key, Arrays.copyOf(page, length)));
