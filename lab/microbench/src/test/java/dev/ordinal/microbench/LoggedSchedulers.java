@@ -79,7 +79,9 @@ final class LoggedSchedulers implements Runnable {
     for (int i = 0; i < count; i++) {
       schedulers.add(new CompetingScheduler(run, i, new Connection(i, log.openSession(i + 1))));
     }
-    schedulers.forEach(CompetingScheduler::round);
+    for (CompetingScheduler scheduler : schedulers) {
+      var _ = scheduler.round();
+    }
   }
 
   @Override

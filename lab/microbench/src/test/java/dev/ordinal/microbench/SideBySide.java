@@ -78,7 +78,7 @@ public final class SideBySide {
     }
 
     double micros(Stage stage) {
-      return perThousand(FIRST_STAGE + stage.ordinal());
+      return perThousand(FIRST_STAGE + List.of(Stage.values()).indexOf(stage));
     }
 
     double micros() {
