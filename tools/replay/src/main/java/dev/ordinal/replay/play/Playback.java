@@ -205,7 +205,7 @@ final class Playback implements AutoCloseable {
       return false;
     }
     clock.runUntil(wishes.orElse(next), hasChanges);
-    wishes.ifPresent(_ -> clock.stayAwake(POLL));
+    wishes.ifPresent(_ -> clock.awaitChange(hasChanges, POLL));
     return true;
   }
 

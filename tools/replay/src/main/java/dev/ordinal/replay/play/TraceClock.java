@@ -68,6 +68,11 @@ final class TraceClock {
         && loop.idleTime().compareTo(REACTION_MAX) < 0);
   }
 
+  /** Runs the cluster's timers until {@code change} completes, but at most for {@code time}. */
+  void awaitChange(CompletableFuture<?> change, Duration time) {
+    loop.runUntil(change, loop.now().plus(time), IdleSkipping.NEVER);
+  }
+
   /** Goes on to this time. If {@code change} completes first, only the whole seconds count. */
   void runUntil(long time, CompletableFuture<?> change) {
     long begun = elapsed();
