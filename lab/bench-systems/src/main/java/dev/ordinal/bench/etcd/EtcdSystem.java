@@ -27,7 +27,7 @@ public final class EtcdSystem implements TestedSystem {
   private static final int VERSIONS_KEPT = 4 << 20;
 
   /** By how many percent the heap may grow before Go collects it. The default is 100. */
-  private static final Setting COLLECTOR = new Setting("GOGC", List.of("400", "100"), true);
+  private static final Setting COLLECTOR = new Setting("GOGC", List.of("400"), true);
 
   @Override
   public String name() {

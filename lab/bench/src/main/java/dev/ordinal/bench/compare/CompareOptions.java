@@ -75,7 +75,7 @@ final class CompareOptions {
       paramLabel = "SECONDS",
       converter = Grammar.Seconds.class,
       defaultValue = "20",
-      description = "Seconds of load at the start and before each row (default: ${DEFAULT-VALUE}).")
+      description = "Seconds of load when a system has been started (default: ${DEFAULT-VALUE}).")
   private int warmUpSeconds;
 
   @Within(min = 0, max = 3_600)

@@ -59,15 +59,18 @@ final class Course {
     tuning = trials.tryAll(candidates);
   }
 
-  /** Keeps and returns what {@link Trials#search} finds. */
-  Tuning tune(List<Integer> batches, List<Setting> settings) throws InterruptedException {
+  /** Keeps what {@link Trials#search} finds. */
+  void tune(List<Integer> batches, List<Setting> settings) throws InterruptedException {
     tuning = trials.search(tuning, batches, settings);
     progress.println("%s: chose %s".formatted(subject, describe(tuning)));
-    return tuning;
   }
 
   private RowResult.Trial trial(Tuning candidate, int seconds) throws InterruptedException {
-    Window window = run(candidate, SHORT_RAMP, seconds).orElse(Window.NOTHING);
+    Map<String, Long> before = Map.copyOf(failures);
+    Window window =
+        run(candidate, SHORT_RAMP, seconds)
+            .filter(_ -> failures.equals(before))
+            .orElse(Window.NOTHING);
     progress.println("%s, trial of %s: %s".formatted(subject, describe(candidate), window));
     return RowResult.Trial.of(candidate, window.rate());
   }

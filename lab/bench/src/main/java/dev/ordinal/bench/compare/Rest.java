@@ -4,11 +4,13 @@ import java.time.Duration;
 
 /** The wait for the background work of the last system, which would slow the next one. */
 final class Rest {
-  private static final Duration LOOK = Duration.ofMillis(100);
-  private static final int LOOKS_MAX = 30;
+  /** Longer than the period of Ordinal's garbage collection. */
+  private static final Duration LOOK = Duration.ofMillis(600);
 
-  /** Replicas that together use less than half a processor are at rest. */
-  private static final Duration CPU_MAX = LOOK.dividedBy(2);
+  private static final int LOOKS_MAX = 5;
+
+  /** Replicas that together use less than a third of a processor are at rest. */
+  private static final Duration CPU_MAX = LOOK.dividedBy(3);
 
   private Rest() {}
 

@@ -11,10 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Measures the rows of schedulers. All that are compared with each other, because they have the
@@ -26,14 +24,12 @@ final class SchedulerRows {
    */
   private static final int WARM_UP_SCHEDULERS = 16;
 
+  /** A system that gets new replicas later has only its client to warm up. */
+  private static final int CLIENT_WARM_UP_SECONDS = 10;
+
   private final CompareOptions options;
   private final PrintWriter progress;
   private final List<Entry> entries = new ArrayList<>();
-
-  /**
-   * For each system, what its first trials chose. The settings of its replicas stay as they are.
-   */
-  private final Map<Contender, Tuning> firstChoices = new HashMap<>();
 
   /** One system in one row. */
   private record Entry(Contender contender, BenchRow row) {
@@ -88,7 +84,7 @@ final class SchedulerRows {
 
   /** The least time for which these rows put load on the systems. */
   Duration loadTime() {
-    Duration time = Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmUps().size());
+    Duration time = Duration.ofSeconds(warmUps().stream().mapToInt(this::warmUpSeconds).sum());
     for (Heat heat : heats()) {
       for (Entry entry : heat.entries) {
         int batches = Math.min(2, options.batches(entry.row).size());
@@ -96,7 +92,7 @@ final class SchedulerRows {
         time =
             time.plusSeconds(options.rowWarmUpSeconds())
                 .plus(Course.SHORT_RAMP.plusSeconds(options.trialSeconds()).multipliedBy(trials))
-                .plusSeconds(options.trialSeconds())
+                .plusSeconds(options.seconds())
                 .plus(
                     Course.SHORT_RAMP
                         .plusSeconds(options.seconds())
@@ -108,17 +104,26 @@ final class SchedulerRows {
 
   List<RowResult> measure() throws InterruptedException {
     entries.forEach(entry -> entry.contender.retireUsedReplicas());
-    // This warms up the clients too, so even a system that gets new replicas later needs it.
+    List<RowResult> results = new ArrayList<>();
     for (Entry entry : warmUps()) {
       Course course = course(entry, options.placing().policies(entry.schedulers()).getLast());
-      warmUp(entry, course, options.warmUpSeconds());
+      warmUp(entry, course, warmUpSeconds(entry));
       course.disconnect();
+      RowResult warmUp = course.result(options.randomRows(entry.row).keys());
+      if (!warmUp.failures().isEmpty()) {
+        results.add(warmUp);
+      }
     }
-    List<RowResult> results = new ArrayList<>();
     for (Heat heat : heats()) {
       results.addAll(measure(heat));
     }
     return results;
+  }
+
+  private int warmUpSeconds(Entry entry) {
+    return entry.contender.tested().prefersNewReplicas()
+        ? Math.min(options.warmUpSeconds(), CLIENT_WARM_UP_SECONDS)
+        : options.warmUpSeconds();
   }
 
   private List<RowResult> measure(Heat heat) throws InterruptedException {
@@ -130,8 +135,8 @@ final class SchedulerRows {
         prepare(heat.entries.get(i), courses.get(i));
       }
       for (Course course : courses) {
-        // Refused tasks take a while to pile up.
-        course.warmUp(options.trialSeconds());
+        // Refused tasks take a while to pile up, and the first window needs history to drop.
+        course.warmUp(options.seconds());
       }
       for (int window = 1; window <= options.windows(); window++) {
         for (Course course : courses) {
@@ -149,10 +154,8 @@ final class SchedulerRows {
   private void prepare(Entry entry, Course course) throws InterruptedException {
     warmUp(entry, course, options.rowWarmUpSeconds());
     if (hasChoice(entry)) {
-      boolean isFirst = !firstChoices.containsKey(entry.contender);
-      List<Setting> open =
-          entry.settings().stream().filter(each -> isFirst || !each.isOfReplicas()).toList();
-      firstChoices.putIfAbsent(entry.contender, course.tune(options.batches(entry.row), open));
+      course.disconnect();
+      course.tune(options.batches(entry.row), entry.settings());
     }
     course.disconnect();
     if (entry.contender.tested().prefersNewReplicas()) {
@@ -177,12 +180,8 @@ final class SchedulerRows {
 
   private Course course(Entry entry, boolean ownNodes) {
     Tuning first = new Tuning(entry.schedulers(), options.batches(entry.row).getFirst());
-    Tuning chosen = firstChoices.getOrDefault(entry.contender, first);
     for (Setting setting : entry.settings()) {
-      String start = setting.values().getFirst();
-      String value =
-          setting.isOfReplicas() ? chosen.variant().getOrDefault(setting.name(), start) : start;
-      first = first.with(setting.name(), value);
+      first = first.with(setting.name(), setting.values().getFirst());
     }
     return new Course(
         new Course.Subject(entry.row, entry.contender.name(), ownNodes),

@@ -14,21 +14,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stretches of competing schedulers, which pause between two stretches with the same settings.
  *
- * <p>At the start of each window, the store is asked to drop the history from before the previous
- * stretch. So it pays, while it is measured, for as much history as one stretch writes. It keeps
- * the previous stretch, so that no cache falls behind the oldest version.
+ * <p>At the start of each window, the store is asked to drop the history of the previous stretch.
+ * So it pays, while it is measured, for as much history as one stretch writes. New schedulers, as
+ * in a trial, begin on a store that has dropped its history before.
  */
 final class SchedulerStretches implements Stretches {
   private final Contender contender;
   private final BenchRow row;
   private final Scenario scenario;
   private @Nullable Schedulers connected;
-  private @Nullable Mark previous;
 
   private record Schedulers(Tuning tuning, CompetingPlacements load) {}
-
-  /** A point in the history of these replicas. */
-  private record Mark(RunningSystem replicas, Runnable drop) {}
 
   SchedulerStretches(Contender contender, BenchRow row, Scenario scenario) {
     this.contender = contender;
@@ -45,8 +41,11 @@ final class SchedulerStretches implements Stretches {
     contender.prepareForSchedulers(row, tuning);
     RunningSystem system = contender.system();
     system.deleteObsoleteFiles();
-    Runnable drop = previous != null && previous.replicas.equals(system) ? previous.drop : () -> {};
-    previous = new Mark(system, system.markHistory());
+    Runnable drop = system.markHistory();
+    if (connected == null) {
+      drop.run();
+      drop = () -> {};
+    }
     List<Long> pids = system.pids();
     CompetingPlacements load = running(system, tuning);
     boolean isIntact = false;

@@ -7,7 +7,7 @@ import java.util.List;
  * system is a <i>variant</i>.
  *
  * @param values in the order in which they are tried
- * @param isOfReplicas whether another value needs new replicas; then it is chosen once in a run
+ * @param isOfReplicas whether another value needs new replicas
  */
 public record Setting(String name, List<String> values, boolean isOfReplicas) {
   public Setting {
