@@ -106,7 +106,7 @@ final class RocksDatabase implements StateDatabase {
   private synchronized ColumnFamilyHandle createValues() throws RocksDBException {
     StateFamily family = StateFamily.VALUES;
     if (lacks(family)) {
-      database.flush(waiting, List.copyOf(families.values()));
+      flushAll();
       byte[] name = StateFamily.encode(family.label());
       ColumnFamilyHandle created =
           database.createColumnFamily(new ColumnFamilyDescriptor(name, options.family(family)));
@@ -372,13 +372,34 @@ final class RocksDatabase implements StateDatabase {
   public synchronized void flush() {
     closeGuard.enter();
     try {
-      database.flush(waiting, List.copyOf(families.values()));
+      flushAll();
     } catch (RocksDBException e) {
       throw failed("flushing", e);
     } finally {
       closeGuard.leave();
     }
     mergeSoon();
+  }
+
+  /**
+   * While earlier flushes are still queued, RocksDB's atomic flush may return before the last
+   * memtables are durable. So this repeats it until none is left. Concurrent writes can add further
+   * memtables for ever, but those of the first call are written first.
+   */
+  private void flushAll() throws RocksDBException {
+    int roundsLeft = StateOptions.MEMTABLES_MAX + 1;
+    do {
+      database.flush(waiting, List.copyOf(families.values()));
+    } while (--roundsLeft > 0 && hasUnflushedMemtables());
+  }
+
+  private boolean hasUnflushedMemtables() throws RocksDBException {
+    for (ColumnFamilyHandle family : families.values()) {
+      if (database.getLongProperty(family, "rocksdb.num-immutable-mem-table") > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Starts merging small files in the background. Throws if an earlier merge failed. */

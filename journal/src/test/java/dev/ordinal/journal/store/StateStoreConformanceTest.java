@@ -55,7 +55,10 @@ class StateStoreConformanceTest {
 
   /** Both stores, and the slots that a crash may make us write again. */
   private static final class Twins implements AutoCloseable {
-    /** Its checkpoints are so small that most of them write pages. */
+    /**
+     * Its checkpoints are so small that most of them write pages, and its memtables so small that
+     * flushes queue up.
+     */
     private static final StateMemory WITH_PAGES =
         new StateMemory(8 << 20, 2 << 20, 1 << 20, 1 << 20, 8 << 10);
 
