@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.record.Interlude;
 import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.settings.SettingsChange;
@@ -302,7 +303,12 @@ class BackupServiceIT {
     assertThat(saved.end()).isEqualTo(2);
     assertThat(restored(saved).settings().level()).isEqualTo(FeatureLevel.V0_4);
     saved.catchUp(store.channel(1));
-    assertThat(restored(saved)).isEqualTo(LogicalState.of(journal()));
+    // The backup has the level that pools need. A restored store raises it by itself.
+    LogicalState now = LogicalState.of(journal());
+    Interlude.Settings settings =
+        new Interlude.Settings(
+            FeatureLevel.V0_7, now.settings().quotaBytes(), now.settings().retention());
+    assertThat(restored(saved)).isEqualTo(new LogicalState(now.rows(), now.leases(), settings));
   }
 
   private LogicalState restored(SavedStore saved) {
