@@ -28,6 +28,8 @@ final class FixedRate implements RowLoad {
   /** The start times of the operations without an answer. */
   private final Set<Long> underWay = ConcurrentHashMap.newKeySet();
 
+  private volatile boolean stopped;
+
   private FixedRate() {}
 
   static FixedRate start(int perSecond, Lanes.Lane operations) {
@@ -54,7 +56,7 @@ final class FixedRate implements RowLoad {
               underWay.remove(started);
               if (failure == null) {
                 nanos.recordValue(System.nanoTime() - started);
-              } else {
+              } else if (!stopped) {
                 failures.merge(Lanes.reason(failure), 1L, Long::sum);
               }
             });
@@ -74,8 +76,10 @@ final class FixedRate implements RowLoad {
     return new TreeMap<>(failures);
   }
 
+  /** Closing the clients then cancels the operations under way, which is no fault of the system. */
   @Override
   public void stop() {
+    stopped = true;
     clock.close();
   }
 }
