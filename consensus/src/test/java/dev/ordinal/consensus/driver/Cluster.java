@@ -106,15 +106,20 @@ final class Cluster implements AutoCloseable {
     return found.driver;
   }
 
+  /**
+   * Waits for a leader that every running replica follows. When two replicas campaign at once, the
+   * first to be elected can still be deposed by the other's higher ballot.
+   */
   int awaitLeader() {
     return Awaitility.await()
         .until(
-            () ->
-                running.keySet().stream()
-                    .filter(member -> driver(member).view().role() == ReplicaView.Role.LEADER)
-                    .findFirst()
-                    .orElse(0),
+            () -> running.keySet().stream().filter(this::leadsAll).findFirst().orElse(0),
             leader -> leader != 0);
+  }
+
+  private boolean leadsAll(int member) {
+    return running.keySet().stream().allMatch(other -> driver(other).view().leader() == member)
+        && driver(member).view().role() == ReplicaView.Role.LEADER;
   }
 
   /**

@@ -128,7 +128,6 @@ class ReplicaDriverIT {
     try (Cluster cluster = inMemory(Threading.SEPARATE)) {
       int leader = cluster.awaitLeader();
       int follower = leader % 3 + 1;
-      await().until(() -> cluster.driver(follower).view().leader() == leader);
 
       assertThat(cluster.propose(follower, Payload.EMPTY).join())
           .isEqualTo(new RequestAnswer.NotLeader(leader));
