@@ -1,5 +1,5 @@
 # A shop of three services behind Traefik: web calls api, and api counts visits in db.
-# docs/containers/application.md is its tutorial.
+# README.md is its tutorial.
 
 # The endpoint, the region and the key come from the environment.
 provider "aws" {}

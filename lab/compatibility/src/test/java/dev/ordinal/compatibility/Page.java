@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -32,17 +33,29 @@ record Page(Path path, String text) {
     }
   }
 
+  /** The manual, the top files, the examples, the changelog and the READMEs of the modules. */
   static List<Page> all() throws IOException {
-    try (Stream<Path> top = Files.list(PROJECT);
-        Stream<Path> docs = Files.walk(PROJECT.resolve("docs"));
-        Stream<Path> folders = Files.list(PROJECT)) {
-      Stream<Path> readmes = folders.map(each -> each.resolve("README.md")).filter(Files::exists);
-      return Stream.of(top, docs, readmes)
-          .flatMap(files -> files)
-          .filter(file -> file.toString().endsWith(".md"))
-          .sorted()
-          .map(Page::read)
-          .toList();
+    List<Path> files = new ArrayList<>(list(PROJECT));
+    try (Stream<Path> docs = Files.walk(PROJECT.resolve("docs"))) {
+      docs.forEach(files::add);
+    }
+    for (String folder : List.of("changelog", "examples", "examples/recipes")) {
+      files.addAll(list(PROJECT.resolve(folder)));
+    }
+    for (String parent : List.of("", "base", "cluster", "examples", "lab", "tools")) {
+      list(PROJECT.resolve(parent)).forEach(module -> files.add(module.resolve("README.md")));
+    }
+    return files.stream()
+        .filter(file -> file.toString().endsWith(".md") && Files.exists(file))
+        .distinct()
+        .sorted()
+        .map(Page::read)
+        .toList();
+  }
+
+  private static List<Path> list(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.toList();
     }
   }
 

@@ -194,7 +194,7 @@ class ProgramsIT {
   /** Leaves out the section {@code skipped}. Only /run belongs to the machine alone. */
   private static void followTraefikPage(Computer server, String programs, String skipped)
       throws Exception {
-    String page = Page.read(Page.PROJECT.resolve("docs/containers/traefik.md")).text();
+    String page = Page.read(Page.PROJECT.resolve("examples/traefik.md")).text();
     assertThat(page).contains(skipped);
     String chosen =
         page.replaceFirst("(?s)" + skipped + ".*?(?=\n## )", "")

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("heavy")
 @Tag("long")
 class ShareAClusterIT {
-  private static final Path PAGE = Page.PROJECT.resolve("docs/containers/share-a-cluster.md");
+  private static final Path PAGE = Page.PROJECT.resolve("examples/share-a-cluster.md");
 
   @TempDir private Path folder;
 

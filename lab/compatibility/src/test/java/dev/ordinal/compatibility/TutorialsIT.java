@@ -54,7 +54,7 @@ class TutorialsIT {
   }
 
   static List<Page> recipes() throws IOException {
-    return pagesIn(Page.PROJECT.resolve("docs/develop/recipes")).toList();
+    return pagesIn(Page.PROJECT.resolve("examples/recipes")).toList();
   }
 
   private static Stream<Page> pagesIn(Path folder) throws IOException {
@@ -95,9 +95,7 @@ class TutorialsIT {
   @Tag("long")
   @Test
   void theRecoveryDrillPrintsWhatItShows() throws Exception {
-    follow(
-        "",
-        pagesIn(Page.PROJECT.resolve("docs/operate/recovery-drill.md")).findAny().orElseThrow());
+    follow("", Page.read(Page.PROJECT.resolve("examples/recovery-drill.md")));
   }
 
   @Tag("long")
