@@ -9,6 +9,12 @@ import java.util.List;
 /**
  * A scheduler whose work consists of independent items, such as services. A {@link ReconcileLoop}
  * calls it, from one thread, for the items that a change affects.
+ *
+ * <p>After a step, an item rests four times as long as the step took, up to a second, unless it
+ * returned {@link Revisit#NEXT}. Thousands of changes therefore cause only a few steps.
+ *
+ * <p>As a safety net, the loop also visits all items, at most every 30 seconds and with 0.2 % of a
+ * core. A change that {@link #affected} misses is handled late, but it is handled.
  */
 public interface Reconciler {
   /** All items. They are reconciled at the start, and now and then as a safety net. */
