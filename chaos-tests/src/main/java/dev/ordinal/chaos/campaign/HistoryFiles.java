@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a history in the formats of other checkers (docs/internals/testing.md). */
+/** Writes a history in the formats of other checkers (chaos-tests/README.md). */
 final class HistoryFiles {
 
   private HistoryFiles() {}

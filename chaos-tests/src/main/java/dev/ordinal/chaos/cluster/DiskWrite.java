@@ -31,9 +31,7 @@ public enum DiskWrite {
   private static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] LAYOUT_ROW = "layout".getBytes(StandardCharsets.US_ASCII);
 
-  /**
-   * Which kind of write to the state {@code rows} are, by the layout in docs/internals/storage.md.
-   */
+  /** Which kind of write to the state {@code rows} are, by the layout in journal/README.md. */
   public static DiskWrite of(RowBatch rows) {
     List<RowBatch.Edit> edits = rows.edits();
     if (edits.getLast().family() == StateFamily.SUPERSEDED) {

@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * Computes the digest of a logical state. Archives store it, so its input must never change;
- * docs/internals/backup.md defines it.
+ * tools/backup/README.md defines it.
  */
 public final class StateHasher {
   private static final long TIE = 0;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The column families of the state; docs/internals/storage-format.md has their rows. */
+/** The column families of the state; journal/README.md has their rows. */
 public enum StateFamily {
   /** The newest version of every existing key. {@link ValueLayout} says where its value is. */
   NEWEST,

@@ -21,7 +21,7 @@ class CitedRulesTest {
   @Test
   void everyCitedRuleAndInvariantIsDocumented() throws IOException {
     Set<String> documented = matches(doc("protocol.md"), "(?m)^- \\*\\*(R\\d+) ");
-    documented.addAll(matches(doc("invariants.md"), "(?m)^\\| (I\\d+) \\|"));
+    documented.addAll(matches(doc("protocol.md"), "(?m)^\\| (I\\d+) \\|"));
     Set<String> cited = new TreeSet<>();
     for (String module : MODULES) {
       try (Stream<Path> files = Files.walk(PROJECT.resolve(module).resolve("src"))) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
     description = {
       "Measures schedulers that share a cluster, in virtual time but with real placement and"
           + " transactions, and writes a report. Equal seeds give equal figures on every machine.",
-      "docs/internals/experiment.md explains the figures."
+      "lab/experiment/README.md explains the figures."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -33,7 +33,7 @@ record LongRunText(LongRun run) {
     # The simulator, for %s
 
     Made by `%s` on %s from revision %s.
-    docs/internals/simulator.md says what is simulated and how to replay a seed.
+    docs/internals/testing.md says what is simulated and how to replay a seed.
 
     | | |
     |---|---:|

@@ -30,7 +30,7 @@
  * quorum, and it is applied once a leader decides it again.
  *
  * <p>One slot holds many transactions, and only those that commit get an order ID. On one or two
- * cores, several of these roles share a thread. docs/internals/commit-path.md has the details.
+ * cores, several of these roles share a thread. docs/internals/storage.md has the details.
  */
 @NullMarked
 package dev.ordinal.server.commit;

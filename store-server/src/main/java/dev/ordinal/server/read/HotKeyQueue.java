@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * one at a time. Each gets a turn, which ends when the key changes or after a timeout.
  *
  * <p>This is not a lock. A client that does not queue can write the key at any time, and validation
- * alone guarantees correctness. docs/internals/commit-path.md describes the whole protocol.
+ * alone guarantees correctness. docs/internals/storage.md describes the whole protocol.
  */
 public final class HotKeyQueue {
   private static final long TURN_MILLIS_MAX = 1_000;

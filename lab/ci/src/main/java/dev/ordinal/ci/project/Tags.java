@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import java.util.Set;
 
-/** The tags of a test. CONTRIBUTING.md says what they mean. */
+/** The tags of a test. lab/ci/README.md says what they mean. */
 public record Tags(Set<String> names) {
   private static final Set<String> KINDS = Set.of("long", "sweep", "heavy", "alone", "speed");
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The tests and campaigns of Ordinal keep the rules of CONTRIBUTING.md. */
+/** The tests and campaigns of Ordinal keep the rules of lab/ci/README.md. */
 class ThisProjectIT {
   private static final Path ROOT = Path.of("..", "..");
   private static final Pattern IMPORT = Pattern.compile("\nimport (dev[\\w.]+);");

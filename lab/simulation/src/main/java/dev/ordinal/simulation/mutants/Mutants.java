@@ -29,8 +29,7 @@ public final class Mutants {
   }
 
   /**
-   * Those in {@code resource} beside {@code place}. docs/internals/simulator.md describes the
-   * format.
+   * Those in {@code resource} beside {@code place}. docs/internals/testing.md describes the format.
    */
   public static List<Mutant> read(Class<?> place, String resource) {
     try {

@@ -1,6 +1,6 @@
 /**
  * etcd's Watch service. One thread, {@code WatchLoop}, follows the journal and serves all streams.
- * The package {@code plan} decides what they are sent. docs/internals/etcd-watch.md explains it.
+ * The package {@code plan} decides what they are sent. store-server/README.md explains it.
  */
 @NullMarked
 package dev.ordinal.server.etcd.watch;

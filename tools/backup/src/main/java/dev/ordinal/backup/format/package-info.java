@@ -1,4 +1,4 @@
-/** The bytes of a backup, as {@code docs/internals/backup-format.md} describes them. */
+/** The bytes of a backup, as {@code tools/backup/README.md} describes them. */
 @NullMarked
 package dev.ordinal.backup.format;
 
