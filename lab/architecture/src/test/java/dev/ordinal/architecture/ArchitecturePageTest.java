@@ -15,27 +15,21 @@ import org.junit.jupiter.api.Test;
 
 /** ARCHITECTURE.md describes the code as it is. */
 class ArchitecturePageTest {
-  /** The page lists these with all that is below them. */
-  private static final String SUMMARIZED = "blox\\.(api|demo)|testkit\\.(?!junit).*";
-
+  /** The page refers to these files for the inventory of packages. */
   @Test
-  void itNamesEachPackageOfTheClusterHalfOnce() throws Exception {
-    Set<String> packages = new TreeSet<>();
+  void eachPackageOfTheClusterHalfDescribesItself() throws Exception {
+    Set<Path> packages = new TreeSet<>();
     for (MavenModule module : Modules.ALL) {
       if (module.folder().startsWith("cluster/")) {
-        Path root = Modules.sourceRoot(module).resolve("dev/ordinal");
-        Modules.sources(module)
-            .forEach(source ->
-                packages.add(
-                    root.relativize(source.getParent())
-                        .toString()
-                        .replace(root.getFileSystem().getSeparator(), ".")));
+        Modules.sources(module).forEach(source -> packages.add(source.getParent()));
       }
     }
-    packages.removeIf(name -> name.matches(SUMMARIZED));
 
-    assertThat(find("### The cluster half", "(?m)^\\|[^|]*\\| `([a-z.]+)` \\|"))
-        .containsExactlyInAnyOrderElementsOf(packages);
+    assertThat(packages).isNotEmpty();
+    for (Path folder : packages) {
+      Path description = folder.resolve("package-info.java");
+      assertThat(Files.readString(description)).as("%s", description).startsWith("/**");
+    }
   }
 
   @Test

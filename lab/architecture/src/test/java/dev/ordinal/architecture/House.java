@@ -11,7 +11,7 @@ import com.tngtech.archunit.library.dependencies.syntax.GivenSlices;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which packages are which: the map of ARCHITECTURE.md, in the form that the rules read. */
+/** The groups of packages to which the rules of ARCHITECTURE.md apply. */
 final class House {
   /** Same input, same output: the packages that decide. They do nothing else. */
   static final String[] PURE = {
