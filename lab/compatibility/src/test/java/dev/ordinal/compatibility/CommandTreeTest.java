@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** All commands follow docs/reference/grammar.md. */
+/** All commands follow the conventions in docs/reference/cli.md. */
 class CommandTreeTest {
   private static final Map<String, CommandSpec> VERBS = Commands.byName();
 

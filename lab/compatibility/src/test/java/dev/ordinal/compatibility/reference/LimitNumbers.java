@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Fills in the numbers of a page from the store's constants. A comment after a number names a class
+ * Fills in the numbers of a page from the code's constants. A comment after a number names a class
  * and a path of fields, such as {@code Limits.STANDARD.groupsMax}.
  */
 final class LimitNumbers {
@@ -26,7 +26,7 @@ final class LimitNumbers {
   LimitNumbers() throws IOException {
     ClassPath path = ClassPath.from(LimitNumbers.class.getClassLoader());
     classes =
-        Stream.of("server", "journal", "consensus")
+        Stream.of("server", "journal", "consensus", "batch", "manager.catalog")
             .flatMap(module -> path.getTopLevelClassesRecursive("dev.ordinal." + module).stream())
             .toList();
   }
