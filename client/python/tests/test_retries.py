@@ -26,6 +26,7 @@ class Replica:
         self.headers: list[dict[str, str]] = []
         self.resumed: list[int | None] = []
         self.sessions = count(1)
+        self.history = 0
 
     def open(self, request: bytes, context: Any) -> Message:
         context.send_initial_metadata([("ordinal-history", "recovered")])
@@ -41,7 +42,7 @@ class Replica:
                 status = message("RpcStatus", details=[{"type_url": "google.rpc.ErrorInfo", "value": info}])
                 context.set_trailing_metadata([("grpc-status-details-bin", status.SerializeToString())])
             context.abort(grpc.StatusCode[CODES.get(reason, "FAILED_PRECONDITION")], "scripted")
-        return message("CommitReply", committed={"order": 7}).SerializeToString()
+        return message("CommitReply", committed={"order": 7}, history=self.history).SerializeToString()
 
     def subscribe(self, request: bytes, context: Any) -> Iterator[bytes]:
         sent = message_type("SubscribeRequest").FromString(request)
@@ -198,3 +199,28 @@ def test_a_replica_that_lags_does_not_take_a_watch_back(replica: Replica, client
 def test_a_watch_refuses_a_delay_beyond_a_second(client: Client) -> None:
     with pytest.raises(ValueError, match="from 0 to 1"):
         client.watch_pools(delay=2)
+
+
+def state_at(order: int, history: int) -> list[dict[str, Any]]:
+    return [{"history": history, "state": {"order": order, "last": True}}]
+
+
+@pytest.mark.parametrize("follow", [Client.mirror, Client.watch_pools])
+def test_a_state_from_before_a_restore_ends_no_wait(replica: Replica, client: Client, follow: Any) -> None:
+    replica.streams = [state_at(100, history=1)]
+    with follow(client, "node/") as follower:
+        replica.history = 2
+        order = client.put("k", "v").order
+        assert not follower.wait_for(order, 0)
+        replica.streams.append(state_at(order, history=2))
+        assert follower.wait_for(order, 300)
+        assert follower.view().order == order
+
+
+@pytest.mark.parametrize("follow", [Client.mirror, Client.watch_pools])
+def test_a_commit_from_before_a_restore_delays_no_wait(replica: Replica, client: Client, follow: Any) -> None:
+    replica.history = 1
+    client.put("k", "v")
+    replica.streams = [state_at(3, history=2)]
+    with follow(client, "node/") as follower:
+        assert follower.wait_for(3, 0)

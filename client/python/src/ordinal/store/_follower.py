@@ -21,16 +21,18 @@ class Follower(AbstractContextManager["Follower"]):
         self._name = name
         self._changed = threading.Condition()
         self._position = Position(-1, 0)
+        # The history of the client's last commit, at the moment when `_position` entered its own history.
+        self._earlier_history = 0
         self._end: StoreError | None = None
 
     def wait_for(self, order: int, timeout: float | None = None) -> bool:
         """Waits until it has reached an order ID. It returns False after `timeout` seconds."""
         refuse_inherited()
         with self._changed:
-            self._changed.wait_for(lambda: self._end or self._position.order >= order, timeout)
+            self._changed.wait_for(lambda: self._end or self._has_reached(order), timeout)
             if self._end:
                 raise self._end
-            return self._position.order >= order
+            return self._has_reached(order)
 
     def close(self) -> None:
         if is_inherited():
@@ -47,6 +49,11 @@ class Follower(AbstractContextManager["Follower"]):
     @abstractmethod
     def _apply(self, position: Position, event: Event) -> None:
         """Takes an event, and moves `_position`. The caller holds the lock."""
+
+    def _has_reached(self, order: int) -> bool:
+        """A state from before a restore lacks the client's later commits, however high its order ID is."""
+        is_current = self._replicas.commit_history in (self._position.history, self._earlier_history)
+        return is_current and self._position.order >= order
 
     def _load(self) -> None:
         """Starts the thread, and waits for the first state."""
@@ -71,6 +78,8 @@ class Follower(AbstractContextManager["Follower"]):
         try:
             for position, event in self._feed.events():
                 with self._changed:
+                    if position.history != self._position.history:
+                        self._earlier_history = self._replicas.commit_history
                     self._apply(position, event)
                     self._changed.notify_all()
         except NotRetainedError:

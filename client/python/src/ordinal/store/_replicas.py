@@ -37,6 +37,8 @@ class Replicas:
         self.timeout = timeout
         self.closed = threading.Event()
         self.current = seeds[0]
+        # The history to which the order ID of the client's last commit belongs; 0: none yet.
+        self.commit_history = 0
         self._seeds = list(seeds)
         self._known = list(seeds)
         self._turn = 0

@@ -59,6 +59,7 @@ class Sessions:
             try:
                 reply = self._replicas.call("Store/Commit", request, deadline, failures)
                 session.used_at = time.monotonic()
+                self._replicas.commit_history = reply.history
                 return reply.committed
             except StoreError as error:
                 has_ended = error.reason in ("SESSION_UNKNOWN", "SEQUENCE_FORGOTTEN")
