@@ -21,11 +21,11 @@ class ManualTest {
 
   @Test
   void theIndexListsEveryPage() throws IOException {
-    Page index = Page.read(DOCS.resolve("contents.md"));
+    Page index = Page.read(DOCS.resolve("README.md"));
     assertThat(Page.all())
         .filteredOn(page -> page.path().startsWith(DOCS) && !page.equals(index))
         .filteredOn(page -> !index.text().contains("(" + DOCS.relativize(page.path()) + ")"))
-        .as("pages that docs/contents.md does not list")
+        .as("pages that docs/README.md does not list")
         .isEmpty();
   }
 
