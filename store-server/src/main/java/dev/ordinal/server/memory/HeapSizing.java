@@ -17,6 +17,12 @@ final class HeapSizing {
   private static final int PATIENCE_SECONDS_MAX = 3_600;
   private static final int CLEANING_SECONDS = 60;
 
+  /**
+   * Load that returns within this time after shrinking comes in bursts. The heap then stays large
+   * through pauses of this length, because growing takes two seconds and many page faults.
+   */
+  private static final int BURST_PAUSE_SECONDS = 120;
+
   /** A second is quiet if it allocates less than this share of the least heap. */
   private static final double QUIET_SHARE = 0.01;
 
@@ -30,6 +36,8 @@ final class HeapSizing {
   private int oversizedSeconds;
   private int quietSeconds;
   private int cleaningSecondsLeft;
+  private long secondsSinceShrinking = BURST_PAUSE_SECONDS;
+  private boolean expectsBursts;
 
   /** The least that was retained since cleaning last began. */
   private long retainedLow;
@@ -61,22 +69,26 @@ final class HeapSizing {
     quietSeconds = isQuiet ? Math.min(REST_SECONDS, quietSeconds + 1) : 0;
     boolean rests = quietSeconds == REST_SECONDS && use.retained() < leastBytes;
     allocatedBefore = use.allocated();
-    noteGarbage(use, forLoad > leastBytes * TOLERANCE);
+    secondsSinceShrinking++;
+    boolean isBusy = forLoad > leastBytes * TOLERANCE;
+    noteGarbage(use, isBusy);
     long wanted =
         rests
             ? use.retained() + leastBytes / 8
             : Math.max(sizeFor(use.allocated()), 2 * use.retained());
     if (use.committed() <= wanted * TOLERANCE) {
+      boolean grows = !rests && forLoad > use.committed() * TOLERANCE;
+      expectsBursts |= grows && isBusy && secondsSinceShrinking < BURST_PAUSE_SECONDS;
       oversizedSeconds = 0;
-      patienceSeconds = PATIENCE_SECONDS_MIN;
-      return !rests && forLoad > use.committed() * TOLERANCE
-          ? OptionalLong.of(forLoad)
-          : OptionalLong.empty();
+      patienceSeconds = expectsBursts ? BURST_PAUSE_SECONDS : PATIENCE_SECONDS_MIN;
+      return grows ? OptionalLong.of(forLoad) : OptionalLong.empty();
     }
     if (++oversizedSeconds < patienceSeconds) {
       return OptionalLong.empty();
     }
     oversizedSeconds = 0;
+    secondsSinceShrinking = 0;
+    expectsBursts = false;
     patienceSeconds = Math.min(2 * patienceSeconds, PATIENCE_SECONDS_MAX);
     return OptionalLong.of(wanted);
   }

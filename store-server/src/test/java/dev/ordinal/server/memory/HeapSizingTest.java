@@ -48,6 +48,24 @@ class HeapSizingTest {
   }
 
   @Test
+  void loadThatReturnsSoonKeepsItsHeapThroughLongerPauses() {
+    assertThat(resizes(10, 1_000, 100, 0)).containsExactly(200L);
+    assertThat(resizes(2, 200, 100, 300)).containsExactly(900L);
+    assertThat(resizes(119, 900, 100, 0)).isEmpty();
+    assertThat(resizes(1, 900, 100, 300)).isEmpty();
+    assertThat(resizes(119, 900, 100, 0)).isEmpty();
+    assertThat(resizes(1, 900, 100, 0)).containsExactly(200L);
+  }
+
+  @Test
+  void loadThatReturnsLateLosesItsHeapAsSoonAsBefore() {
+    assertThat(resizes(10, 1_000, 100, 0)).containsExactly(200L);
+    assertThat(resizes(120, 200, 100, 0)).isEmpty();
+    assertThat(resizes(2, 200, 100, 300)).containsExactly(900L);
+    assertThat(resizes(10, 900, 100, 0)).containsExactly(200L);
+  }
+
+  @Test
   void liveDataMayKeepTheHeapAboveThePlan() {
     assertThat(resizes(600, 1_600, 900, 0)).isEmpty();
   }
