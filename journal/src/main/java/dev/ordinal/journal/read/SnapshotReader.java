@@ -4,6 +4,7 @@ import dev.ordinal.journal.record.Row;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.store.HolderPage;
 import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
@@ -50,6 +51,15 @@ public final class SnapshotReader {
   public KeyPage scanKeys(KeyRange range, long order, int rowsMax) {
     requireVisible(order);
     return complete(order, store.scanKeys(range, order, rowsMax));
+  }
+
+  /**
+   * The first page of the {@code rows} that hold {@code pool}. Only the last order ID can be read
+   * this way, so the next page may be of a later one.
+   */
+  public HolderPage holders(Key pool, KeyRange rows, PageLimit limit) {
+    HolderPage found = store.holderPage(pool, rows, limit);
+    return complete(found.order(), found);
   }
 
   /** The number of keys in {@code range} at {@code order}. It visits each key, but no value. */

@@ -32,6 +32,9 @@ public interface StateView {
   /** The first {@code max} existing keys of {@code range}, ascending, at the last order ID. */
   List<Key> existingIn(KeyRange range, int max);
 
+  /** The first {@code max} keys of {@code rows} with an allocation of {@code pool}, ascending. */
+  List<Key> holders(Key pool, KeyRange rows, int max);
+
   @Nullable Outcome recordedOutcome(long session, long sequence);
 
   /** Every kept session, ascending by id. */

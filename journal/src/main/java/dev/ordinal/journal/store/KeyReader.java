@@ -38,11 +38,16 @@ final class KeyReader {
     return dirty != null ? dirty : versions.at(key, order);
   }
 
+  /** The same, but from the index if possible. The row may then lack its value. */
+  byte @Nullable [] indexedRow(Key key, long order) {
+    byte[] known = rowInMemory(key, order);
+    return known != null ? known : versions.at(key, order);
+  }
+
   /** See {@link StateStore#get}. */
   @Nullable Version get(Key key, long wanted) {
     long order = applied(wanted);
-    byte[] known = rowInMemory(key, order);
-    byte[] row = known != null ? known : versions.at(key, order);
+    byte[] row = indexedRow(key, order);
     if (row == null || !StateBytes.exists(row)) {
       return null;
     }

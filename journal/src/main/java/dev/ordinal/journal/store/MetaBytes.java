@@ -24,6 +24,9 @@ final class MetaBytes {
   static final byte[] GENERATIONS_ROW = "generations".getBytes(StandardCharsets.US_ASCII);
   static final byte[] LAYOUT_ROW = "layout".getBytes(StandardCharsets.US_ASCII);
 
+  /** Since format 11. This empty row says that the {@link HolderIndex} is complete. */
+  static final byte[] HOLDERS_ROW = "holders".getBytes(StandardCharsets.US_ASCII);
+
   /** Format 4 and older only: the last garbage collected order ID. */
   static final byte[] COLLECTED_ROW = "collected".getBytes(StandardCharsets.US_ASCII);
 

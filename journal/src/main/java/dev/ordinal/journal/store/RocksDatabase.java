@@ -99,12 +99,11 @@ final class RocksDatabase implements StateDatabase {
   }
 
   private static boolean isCreatedOnOpen(StateFamily family, Mode mode) {
-    return mode != Mode.READ && family != StateFamily.VALUES;
+    return mode != Mode.READ && !family.isCreatedOnDemand();
   }
 
-  /** Creates {@link StateFamily#VALUES}. The format that allows it must be durable first. */
-  private synchronized ColumnFamilyHandle createValues() throws RocksDBException {
-    StateFamily family = StateFamily.VALUES;
+  /** Creates a family on demand. The format that allows it must be durable first. */
+  private synchronized ColumnFamilyHandle createFamily(StateFamily family) throws RocksDBException {
     if (lacks(family)) {
       flushAll();
       byte[] name = StateFamily.encode(family.label());
@@ -118,7 +117,7 @@ final class RocksDatabase implements StateDatabase {
   }
 
   private boolean lacks(StateFamily family) {
-    return family == StateFamily.VALUES && !families.containsKey(family);
+    return family.isCreatedOnDemand() && !families.containsKey(family);
   }
 
   static RocksDatabase create(Path dir, StateMemory memory) throws RocksDBException {
@@ -338,7 +337,8 @@ final class RocksDatabase implements StateDatabase {
     closeGuard.enter();
     try (WriteBatch batch = new WriteBatch(rows.bytes())) {
       for (RowBatch.Edit edit : rows.edits()) {
-        ColumnFamilyHandle family = lacks(edit.family()) ? createValues() : handle(edit.family());
+        ColumnFamilyHandle family =
+            lacks(edit.family()) ? createFamily(edit.family()) : handle(edit.family());
         switch (edit.kind()) {
           case PUT -> batch.put(family, edit.row(), edit.value());
           case DELETE -> batch.delete(family, edit.row());

@@ -9,10 +9,7 @@ import java.util.Locale;
 public enum StateFamily {
   /** The newest version of every existing key. {@link ValueLayout} says where its value is. */
   NEWEST,
-  /**
-   * By key, the values whose records were dropped. Only format 8 has it: an older program would
-   * report it as damage, so it is created with its first row.
-   */
+  /** By key, the values whose records were dropped. Since format 8. */
   VALUES,
   /** Older versions, by generation. A row is written once, and dropped with its file. */
   SUPERSEDED,
@@ -25,7 +22,14 @@ public enum StateFamily {
   /** Leases, their attached keys, and their claims on counters. */
   LEASE,
   /** Format version, owner, head and the list of generations. */
-  META;
+  META,
+  /** By pool, the keys of the rows that hold it: the {@link HolderIndex}. Since format 11. */
+  HOLDERS;
+
+  /** Whether it is created with its first row, because older programs would report it as damage. */
+  boolean isCreatedOnDemand() {
+    return this == VALUES || this == HOLDERS;
+  }
 
   /** Its name on disk. */
   String label() {

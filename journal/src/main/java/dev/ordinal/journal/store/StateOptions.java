@@ -111,7 +111,7 @@ final class StateOptions implements AutoCloseable {
       case JOURNAL ->
           droppedByFile(blobs(common(table().setBlockSize(JOURNAL_BLOCK_BYTES))))
               .setWriteBufferSize(memory.memtableBytes() / 8);
-      case SESSION, LEASE, META ->
+      case SESSION, LEASE, META, HOLDERS ->
           common(table()).setCompressionType(CompressionType.LZ4_COMPRESSION);
     };
   }

@@ -55,6 +55,9 @@ public interface StateStore extends StateView, AutoCloseable {
   /** Like {@link #scan}, but reads no values. The page has up to {@code rowsMax} keys. */
   KeyPage scanKeys(KeyRange range, long order, int rowsMax);
 
+  /** Returns a page of the {@link #holders} at the last order ID, with their values. */
+  HolderPage holderPage(Key pool, KeyRange rows, PageLimit limit);
+
   /** Counts the keys in {@code range} at {@code order}, without reading values. */
   long count(KeyRange range, long order);
 

@@ -24,7 +24,12 @@ import org.rocksdb.RocksDBException;
 final class TableMerger implements AutoCloseable {
   /** The families whose rows are overwritten and deleted. The others are dropped by file. */
   private static final List<StateFamily> OVERWRITTEN =
-      List.of(StateFamily.NEWEST, StateFamily.VALUES, StateFamily.SESSION, StateFamily.LEASE);
+      List.of(
+          StateFamily.NEWEST,
+          StateFamily.VALUES,
+          StateFamily.SESSION,
+          StateFamily.LEASE,
+          StateFamily.HOLDERS);
 
   private final RocksDB database;
   private final Map<StateFamily, ColumnFamilyHandle> handles;
@@ -135,7 +140,7 @@ final class TableMerger implements AutoCloseable {
     return switch (family) {
       case JOURNAL -> generationOfRecords();
       case SUPERSEDED -> TableMerger::leadingOrder;
-      case NEWEST, VALUES, HISTORY, SESSION, LEASE, META -> _ -> 0;
+      case NEWEST, VALUES, HISTORY, SESSION, LEASE, META, HOLDERS -> _ -> 0;
     };
   }
 

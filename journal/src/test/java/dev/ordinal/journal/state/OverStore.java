@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.JournalRecord;
 import dev.ordinal.journal.record.Version;
 import dev.ordinal.journal.store.CollectionFigures;
+import dev.ordinal.journal.store.HolderPage;
 import dev.ordinal.journal.store.KeyPage;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
@@ -79,6 +80,16 @@ class OverStore implements StateStore {
   @Override
   public List<Key> existingIn(KeyRange range, int max) {
     return inner.existingIn(range, max);
+  }
+
+  @Override
+  public List<Key> holders(Key pool, KeyRange rows, int max) {
+    return inner.holders(pool, rows, max);
+  }
+
+  @Override
+  public HolderPage holderPage(Key pool, KeyRange rows, PageLimit limit) {
+    return inner.holderPage(pool, rows, limit);
   }
 
   @Override

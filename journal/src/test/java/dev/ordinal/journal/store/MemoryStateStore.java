@@ -162,6 +162,33 @@ public final class MemoryStateStore implements StateStore {
   }
 
   @Override
+  public synchronized List<Key> holders(Key pool, KeyRange rows, int max) {
+    return holdersAt(pool, rows, Long.MAX_VALUE).stream().limit(max).map(Row::key).toList();
+  }
+
+  @Override
+  public synchronized HolderPage holderPage(Key pool, KeyRange rows, PageLimit limit) {
+    long order = head().order().order();
+    List<Row> page = new ArrayList<>();
+    long bytes = 0;
+    for (Row row : holdersAt(pool, rows, order)) {
+      page.add(row);
+      bytes += row.key().length() + PageLimit.bytesOf(row.version().state());
+      if (page.size() == limit.rowsMax() || bytes >= limit.bytesMax()) {
+        return new HolderPage(order, new ScanPage(page, row.key().successor()));
+      }
+    }
+    return new HolderPage(order, new ScanPage(page, null));
+  }
+
+  synchronized List<Row> holdersAt(Key pool, KeyRange rows, long order) {
+    return scan(rows, order, new PageLimit(Integer.MAX_VALUE, Long.MAX_VALUE)).rows().stream()
+        .filter(row ->
+            row.version().state().allocations().stream().anyMatch(each -> each.pool().equals(pool)))
+        .toList();
+  }
+
+  @Override
   public synchronized @Nullable Outcome recordedOutcome(long session, long sequence) {
     NavigableMap<Long, Outcome> recorded = tables.outcomes.get(session);
     return recorded == null ? null : recorded.get(sequence);

@@ -214,6 +214,7 @@ class StateStoreConformanceTest {
       assertThat(disk.count(range, order)).isEqualTo(memory.count(range, order));
       assertThat(disk.existingIn(range, limit.rowsMax()))
           .isEqualTo(memory.existingIn(range, limit.rowsMax()));
+      compareHolders(range, limit);
       assertThat(disk.recordsAfter(order, 3)).isEqualTo(memory.recordsAfter(order, 3));
       long session = 1L + slots.below(4);
       long sequence = slots.below(300);
@@ -223,6 +224,15 @@ class StateStoreConformanceTest {
       assertThat(disk.sessions()).isEqualTo(memory.sessions());
       assertThat(disk.leases()).isEqualTo(memory.leases());
       compareLookups();
+    }
+
+    private void compareHolders(KeyRange range, PageLimit limit) {
+      memory.scan(range, Long.MAX_VALUE, limit).rows().stream()
+          .flatMap(row -> row.version().state().allocations().stream())
+          .limit(4)
+          .forEach(held ->
+              assertThat(disk.holderPage(held.pool(), range, limit))
+                  .isEqualTo(memory.holderPage(held.pool(), range, limit)));
     }
 
     private void compareLookups() {

@@ -1,0 +1,161 @@
+package dev.ordinal.journal.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.record.Allocation;
+import dev.ordinal.journal.record.Effect;
+import dev.ordinal.journal.record.JournalRecord;
+import dev.ordinal.journal.record.KeyAge;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Row;
+import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.state.Changes;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Value;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A few tasks move between a few pools, and often return to a pool that they have left. */
+class HolderIndexTest {
+  private static final List<Key> POOLS = List.of(Key.of("p"), Key.of("p\0"), Key.of("pt"));
+  private static final int TASKS = 10;
+  private static final PageLimit EVERYTHING = new PageLimit(Integer.MAX_VALUE, Long.MAX_VALUE);
+
+  /** A checkpoint writes a batch for almost every key. */
+  private static final StateMemory MEMORY = new StateMemory(2 << 20, 1 << 20, 0, 0, 2 << 10);
+
+  private final RandomSlots random = new RandomSlots(1);
+  private final RecordingDatabase database = new RecordingDatabase();
+  private final MemoryStateStore model = new MemoryStateStore(RandomSlots.INITIAL);
+  private final Map<Key, Long> lastOrders = new HashMap<>();
+  private final List<Changes> slots = new ArrayList<>();
+
+  @Test
+  void aCrashAfterAnyWriteLosesNoHolderAndLeaksNoEntry() {
+    RowStateStore store = formatted();
+    for (int slot = 0; slot < 80; slot++) {
+      if (slot == 20) {
+        random.allowPools();
+      }
+      store.write(nextSlot());
+      if (slot % 3 == 0) {
+        store.checkpoint();
+        boolean _ = store.collect(0);
+      }
+      assertListsAsModel(store);
+    }
+
+    for (int kept = 1; kept <= database.writes().size(); kept++) {
+      MemoryDatabase left = database.afterCrash(kept);
+      RowStateStore recovered = new RowStateStore(left, MEMORY);
+      assertListsAsModel(recovered);
+      slots.stream().skip(recovered.head().slot().slot()).limit(4).forEach(recovered::write);
+      recovered.checkpoint();
+      boolean _ = recovered.collect(0);
+      int holders = assertListsAsModel(recovered);
+      assertThat(entriesIn(left))
+          .as("after %d writes", kept)
+          .isEqualTo(recovered.head().slot().slot() > 20 ? holders : 0);
+    }
+  }
+
+  @Test
+  void aListingLooksUpOnlyTheHoldersOfItsPool() {
+    random.allowPools();
+    RowStateStore store = formatted();
+    Stream.generate(this::nextSlot).limit(20).forEach(store::write);
+    store.checkpoint();
+    boolean _ = store.collect(0);
+    int before = database.lookups();
+
+    List<Key> holders = store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, TASKS);
+
+    assertThat(holders).isNotEmpty().hasSize(database.lookups() - before);
+  }
+
+  @Test
+  void aPageIsASnapshotWhileCheckpointsRun(@TempDir Path dir) {
+    random.allowPools();
+    while (slots.size() < 300) {
+      nextSlot();
+    }
+    RocksStateStore.format(dir, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    try (RocksStateStore store = RocksStateStore.open(dir, RandomSlots.OWNER, StateMemory.SMALL)) {
+      CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> writeAll(store));
+      do {
+        assertListsAsModel(store);
+      } while (!writer.isDone());
+      writer.join();
+    }
+  }
+
+  private void writeAll(RowStateStore store) {
+    for (Changes slot : slots) {
+      store.write(slot);
+      store.checkpoint();
+      boolean _ = store.collect(0);
+    }
+  }
+
+  /** Returns the sum of the pools' holders. */
+  private int assertListsAsModel(StateStore store) {
+    int holders = 0;
+    for (Key pool : POOLS) {
+      HolderPage found = store.holderPage(pool, KeyRange.EVERYTHING, EVERYTHING);
+      List<Row> expected = model.holdersAt(pool, KeyRange.EVERYTHING, found.order());
+      assertThat(found.page().rows()).isEqualTo(expected);
+      holders += expected.size();
+    }
+    return holders;
+  }
+
+  private static int entriesIn(StateDatabase database) {
+    List<byte[]> entries = new ArrayList<>();
+    database.scan(StateFamily.HOLDERS, new byte[0], null, (entry, _) -> entries.add(entry));
+    return entries.size();
+  }
+
+  private RowStateStore formatted() {
+    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    return new RowStateStore(database, MEMORY);
+  }
+
+  private Changes nextSlot() {
+    Changes any = random.next();
+    List<JournalRecord> records = any.records().stream().map(this::withMoves).toList();
+    Changes slot = new Changes(any.head(), records, List.of(), List.of());
+    model.write(slot);
+    slots.add(slot);
+    return slot;
+  }
+
+  private JournalRecord withMoves(JournalRecord record) {
+    List<Effect> effects = new ArrayList<>();
+    for (int task = random.below(TASKS); task < TASKS; task += 1 + random.below(TASKS)) {
+      Key key = Key.of("t" + task);
+      long prior = lastOrders.getOrDefault(key, 0L);
+      KeyState state = prior != 0 && random.below(3) == 0 ? KeyState.DELETED : placed();
+      effects.add(new Effect(key, state, prior, KeyAge.UNKNOWN, Version.NO_LEASE));
+      lastOrders.put(key, state.exists() ? record.order() : 0);
+    }
+    return JournalRows.with(record, effects);
+  }
+
+  private KeyState placed() {
+    List<Allocation> allocations =
+        Stream.generate(() -> POOLS.get(random.below(POOLS.size())))
+            .limit(random.below(4))
+            .map(pool -> new Allocation(pool, Amounts.of("cpu=1")))
+            .toList();
+    return new KeyState.Stored(Value.wrap(new byte[1]), allocations);
+  }
+}
