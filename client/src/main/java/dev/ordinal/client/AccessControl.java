@@ -7,7 +7,13 @@ import java.util.List;
  * failure.
  */
 public interface AccessControl {
+  /** The rules that the caller may see, except those that only {@link #entries} can represent. */
   AccessRules rules();
+
+  /** The same calls for all kinds of rules, including {@link AllocateGrant}. */
+  default AccessEntries entries() {
+    throw new UnsupportedOperationException("this client supports only the kinds of AccessRule");
+  }
 
   /**
    * Adds and removes rules atomically. Adding an existing rule or removing a missing one has no

@@ -3,7 +3,7 @@ package dev.ordinal.client;
 import org.jspecify.annotations.Nullable;
 
 /** One rule of role-based access control. */
-public sealed interface AccessRule {
+public sealed interface AccessRule extends AccessEntry {
   /** Turns access control on. Without this rule, everybody may do everything. */
   record Enforced() implements AccessRule {}
 
@@ -46,7 +46,7 @@ public sealed interface AccessRule {
   /** A permission on keys. */
   enum Right {
     READ,
-    /** Includes {@link #READ}. */
+    /** Includes {@link #READ}, and what an {@link AllocateGrant} allows. */
     WRITE,
     SUBSCRIBE,
     /** Includes all other rights, and granting them to roles. */

@@ -4,11 +4,11 @@ import java.util.List;
 
 /**
  * Asks for {@code amounts} from the first of {@code pools} that has them. The store skips a key
- * that is not a pool. It also skips a closed pool, unless the row already had that much of it.
+ * that is not a pool. It also skips a closed or overcommitted pool, unless the row already had that much of it.
  */
-public record Demand(Amounts amounts, List<Key> pools) {
-  /** The most demands of one row. */
-  public static final int PER_ROW_MAX = 4;
+public record Demand(Amounts amounts, List<Key> pools) implements AllocationRequest {
+  /** The most allocations of one row. A store below feature level 0.8 accepts 4. */
+  public static final int PER_ROW_MAX = 32;
 
   public Demand {
     pools = List.copyOf(pools);

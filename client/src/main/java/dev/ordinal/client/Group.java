@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a transaction that is accepted or refused as a whole. It has a read set, guards, and
  * alternatives in order of preference. The store applies the first alternative whose guards and
- * counter bounds hold.
+ * counter bounds hold, and whose allocations fit.
  */
 public record Group(
     List<ReadKey> readKeys,

@@ -48,11 +48,13 @@ final class GroupOutcomes extends AbstractList<GroupOutcome> implements RandomAc
     return known;
   }
 
-  /** See {@link Outcome#poolRefusal}. */
-  static Optional<PoolRefusal> poolRefusal(List<GroupOutcome> groups, int group) {
-    return groups instanceof GroupOutcomes known
-        ? OutcomeCodec.poolRefusal(known.messages.get(group).getRefusal())
-        : Optional.empty();
+  /** See {@link Outcome#poolDiagnosis}. */
+  static Optional<PoolDiagnosis> poolDiagnosis(List<GroupOutcome> groups, int group) {
+    if (!(groups instanceof GroupOutcomes known)) {
+      return Optional.empty();
+    }
+    var message = known.messages.get(group).getRefusal();
+    return OutcomeCodec.poolRefusal(message).map(refusal -> new PoolDiagnosis(refusal, message));
   }
 
   @Override
@@ -69,7 +71,7 @@ final class GroupOutcomes extends AbstractList<GroupOutcome> implements RandomAc
   public String toString() {
     StringJoiner text = new StringJoiner(", ", "[", "]");
     for (int i = 0; i < size(); i++) {
-      text.add(poolRefusal(this, i).map(why -> "Refused[" + why + "]").orElseGet(get(i)::toString));
+      text.add(poolDiagnosis(this, i).map(why -> "Refused[" + why + "]").orElseGet(get(i)::toString));
     }
     return text.toString();
   }

@@ -94,6 +94,36 @@ public sealed interface GroupSteps<B extends GroupSteps<B>>
     return operation(Operation.allocate(key, value, tenure, demands));
   }
 
+  /** See {@link Operation#allocate(Key, Value, AllocationRequest...)}. */
+  default B allocate(Key key, Value value, AllocationRequest... demands) {
+    return operation(Operation.allocate(key, value, demands));
+  }
+
+  /** See {@link Operation#allocate(Key, Value, Tenure, AllocationRequest...)}. */
+  default B allocate(Key key, Value value, Tenure tenure, AllocationRequest... demands) {
+    return operation(Operation.allocate(key, value, tenure, demands));
+  }
+
+  /** See {@link Operation#reallocate}. */
+  default B reallocate(Key key, AllocationRequest... demands) {
+    return operation(Operation.reallocate(key, demands));
+  }
+
+  /** See {@link Operation#update}. */
+  default B update(Key key, Value value) {
+    return operation(Operation.update(key, value));
+  }
+
+  /** See {@link Operation#setCapacity}. */
+  default B setCapacity(Key pool, String dimension, long capacity) {
+    return operation(Operation.setCapacity(pool, dimension, capacity));
+  }
+
+  /** See {@link Operation#deleteHolders}. */
+  default B deleteHolders(Key pool, KeyRange rows) {
+    return operation(Operation.deleteHolders(pool, rows));
+  }
+
   /** See {@link Operation#createPool}. */
   default B createPool(Key key, Amounts capacity) {
     return operation(Operation.createPool(key, capacity));

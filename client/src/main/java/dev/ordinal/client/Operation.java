@@ -6,8 +6,8 @@ import java.util.List;
  * A write in a transaction.
  *
  * <p>A written key counts as read: the transaction conflicts if the key has changed since the
- * snapshot. {@link #asBlind} turns that check off for one operation. {@link Add} and {@link Claim}
- * never count as reads.
+ * snapshot. {@link #asBlind} turns that check off for one operation. {@link Add}, {@link Claim},
+ * {@link #setCapacity} and {@link #deleteHolders} never count as reads.
  */
 public sealed interface Operation {
   /** The key that is written; for a range, its start. */
@@ -51,8 +51,8 @@ public sealed interface Operation {
   }
 
   /**
-   * Puts a value, frees the allocations that its key had, and makes one for each demand. So it also
-   * moves a row, and without demands it only frees. A later put keeps the allocations, and whatever
+   * Puts a value, frees the allocations that its key had, and makes one for each demand. Like a put, it replaces
+   * the row's lease or time to live; {@link #reallocate} keeps them. A later put keeps the allocations, and whatever
    * deletes the row frees them. The pools never count as read.
    *
    * <p>It is refused if no candidate of a demand has its amounts. It cannot be a step of a {@link
@@ -64,38 +64,98 @@ public sealed interface Operation {
 
   /** Allocates for a row that expires with a lease or a time to live. */
   static Operation allocate(Key key, Value value, Tenure tenure, Demand... demands) {
-    return put(key, value.carrying(new PoolWrite.Allocating(List.of(demands))), tenure);
+    return allocate(key, value, tenure, (AllocationRequest[]) demands);
+  }
+
+  /** Allocates for demands that may be forced or distinct. */
+  static Operation allocate(Key key, Value value, AllocationRequest... demands) {
+    return allocate(key, value, Tenure.forever(), demands);
+  }
+
+  /** Allocates for demands that may be forced or distinct, in a row that expires. */
+  static Operation allocate(Key key, Value value, Tenure tenure, AllocationRequest... demands) {
+    return put(key, value.carrying(new PutVariant.Allocate(List.of(demands))), tenure);
+  }
+
+  /**
+   * Replaces all allocations of a row, and keeps its value, its lease and its deadline. Without
+   * demands, it only frees. A missing row is refused with {@link RefusalReason.GuardFailed}.
+   *
+   * <p>It needs feature level 0.8, and cannot be a step of a {@link ConditionalTransaction}.
+   */
+  static Operation reallocate(Key key, AllocationRequest... demands) {
+    return withoutValue(key, new PutVariant.Reallocate(List.of(demands)));
+  }
+
+  /**
+   * Replaces the value of a row, and keeps its lease, its deadline and its allocations. A missing
+   * row is refused with {@link RefusalReason.GuardFailed}. It needs feature level 0.8.
+   */
+  static Operation update(Key key, Value value) {
+    return put(key, value.carrying(new PutVariant.Update()));
   }
 
   /** Makes an open resource pool; refused if the key exists. */
   static Operation createPool(Key key, Amounts capacity) {
-    return onPool(key, new PoolWrite.Creating(capacity));
+    return withoutValue(key, new PutVariant.CreatePool(capacity));
   }
 
-  /** Replaces the capacity of a pool in all dimensions; refused below its use. */
+  /** Replaces the capacity of a pool in all dimensions; refused if it lowers one below its use. */
   static Operation resizePool(Key key, Amounts capacity) {
-    return onPool(key, new PoolWrite.Resizing(capacity));
+    return withoutValue(key, new PutVariant.ResizePool(capacity));
+  }
+
+  /**
+   * Sets the capacity of a pool in one dimension, even below its use. Existing allocations stay,
+   * and new ones are refused until they fit. It never conflicts, and needs feature level 0.8.
+   */
+  static Operation setCapacity(Key pool, String dimension, long capacity) {
+    return withoutValue(pool, new PutVariant.SetCapacity(dimension, capacity)).asBlind();
   }
 
   /** Makes a pool refuse new allocations. Those that it has stay. */
   static Operation closePool(Key key) {
-    return onPool(key, new PoolWrite.Closing(true));
+    return withoutValue(key, new PutVariant.SetPoolClosed(true));
   }
 
   /** Undoes {@link #closePool}. */
   static Operation openPool(Key key) {
-    return onPool(key, new PoolWrite.Closing(false));
-  }
-
-  private static Operation onPool(Key key, PoolWrite write) {
-    return put(key, Value.of("").carrying(write));
+    return withoutValue(key, new PutVariant.SetPoolClosed(false));
   }
 
   /**
-   * Sets the bytes of a key, new or not. Refused on a counter and on a pool. The operations on
-   * pools are puts too, whose values carry what they do.
+   * Deletes those of {@code rows} that hold an allocation of {@code pool}, and so frees all their
+   * allocations. A missing pool has no holders. It never conflicts, and has the limits of {@link
+   * #deleteRange}. It needs the right to write {@code rows}, and feature level 0.8.
+   */
+  static Operation deleteHolders(Key pool, KeyRange rows) {
+    return withoutValue(pool, new PutVariant.DeleteHolders(rows)).asBlind();
+  }
+
+  private static Operation withoutValue(Key key, PutVariant variant) {
+    return put(key, Value.of("").carrying(variant));
+  }
+
+  /**
+   * Sets the bytes of a key, new or not. Refused on a counter and on a pool.
+   *
+   * <p>{@link #update} and the operations on pools have this type too, because a new case would
+   * break existing switches. {@link #isPlain} tells them apart.
    */
   record Put(Key key, Value value, boolean blind, Tenure tenure) implements Operation {
+    /** Whether this is an ordinary put, rather than an update or an operation on pools. */
+    public boolean isPlain() {
+      return value.variant() == null;
+    }
+
+    @Override
+    public String toString() {
+      PutVariant variant = value.variant();
+      return variant == null
+          ? "Put[key=%s, value=%s, blind=%b, tenure=%s]".formatted(key, value, blind, tenure)
+          : variant.describe(this);
+    }
+
     @Override
     public Put asBlind() {
       return new Put(key, value, true, tenure);

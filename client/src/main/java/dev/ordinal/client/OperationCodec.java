@@ -1,5 +1,11 @@
 package dev.ordinal.client;
 
+import static dev.ordinal.proto.store.v1.Demand.FORCED_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.DISTINCT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.REALLOCATE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.UPDATE_VALUE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.SET_CAPACITY_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.DELETE_HOLDERS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.AMOUNTS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.POOLS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.ADD_FIELD_NUMBER;
@@ -15,6 +21,11 @@ import static dev.ordinal.proto.store.v1.Operation.KEY_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.PUT_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.SET_BOUNDS_FIELD_NUMBER;
 
+import java.util.List;
+import dev.ordinal.proto.store.v1.Reallocate;
+import dev.ordinal.proto.store.v1.UpdateValue;
+import dev.ordinal.proto.store.v1.SetCapacity;
+import dev.ordinal.proto.store.v1.DeleteHolders;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.ordinal.proto.store.v1.Add;
 import dev.ordinal.proto.store.v1.Allocate;
@@ -86,21 +97,27 @@ final class OperationCodec {
   }
 
   private static void writePut(WireWriter out, Operation.Put put) {
-    PoolWrite write = put.value().poolWrite();
-    if (write == null) {
+    PutVariant variant = put.value().variant();
+    if (variant == null) {
       writeValue(out, PUT_FIELD_NUMBER, put);
-    } else if (write instanceof PoolWrite.Allocating allocating) {
+    } else if (variant instanceof PutVariant.Allocate allocate) {
       int begun = out.begin(ALLOCATE_FIELD_NUMBER);
       writeValue(out, Allocate.PUT_FIELD_NUMBER, put);
-      for (Demand demand : allocating.demands()) {
-        writeDemand(out, demand);
-      }
+      writeDemands(out, Allocate.DEMANDS_FIELD_NUMBER, allocate.demands());
       out.end(begun);
-    } else if (put.tenure() instanceof Tenure.Leased || put.tenure() instanceof Tenure.Limited) {
+    } else if (!(put.tenure() instanceof Tenure.Forever)) {
       throw new IllegalArgumentException(
-          "a pool has no lease or time to live; give it to its rows");
+          put + " takes no lease or time to live; give it to a put or an allocate");
+    } else if (variant instanceof PutVariant.Reallocate reallocate) {
+      int begun = out.begin(REALLOCATE_FIELD_NUMBER);
+      writeDemands(out, Reallocate.DEMANDS_FIELD_NUMBER, reallocate.demands());
+      out.end(begun);
+    } else if (variant instanceof PutVariant.Update) {
+      int begun = out.begin(UPDATE_VALUE_FIELD_NUMBER);
+      out.bytes(UpdateValue.VALUE_FIELD_NUMBER, put.value().bytes());
+      out.end(begun);
     } else {
-      writePool(out, write);
+      writeOnPool(out, variant);
     }
   }
 
@@ -115,24 +132,47 @@ final class OperationCodec {
     out.end(begun);
   }
 
-  private static void writeDemand(WireWriter out, Demand demand) {
-    int begun = out.begin(Allocate.DEMANDS_FIELD_NUMBER);
-    out.string(AMOUNTS_FIELD_NUMBER, demand.amounts().toString());
-    for (Key pool : demand.pools()) {
-      out.key(POOLS_FIELD_NUMBER, pool);
+  /** Leaves out options that have their default, because older stores refuse unknown fields. */
+  private static void writeDemands(WireWriter out, int field, List<AllocationRequest> demands) {
+    for (AllocationRequest demand : demands) {
+      int begun = out.begin(field);
+      out.string(AMOUNTS_FIELD_NUMBER, demand.amounts().toString());
+      for (Key pool : demand.pools()) {
+        out.key(POOLS_FIELD_NUMBER, pool);
+      }
+      if (demand.isForced()) {
+        out.bool(FORCED_FIELD_NUMBER, true);
+      }
+      if (demand.count() != 1) {
+        out.unsigned(DISTINCT_FIELD_NUMBER, demand.count());
+      }
+      out.end(begun);
     }
-    out.end(begun);
   }
 
-  private static void writePool(WireWriter out, PoolWrite write) {
-    boolean isNew = write instanceof PoolWrite.Creating;
-    int begun = out.begin(isNew ? CREATE_POOL_FIELD_NUMBER : CHANGE_POOL_FIELD_NUMBER);
-    if (write instanceof PoolWrite.Creating creating) {
-      out.string(CreatePool.CAPACITY_FIELD_NUMBER, creating.capacity().toString());
-    } else if (write instanceof PoolWrite.Resizing resizing) {
-      out.string(ChangePool.CAPACITY_FIELD_NUMBER, resizing.capacity().toString());
-    } else if (write instanceof PoolWrite.Closing closing) {
-      out.bool(ChangePool.CLOSED_FIELD_NUMBER, closing.closed());
+  private static void writeOnPool(WireWriter out, PutVariant variant) {
+    int begun;
+    if (variant instanceof PutVariant.CreatePool create) {
+      begun = out.begin(CREATE_POOL_FIELD_NUMBER);
+      out.string(CreatePool.CAPACITY_FIELD_NUMBER, create.capacity().toString());
+    } else if (variant instanceof PutVariant.ResizePool resize) {
+      begun = out.begin(CHANGE_POOL_FIELD_NUMBER);
+      out.string(ChangePool.CAPACITY_FIELD_NUMBER, resize.capacity().toString());
+    } else if (variant instanceof PutVariant.SetPoolClosed set) {
+      begun = out.begin(CHANGE_POOL_FIELD_NUMBER);
+      out.bool(ChangePool.CLOSED_FIELD_NUMBER, set.closed());
+    } else if (variant instanceof PutVariant.SetCapacity set) {
+      begun = out.begin(SET_CAPACITY_FIELD_NUMBER);
+      out.string(SetCapacity.DIMENSION_FIELD_NUMBER, set.dimension());
+      out.unsigned(SetCapacity.CAPACITY_FIELD_NUMBER, set.capacity());
+    } else if (variant instanceof PutVariant.DeleteHolders delete) {
+      begun = out.begin(DELETE_HOLDERS_FIELD_NUMBER);
+      out.key(DeleteHolders.START_FIELD_NUMBER, delete.rows().start());
+      if (delete.rows().end() != null) {
+        out.key(DeleteHolders.END_FIELD_NUMBER, delete.rows().end());
+      }
+    } else {
+      throw new IllegalStateException(variant + " is not an operation on a pool");
     }
     out.end(begun);
   }

@@ -33,6 +33,11 @@ public sealed interface Outcome {
 
   /** The details, if a pool made the store refuse the entry {@code group} of {@code groups()}. */
   default Optional<PoolRefusal> poolRefusal(int group) {
+    return poolDiagnosis(group).map(PoolDiagnosis::refusal);
+  }
+
+  /** As {@link #poolRefusal}, with the row, the demand and the store's explanation. */
+  default Optional<PoolDiagnosis> poolDiagnosis(int group) {
     return Optional.empty();
   }
 
@@ -42,7 +47,7 @@ public sealed interface Outcome {
       groups = GroupOutcomes.copyOf(groups);
     }
 
-    /** For each row that an accepted group has allocated for, the pool of each of its demands. */
+    /** For each row that an accepted group has allocated for, the pool of each allocation. */
     public Map<Key, List<Key>> placements() {
       return groups instanceof GroupOutcomes known ? known.placements() : Map.of();
     }
@@ -54,8 +59,8 @@ public sealed interface Outcome {
     }
 
     @Override
-    public Optional<PoolRefusal> poolRefusal(int group) {
-      return GroupOutcomes.poolRefusal(groups, group);
+    public Optional<PoolDiagnosis> poolDiagnosis(int group) {
+      return GroupOutcomes.poolDiagnosis(groups, group);
     }
 
     @Override
@@ -77,8 +82,8 @@ public sealed interface Outcome {
     }
 
     @Override
-    public Optional<PoolRefusal> poolRefusal(int group) {
-      return GroupOutcomes.poolRefusal(groups, group);
+    public Optional<PoolDiagnosis> poolDiagnosis(int group) {
+      return GroupOutcomes.poolDiagnosis(groups, group);
     }
 
     public List<Refusal> refusals() {

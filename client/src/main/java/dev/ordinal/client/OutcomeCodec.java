@@ -3,6 +3,7 @@ package dev.ordinal.client;
 import com.google.protobuf.ByteString;
 import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.NotAccepted;
+import dev.ordinal.proto.store.v1.PoolProblem;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import java.util.List;
 import java.util.Optional;
@@ -140,7 +141,7 @@ final class OutcomeCodec {
           case POOL_BELOW_USE -> PoolRefusal.Problem.BELOW_USE;
           case POOL_LEASE_FULL -> PoolRefusal.Problem.LEASE_FULL;
           case POOL_TOO_MANY_CHANGES -> PoolRefusal.Problem.TOO_MANY_CHANGES;
-          case POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> PoolRefusal.Problem.UNRECOGNIZED;
+          case POOL_TOO_LARGE, POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> PoolRefusal.Problem.UNRECOGNIZED;
         };
     return Optional.of(
         new PoolRefusal(
@@ -171,8 +172,25 @@ final class OutcomeCodec {
       case RANGE_TOO_LARGE -> Refusal.Kind.RANGE_TOO_LARGE;
       case LEASE_ENDED -> Refusal.Kind.LEASE_ENDED;
       case LEASE_FULL -> Refusal.Kind.LEASE_FULL;
-      case POOL -> message.getShortfall() == 0 ? Refusal.Kind.UNRECOGNIZED : Refusal.Kind.BOUND;
+      case POOL -> message.getKey().isEmpty() ? Refusal.Kind.UNRECOGNIZED : kind(message.getPoolProblem());
       case KIND_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
+    };
+  }
+
+  /**
+   * The released kinds cannot grow, so a pool's problem has the kind of its counterpart for
+   * counters. It is never GUARD, which schedulers take to mean that a task is already placed.
+   */
+  private static Refusal.Kind kind(PoolProblem problem) {
+    return switch (problem) {
+      case POOL_EXHAUSTED, POOL_CLOSED, POOL_TOO_LARGE -> Refusal.Kind.BOUND;
+      case POOL_MISSING -> Refusal.Kind.NOT_A_COUNTER;
+      case POOL_OVERWRITTEN -> Refusal.Kind.IS_A_COUNTER;
+      case POOL_KEY_EXISTS -> Refusal.Kind.COUNTER_EXISTS;
+      case POOL_IN_USE, POOL_BELOW_USE -> Refusal.Kind.INITIAL_OUT_OF_BOUNDS;
+      case POOL_LEASE_FULL -> Refusal.Kind.LEASE_FULL;
+      case POOL_TOO_MANY_CHANGES -> Refusal.Kind.RANGE_TOO_LARGE;
+      case POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
     };
   }
 

@@ -2,7 +2,8 @@ package dev.ordinal.client;
 
 /**
  * Why a pool made the store refuse a group. If no candidate of a demand had its amounts, this is
- * about the first one. {@link Outcome#poolRefusal} returns it.
+ * about the first exhausted one, or else the first closed one, or else the first one. {@link
+ * Outcome#poolRefusal} returns it, and {@link Outcome#poolDiagnosis} has further details.
  *
  * @param key the pool; for the two limits, the row that exceeded them
  * @param dimension empty, with a shortfall of 0, if the problem is not about one
@@ -29,11 +30,11 @@ public record PoolRefusal(
     LEASE_FULL,
     /** The transaction would write more than {@code present} bytes of pools and allocations. */
     TOO_MANY_CHANGES,
-    /** One that this client is too old to know. */
+    /** One that this client is too old to know, or {@link PoolDiagnosis#isPoolTooLarge}. */
     UNRECOGNIZED
   }
 
-  /** A sentence for people. */
+  /** A summary of these components. {@link PoolDiagnosis} has the full explanation. */
   @Override
   public String toString() {
     return switch (problem) {
@@ -51,7 +52,7 @@ public record PoolRefusal(
           "a lease may have %d allocations; use another one for %s".formatted(present, key);
       case TOO_MANY_CHANGES ->
           "a transaction may change %d bytes of pools; split it before %s".formatted(present, key);
-      case UNRECOGNIZED -> key + " was refused for a reason that only a newer client knows";
+      case UNRECOGNIZED -> key + " was refused for another reason; see Outcome.poolDiagnosis";
     };
   }
 }

@@ -1,17 +1,22 @@
 package dev.ordinal.client;
 
 import com.google.protobuf.ByteString;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the value of a pool's row, as in {@code Effect.is_pool} of record.proto. An instance reads
+ * Parses and writes the value of a pool's row, as in {@code Effect.is_pool} of record.proto. An instance reads
  * the pools that have certain dimensions, and so creates no names.
  */
 final class PoolText {
   private static final int RECENT_MAX = 8;
+  private static final String CAPACITY = "capacity:";
 
   /** The parsers that were made last. A program has few kinds of pools. */
   private static volatile List<PoolText> recent = List.of();
@@ -36,6 +41,23 @@ final class PoolText {
     for (int i = 0; i < names.length; i++) {
       labels[2 * i + 1] = new byte[] {'/'};
     }
+  }
+
+  /** An overcommitted dimension appears as full, and its capacity follows in a separate term. */
+  static String write(Amounts capacity, Amounts used, long allocations, boolean isClosed) {
+    SortedSet<String> names = new TreeSet<>(capacity.toMap().keySet());
+    names.addAll(used.toMap().keySet());
+    StringBuilder dimensions = new StringBuilder();
+    StringBuilder exceeded = new StringBuilder();
+    for (String name : names) {
+      long use = used.get(name);
+      long limit = capacity.get(name);
+      dimensions.append(name + "=" + use + "/" + Math.max(use, limit) + " ");
+      if (use > limit) {
+        exceeded.append(" " + CAPACITY + name + ":" + limit);
+      }
+    }
+    return dimensions + "allocations=" + allocations + exceeded + (isClosed ? " closed" : "");
   }
 
   static Pool parse(ByteString text) {
@@ -74,7 +96,20 @@ final class PoolText {
     if (at < text.length && text[at] == '/') {
       return null; // A further dimension has the name "allocations".
     }
+    if (at < text.length) {
+      readExceeded(new String(text, at, text.length - at, StandardCharsets.US_ASCII), capacities);
+    }
     boolean isClosed = text[text.length - 1] > '9'; // An open pool ends with a digit.
     return new Pool(new PoolShape(names, capacities, isClosed), used, number);
+  }
+
+  /** Corrects the capacities of overcommitted dimensions. */
+  private void readExceeded(String terms, long[] capacities) {
+    for (String term : terms.split(" ", -1)) {
+      if (term.startsWith(CAPACITY)) {
+        String[] parts = term.split(":", -1);
+        capacities[Arrays.binarySearch(names, parts[1])] = Long.parseLong(parts[2]);
+      }
+    }
   }
 }

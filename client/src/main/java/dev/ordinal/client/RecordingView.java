@@ -105,7 +105,18 @@ final class RecordingView implements TransactionView {
 
   @Override
   public void operation(Operation operation) {
-    recordWrite(operation.key(), () -> operations.add(operation));
+    Operation recorded = changesPool(operation) ? operation.asBlind() : operation;
+    recordWrite(operation.key(), () -> operations.add(recorded));
+  }
+
+  /**
+   * Such a change would conflict with every allocation if it counted as a read. If the body depends
+   * on the pool's state, it has read the pool, and the read set says so.
+   */
+  private static boolean changesPool(Operation operation) {
+    return operation instanceof Operation.Put put
+        && (put.value().variant() instanceof PutVariant.SetPoolClosed
+            || put.value().variant() instanceof PutVariant.ResizePool);
   }
 
   @Override

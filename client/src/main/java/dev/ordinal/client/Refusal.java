@@ -64,6 +64,7 @@ public record Refusal(
 
   /**
    * The check that failed, as the wire protocol names it. {@link Refusal#reason} adds its details.
+   * Pools share the kinds of counters, as {@link RefusalReason} describes.
    */
   public enum Kind {
     /** A key that was read was written since. */
@@ -95,7 +96,7 @@ public record Refusal(
     LEASE_ENDED,
     /** The limit on keys or claims is reached, for this lease or for all leases together. */
     LEASE_FULL,
-    /** A kind that this client is too old to know, or one of {@link Outcome#poolRefusal}. */
+    /** A kind that this client is too old to know. */
     UNRECOGNIZED
   }
 }

@@ -14,9 +14,10 @@ import dev.ordinal.proto.admin.v1.ShowAccessRequest;
 import dev.ordinal.proto.admin.v1.TokenKey;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Implements {@link AccessControl}: reads go to any replica, changes to the leader. */
-final class StoreAccess implements AccessControl {
+/** Implements {@link AccessEntries}: reads go to any replica, changes to the leader. */
+final class StoreAccess implements AccessEntries {
   /** How a replica of version 0.2 refuses an {@link AccessRule.IssuerKey}. */
   private static final String UNKNOWN_KIND = "a rule needs a kind that is known here";
 
@@ -27,41 +28,32 @@ final class StoreAccess implements AccessControl {
   }
 
   @Override
-  public AccessRules rules() {
+  public Listing list() {
     ShowAccessReply reply =
         calls.ask(
             AccessGrpc.getShowMethod(), ShowAccessRequest.getDefaultInstance(), Calls.Route.ANY);
-    return new AccessRules(reply.getIdentity(), known(reply.getRulesList()));
+    return new Listing(reply.getIdentity(), known(reply.getRulesList()));
   }
 
   @Override
-  public OrderId change(List<AccessRule> add, List<AccessRule> remove) {
-    return apply(add, remove).order();
+  public Change apply(List<? extends AccessEntry> add, List<? extends AccessEntry> remove, boolean force) {
+    ChangeAccessRequest.Builder request = request(add, remove);
+    return send(force ? request.setForce(true) : request);
   }
 
   @Override
-  public AccessChange apply(List<AccessRule> add, List<AccessRule> remove) {
-    return send(request(add, remove));
-  }
-
-  @Override
-  public AccessChange force(List<AccessRule> add, List<AccessRule> remove) {
-    return send(request(add, remove).setForce(true));
-  }
-
-  @Override
-  public AccessChange revoke(List<AccessRule> rules, boolean force) {
+  public Change revoke(List<? extends AccessEntry> rules, boolean force) {
     return send(request(List.of(), rules).setForce(force).setStrict(true));
   }
 
   private static ChangeAccessRequest.Builder request(
-      List<AccessRule> add, List<AccessRule> remove) {
+      List<? extends AccessEntry> add, List<? extends AccessEntry> remove) {
     return ChangeAccessRequest.newBuilder()
         .addAllAdd(add.stream().map(StoreAccess::message).toList())
         .addAllRemove(remove.stream().map(StoreAccess::message).toList());
   }
 
-  private AccessChange send(ChangeAccessRequest.Builder request) {
+  private Change send(ChangeAccessRequest.Builder request) {
     ChangeAccessReply reply;
     try {
       reply = calls.ask(AccessGrpc.getChangeMethod(), request.build(), Calls.Route.LEADER);
@@ -73,7 +65,7 @@ final class StoreAccess implements AccessControl {
       }
       throw e;
     }
-    return new AccessChange(
+    return new Change(
         OrderId.of(reply.getOrder()),
         reply.getUnchanged(),
         known(reply.getAlreadyPresentList()),
@@ -81,12 +73,12 @@ final class StoreAccess implements AccessControl {
         reply.getSkippedKeysList());
   }
 
-  private static List<AccessRule> known(List<dev.ordinal.proto.admin.v1.AccessRule> messages) {
+  private static List<AccessEntry> known(List<dev.ordinal.proto.admin.v1.AccessRule> messages) {
     return messages.stream().flatMap(each -> rule(each).stream()).toList();
   }
 
   /** Empty: a kind that this client does not know. */
-  private static Optional<AccessRule> rule(dev.ordinal.proto.admin.v1.AccessRule message) {
+  private static Optional<AccessEntry> rule(dev.ordinal.proto.admin.v1.AccessRule message) {
     return switch (message.getKindCase()) {
       case ENFORCED -> Optional.of(new AccessRule.Enforced());
       case GRANT -> grant(message.getGrant());
@@ -108,34 +100,29 @@ final class StoreAccess implements AccessControl {
     };
   }
 
-  private static Optional<AccessRule> grant(Grant grant) {
-    return right(grant.getRight())
-        .map(right ->
-            new AccessRule.Grant(
-                grant.getRole(),
-                right,
-                grant.getPrefix().isEmpty() ? null : Key.of(grant.getPrefix())));
-  }
-
-  private static Optional<AccessRule.Right> right(Right right) {
-    return switch (right) {
-      case READ -> Optional.of(AccessRule.Right.READ);
-      case WRITE -> Optional.of(AccessRule.Right.WRITE);
-      case SUBSCRIBE -> Optional.of(AccessRule.Right.SUBSCRIBE);
-      case ADMIN -> Optional.of(AccessRule.Right.ADMIN);
+  private static Optional<AccessEntry> grant(Grant grant) {
+    Key prefix = grant.getPrefix().isEmpty() ? null : Key.of(grant.getPrefix());
+    return switch (grant.getRight()) {
+      case READ, WRITE, SUBSCRIBE, ADMIN ->
+          Optional.of(new AccessRule.Grant(grant.getRole(), AccessRule.Right.valueOf(grant.getRight().name()), prefix));
+      case ALLOCATE -> Optional.of(new AllocateGrant(grant.getRole(), prefix));
       case RIGHT_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
   }
 
-  private static dev.ordinal.proto.admin.v1.AccessRule message(AccessRule rule) {
+  private static Grant.Builder grantMessage(String role, Right right, @Nullable Key prefix) {
+    return Grant.newBuilder()
+        .setRole(role)
+        .setRight(right)
+        .setPrefix(prefix == null ? ByteString.EMPTY : prefix.bytes());
+  }
+
+  private static dev.ordinal.proto.admin.v1.AccessRule message(AccessEntry rule) {
     var message = dev.ordinal.proto.admin.v1.AccessRule.newBuilder();
     if (rule instanceof AccessRule.Grant grant) {
-      Key prefix = grant.prefix();
-      message.setGrant(
-          Grant.newBuilder()
-              .setRole(grant.role())
-              .setRight(Right.valueOf(grant.right().name()))
-              .setPrefix(prefix == null ? ByteString.EMPTY : prefix.bytes()));
+      message.setGrant(grantMessage(grant.role(), Right.valueOf(grant.right().name()), grant.prefix()));
+    } else if (rule instanceof AllocateGrant grant) {
+      message.setGrant(grantMessage(grant.role(), Right.ALLOCATE, grant.prefix()));
     } else if (rule instanceof AccessRule.Member member) {
       message.setMembership(
           Membership.newBuilder().setRole(member.role()).setIdentity(member.identity()));
@@ -148,8 +135,10 @@ final class StoreAccess implements AccessControl {
               .setName(key.name())
               .setJwk(key.jwk())
               .setAudience(key.audience()));
-    } else {
+    } else if (rule instanceof AccessRule.Enforced) {
       message.setEnforced(Enforced.getDefaultInstance());
+    } else {
+      throw new IllegalArgumentException(rule + " is not a known kind of rule; give an AccessRule or an AllocateGrant");
     }
     return message.build();
   }

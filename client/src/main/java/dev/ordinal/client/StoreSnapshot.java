@@ -10,20 +10,15 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.Turn;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot that reads from the store, page by page. The first reply fixes the order ID. */
@@ -275,11 +270,7 @@ final class StoreSnapshot implements Snapshot {
 
   private <R> Stream<R> scan(
       ReadRequest request, Function<dev.ordinal.proto.store.v1.Row, R> decoder) {
-    Spliterator<R> rows =
-        Spliterators.spliteratorUnknownSize(
-            new Pages<>(request, decoder),
-            Spliterator.ORDERED | Spliterator.DISTINCT | Spliterator.NONNULL);
-    return StreamSupport.stream(rows, false);
+    return RowPages.stream(from -> calls.await(() -> read(from.isEmpty() ? request : after(request, from)))).map(decoder);
   }
 
   /** Reads one page. The first read uses the consistency level, all later ones its order ID. */
@@ -343,38 +334,5 @@ final class StoreSnapshot implements Snapshot {
     // All contenders must queue at one replica.
     return calls.call(
         StoreGrpc.getReadMethod(), request, request.hasTurn() ? Calls.Route.LEADER : route);
-  }
-
-  /** The rows of a request; fetches a page when the one before is used up. */
-  private final class Pages<R> implements Iterator<R> {
-    private final Function<dev.ordinal.proto.store.v1.Row, R> decoder;
-    private ReadRequest request;
-    private Iterator<dev.ordinal.proto.store.v1.Row> page =
-        List.<dev.ordinal.proto.store.v1.Row>of().iterator();
-    private boolean last;
-
-    Pages(ReadRequest request, Function<dev.ordinal.proto.store.v1.Row, R> decoder) {
-      this.decoder = decoder;
-      this.request = request;
-    }
-
-    @Override
-    public boolean hasNext() {
-      while (!page.hasNext() && !last) {
-        ReadReply reply = calls.await(() -> read(request));
-        page = reply.getRowsList().iterator();
-        last = reply.getContinuation().isEmpty();
-        request = after(request, reply.getContinuation());
-      }
-      return page.hasNext();
-    }
-
-    @Override
-    public R next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      return decoder.apply(page.next());
-    }
   }
 }

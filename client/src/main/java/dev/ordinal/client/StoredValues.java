@@ -2,7 +2,6 @@ package dev.ordinal.client;
 
 import dev.ordinal.common.Internal;
 import java.util.List;
-import java.util.StringJoiner;
 
 /** Makes values as a read returns them, for programs that take rows from a backup or a file. */
 @Internal
@@ -16,9 +15,7 @@ public final class StoredValues {
 
   /** The row of a pool. */
   public static Value pool(Amounts capacity, Amounts used, long allocations, boolean closed) {
-    StringJoiner text = new StringJoiner(" ");
-    capacity.toMap().forEach((name, all) -> text.add(name + "=" + used.get(name) + "/" + all));
-    return pool(text.add("allocations=" + allocations + (closed ? " closed" : "")).toString());
+    return pool(PoolText.write(capacity, used, allocations, closed));
   }
 
   /** The bytes of {@code value}, in a row with exactly these allocations. */

@@ -20,6 +20,36 @@ public interface TransactionView extends ReadView {
     operation(Operation.allocate(key, value, demands));
   }
 
+  /** See {@link Operation#allocate(Key, Value, AllocationRequest...)}. */
+  default void allocate(Key key, Value value, AllocationRequest... demands) {
+    operation(Operation.allocate(key, value, demands));
+  }
+
+  /** See {@link Operation#allocate(Key, Value, Tenure, AllocationRequest...)}. */
+  default void allocate(Key key, Value value, Tenure tenure, AllocationRequest... demands) {
+    operation(Operation.allocate(key, value, tenure, demands));
+  }
+
+  /** See {@link Operation#reallocate}. */
+  default void reallocate(Key key, AllocationRequest... demands) {
+    operation(Operation.reallocate(key, demands));
+  }
+
+  /** See {@link Operation#update}. */
+  default void update(Key key, Value value) {
+    operation(Operation.update(key, value));
+  }
+
+  /** See {@link Operation#setCapacity}. */
+  default void setCapacity(Key pool, String dimension, long capacity) {
+    operation(Operation.setCapacity(pool, dimension, capacity));
+  }
+
+  /** See {@link Operation#deleteHolders}. */
+  default void deleteHolders(Key pool, KeyRange rows) {
+    operation(Operation.deleteHolders(pool, rows));
+  }
+
   /** Any other operation. */
   void operation(Operation operation);
 

@@ -18,22 +18,16 @@ public final class Value implements Content {
 
   private static final int SHOWN_MAX = 64;
 
-  /** Marks a pool that is not parsed yet. A mirror replaces most versions unread. */
-  private static final Object UNPARSED_POOL = new Object();
-
   private static final Value OMITTED = new Value(null, null);
 
   /** Null if the store was asked to leave them out. */
   private final @Nullable ByteString bytes;
 
-  /** A {@link PoolWrite}, a {@link Pool} or {@link Allocated}. Most values have none of them. */
-  private @Nullable Object detail;
+  private final @Nullable Attachment attachment;
 
-  private record Allocated(List<dev.ordinal.proto.store.v1.Allocation> messages) {}
-
-  private Value(@Nullable ByteString bytes, @Nullable Object detail) {
+  private Value(@Nullable ByteString bytes, @Nullable Attachment attachment) {
     this.bytes = bytes;
-    this.detail = detail;
+    this.attachment = attachment;
   }
 
   private static Value checked(ByteString bytes) {
@@ -65,36 +59,31 @@ public final class Value implements Content {
       boolean isPool,
       List<dev.ordinal.proto.store.v1.Allocation> allocations) {
     if (!allocations.isEmpty()) {
-      return new Value(bytes, new Allocated(allocations));
+      return new Value(bytes, new Attachment.Allocations(allocations));
     }
-    return bytes == null ? OMITTED : new Value(bytes, isPool ? UNPARSED_POOL : null);
+    return bytes == null
+        ? OMITTED
+        : new Value(bytes, isPool ? new Attachment.LazyPool(bytes) : null);
   }
 
-  Value carrying(PoolWrite write) {
-    return new Value(bytes(), write);
+  Value carrying(PutVariant variant) {
+    return new Value(bytes(), variant);
   }
 
-  @Nullable PoolWrite poolWrite() {
-    return detail instanceof PoolWrite write ? write : null;
+  @Nullable PutVariant variant() {
+    return attachment instanceof PutVariant variant ? variant : null;
   }
 
   /** The pool, if its row is one. The bytes are then the pool's text. */
   public Optional<Pool> pool() {
-    Object known = detail;
-    if (UNPARSED_POOL.equals(known)) {
-      known = PoolText.parse(bytes());
-      detail = known;
-    }
-    return known instanceof Pool pool ? Optional.of(pool) : Optional.empty();
+    return attachment instanceof Attachment.LazyPool pool
+        ? Optional.of(pool.get())
+        : Optional.empty();
   }
 
   /** What its row holds of pools, in the order of the row's demands. */
   public List<Allocation> allocations() {
-    return detail instanceof Allocated held
-        ? held.messages.stream()
-            .map(each -> new Allocation(Key.of(each.getPool()), Amounts.ofStore(each.getAmounts())))
-            .toList()
-        : List.of();
+    return attachment instanceof Attachment.Allocations held ? held.decode() : List.of();
   }
 
   ByteString bytes() {
@@ -123,7 +112,7 @@ public final class Value implements Content {
   public boolean equals(Object other) {
     return other instanceof Value value
         && Objects.equals(bytes, value.bytes)
-        && Objects.equals(poolWrite(), value.poolWrite());
+        && Objects.equals(variant(), value.variant());
   }
 
   @Override
@@ -134,8 +123,7 @@ public final class Value implements Content {
   /** The value for display; a long one is truncated. */
   @Override
   public String toString() {
-    String text = bytes == null ? "(left out)" : shown(bytes);
-    return detail instanceof PoolWrite write ? (text + " " + write).strip() : text;
+    return bytes == null ? "(left out)" : shown(bytes);
   }
 
   private static String shown(ByteString bytes) {

@@ -16,19 +16,28 @@
  * can be expected.
  *
  * <pre>{@code
- * Key cpu = Key.of("node/n1/cpu");
- * client.commit(Transaction.blind().createCounter(cpu, new Counter(8_000, 0, 8_000)).build());
- *
+ * Key owner = Key.of("owner");
  * Outcome outcome =
  *     client.commit(
- *         Transaction.blind()
- *             .require(Guard.absent(Key.of("task/t1")))
- *             .add(cpu, -4_000)
- *             .put(Key.of("task/t1"), Value.of("n1"))
- *             .build());
+ *         Transaction.blind().require(Guard.absent(owner)).put(owner, Value.of("me")).build());
  * if (outcome instanceof Outcome.Refused refused) {
  *   refused.refusals().forEach(refusal -> System.out.println(refusal.reason()));
  * }
+ * }</pre>
+ *
+ * <p><b>Allocate.</b> A {@link dev.ordinal.client.Pool} has a capacity, from which other rows hold
+ * allocations until they are deleted. The store takes the first candidate that fits, so schedulers
+ * neither conflict nor overbook. A {@link dev.ordinal.client.PoolWatch} shows what is free.
+ *
+ * <pre>{@code
+ * Key n1 = Key.of("node/n1"), n2 = Key.of("node/n2"), task = Key.of("task/t1");
+ * Amounts machine = Amounts.of("cpu", 8_000), size = Amounts.of("cpu", 500);
+ * client.commit(Transaction.blind().createPool(n1, machine).createPool(n2, machine).build());
+ *
+ * Outcome placed =
+ *     client.commit(
+ *         Transaction.blind().allocate(task, Value.of("web"), Demand.of(size, n1, n2)).build());
+ * System.out.println(placed.orThrow().poolOf(task));
  * }</pre>
  *
  * <p><b>Read, decide, commit.</b> {@link dev.ordinal.client.OrdinalClient#transact} remembers what
@@ -52,8 +61,8 @@
  * <pre>{@code
  * Group place =
  *     Group.builder()
- *         .alternative(Alternative.of(Operation.add(Key.of("node/n1/cpu"), -4_000)))
- *         .alternative(Alternative.of(Operation.add(Key.of("node/n2/cpu"), -4_000)))
+ *         .alternative(Alternative.of(Operation.reallocate(task, Demand.of(machine, n1))))
+ *         .alternative(Alternative.of(Operation.reallocate(task, Demand.of(size, n2))))
  *         .build();
  * client.commit(Transaction.blind().group(place).policy(Policy.incremental()).build());
  * }</pre>
@@ -66,7 +75,7 @@
  * Mirror.View view = nodes.awaitOrder(outcome.orThrow().order()).join();
  * Outcome next =
  *     client.commit(
- *         Transaction.reading(view).read(cpu).put(Key.of("seen"), Value.of("yes")).build());
+ *         Transaction.reading(view).read(n1).put(Key.of("seen"), Value.of("yes")).build());
  * }</pre>
  *
  * <p><b>A timeout is not a failure.</b> {@link dev.ordinal.client.Outcome.Unknown} may have taken
