@@ -82,6 +82,9 @@ public final class Commands {
     if (words.equals(BUILD)) {
       return Optional.empty();
     }
+    if (words.size() > 2 && words.getFirst().equals("run")) {
+      return misunderstanding(words.subList(0, 2)); // The other words go to the user's program.
+    }
     String said = String.join(" ", words) + " ";
     String name =
         PROGRAMS.keySet().stream()
