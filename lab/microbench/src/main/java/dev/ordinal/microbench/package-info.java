@@ -1,5 +1,5 @@
 /**
- * JMH benchmarks of hand-written code beside the library's way (docs/internals/microbenchmarks.md).
+ * JMH benchmarks of hand-written code beside the library's way (lab/microbench/README.md).
  * They are test sources, each in the package of the code that it measures.
  */
 @NullMarked

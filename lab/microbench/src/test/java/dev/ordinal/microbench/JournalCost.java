@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 /**
  * Measures one journal on RocksDB, without network or consensus: the processor time of all threads
  * for a write, and that of the reading thread for a read. JMH does not fit, because most of the
- * work runs in the background. docs/internals/microbenchmarks.md explains the options.
+ * work runs in the background. lab/microbench/README.md explains the options.
  */
 public final class JournalCost {
   private static final StateOwner OWNER = new StateOwner(1, 1);
