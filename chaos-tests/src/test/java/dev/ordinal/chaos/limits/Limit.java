@@ -71,9 +71,9 @@ record Limit(
         ofCommit("leases that claim", 64, Limit::claims, 4_096),
         ofCommit(
             "demands", 16_384, n -> allocate(empty(Allocate.DEMANDS_FIELD_NUMBER, n)), MILLIONS),
-        ofCommit("demands of one row", 4, n -> demands(n, 1), 16_384),
+        ofCommit("allocations of one row", 32, n -> demands(n, 1), 16_384),
         ofCommit("candidates", 16_384, n -> demands(1, n), MILLIONS),
-        ofCommit("bytes of the key and the capacity of a pool", 480, Limit::pool, 3 * MIB),
+        ofCommit("bytes of the key and the capacity of a pool", 2_048, Limit::pool, 3 * MIB),
         ofCommit("labels", 16, Limit::labels, MILLIONS),
         ofCommit("label bytes", 1_024, Limit::label, 3 * MIB),
         new Limit("session name bytes", 128, StoreGrpc.getOpenSessionMethod(), Limit::session, MIB),

@@ -20,9 +20,13 @@ import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.CreateCounter;
 import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.Delete;
+import dev.ordinal.proto.store.v1.DeleteHolders;
 import dev.ordinal.proto.store.v1.DeleteRange;
 import dev.ordinal.proto.store.v1.Put;
+import dev.ordinal.proto.store.v1.Reallocate;
 import dev.ordinal.proto.store.v1.SetBounds;
+import dev.ordinal.proto.store.v1.SetCapacity;
+import dev.ordinal.proto.store.v1.UpdateValue;
 import java.util.List;
 
 /** Commands as a client encodes them. */
@@ -146,12 +150,27 @@ public final class CommandEncoder {
         Put.Builder put = encode(tenure).setValue(ByteString.copyFrom(value.bytes()));
         yield demands == null
             ? on(key, blind).setPut(put)
-            : on(key, blind).setAllocate(allocate(put, demands));
+            : on(key, blind)
+                .setAllocate(Allocate.newBuilder().setPut(put).addAllDemands(encode(demands)));
       }
       case Operation.CreatePool(Key key, var capacity, boolean blind) ->
           on(key, blind).setCreatePool(CreatePool.newBuilder().setCapacity(capacity.toString()));
       case Operation.ChangePool change ->
           on(change.key(), change.blind()).setChangePool(changePool(change));
+      case Operation.SetCapacity(Key key, String dimension, long capacity) ->
+          on(key, false)
+              .setSetCapacity(
+                  SetCapacity.newBuilder().setDimension(dimension).setCapacity(capacity));
+      case Operation.UpdateValue(Key key, var value, boolean blind) ->
+          on(key, blind)
+              .setUpdateValue(
+                  UpdateValue.newBuilder().setValue(ByteString.copyFrom(value.bytes())));
+      case Operation.Reallocate(Key key, var demands, boolean blind) ->
+          on(key, blind).setReallocate(Reallocate.newBuilder().addAllDemands(encode(demands)));
+      case Operation.DeleteHolders(Key pool, KeyRange range) ->
+          on(pool, false)
+              .setDeleteHolders(
+                  DeleteHolders.newBuilder().setStart(bytes(range.start())).setEnd(end(range)));
       case Operation.Delete(Key key, boolean blind) ->
           on(key, blind).setDelete(Delete.getDefaultInstance());
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
@@ -185,13 +204,22 @@ public final class CommandEncoder {
     };
   }
 
-  private static Allocate.Builder allocate(Put.Builder put, List<Demand> demands) {
-    Allocate.Builder message = Allocate.newBuilder().setPut(put);
-    for (Demand demand : demands) {
-      var encoded = message.addDemandsBuilder().setAmounts(demand.amounts().toString());
-      demand.pools().forEach(pool -> encoded.addPools(bytes(pool)));
+  private static List<dev.ordinal.proto.store.v1.Demand> encode(List<Demand> demands) {
+    return demands.stream().map(CommandEncoder::encode).toList();
+  }
+
+  /** An ordinary demand has no field that release 0.7.0 lacks. */
+  private static dev.ordinal.proto.store.v1.Demand encode(Demand demand) {
+    var message =
+        dev.ordinal.proto.store.v1.Demand.newBuilder().setAmounts(demand.amounts().toString());
+    demand.pools().forEach(pool -> message.addPools(bytes(pool)));
+    if (demand.forced()) {
+      message.setForced(true);
     }
-    return message;
+    if (demand.distinct() > 1) {
+      message.setDistinct(demand.distinct());
+    }
+    return message.build();
   }
 
   private static ChangePool.Builder changePool(Operation.ChangePool change) {

@@ -18,5 +18,7 @@ public enum PoolProblem {
   /** The rows of a lease would have too many allocations. */
   LEASE_FULL,
   /** The transaction would write too many bytes of pools and allocations. */
-  TOO_MANY_CHANGES
+  TOO_MANY_CHANGES,
+  /** The pool would have too many dimensions or bytes, or a use would overflow. */
+  TOO_LARGE
 }

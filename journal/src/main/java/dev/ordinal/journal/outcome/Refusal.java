@@ -2,6 +2,8 @@ package dev.ordinal.journal.outcome;
 
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a group was refused: the first failed check, of the last alternative if there are several.
@@ -74,16 +76,52 @@ public sealed interface Refusal {
   record RangeTooLarge(KeyRange range) implements Refusal {}
 
   /**
-   * A problem with a pool. If no candidate of a demand has its amounts, it is that of the first.
-   * {@code PoolProblem} in transaction.proto says what the numbers mean.
+   * A problem with a pool. {@code PoolProblem} in transaction.proto says what the numbers mean.
    *
    * @param dimension empty, with a shortfall of 0, if the problem is not about one
+   * @param unmet null unless a demand has failed, and always below feature level 0.8
+   * @param holders some rows of a pool that is in use; none below feature level 0.8
    */
-  record OnPool(Key key, PoolProblem problem, String dimension, long shortfall, long present)
+  record OnPool(
+      Key key,
+      PoolProblem problem,
+      String dimension,
+      long shortfall,
+      long present,
+      @Nullable UnmetDemand unmet,
+      List<Key> holders)
       implements Refusal {
+    public OnPool {
+      holders = List.copyOf(holders);
+    }
+
+    /** A problem that names no demand and no holders. */
+    public OnPool(Key key, PoolProblem problem, String dimension, long shortfall, long present) {
+      this(key, problem, dimension, shortfall, present, null, List.of());
+    }
+
     /** A problem without numbers. */
     public OnPool(Key key, PoolProblem problem) {
       this(key, problem, "", 0, 0);
+    }
+
+    public OnPool withUnmet(UnmetDemand demand) {
+      return new OnPool(key, problem, dimension, shortfall, present, demand, holders);
+    }
+
+    public OnPool withHolders(List<Key> rows) {
+      return new OnPool(key, problem, dimension, shortfall, present, unmet, rows);
+    }
+
+    /** The bytes of all its keys. */
+    public long keyBytes() {
+      long holderBytes = holders.stream().mapToLong(Key::length).sum();
+      return holderBytes + key.length() + (unmet == null ? 0 : unmet.row().length());
+    }
+
+    /** The explanation that every client shows. */
+    public String text() {
+      return PoolRefusalText.of(this);
     }
   }
 }

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 
 /**
  * An amount for each of some named dimensions. All others have 0. The text is canonical: ascending
- * by name, and without zeros. Immutable.
+ * by name, and without zeros, except in the capacity of an overcommitted pool. Immutable.
  *
  * <p>Each demand of a placement has such amounts, so the names stay in the text and never become
  * strings.
  */
 public final class Amounts {
-  public static final int DIMENSIONS_MAX = 16;
+  public static final int DIMENSIONS_MAX = 64;
   public static final int NAME_BYTES_MAX = 63;
 
   /** Most amounts have no more dimensions, so their arrays need not grow. */
@@ -24,14 +24,16 @@ public final class Amounts {
 
   private final byte[] text;
   private final int dimensions;
+  private final int writtenTerms;
   private final long[] amounts;
 
   /** For each dimension, where its name begins in the text, and then where its number begins. */
   private final int[] offsets;
 
-  private Amounts(byte[] text, int dimensions, long[] amounts, int[] offsets) {
+  private Amounts(byte[] text, int dimensions, int writtenTerms, long[] amounts, int[] offsets) {
     this.text = text;
     this.dimensions = dimensions;
+    this.writtenTerms = writtenTerms;
     this.amounts = amounts;
     this.offsets = offsets;
   }
@@ -47,6 +49,10 @@ public final class Amounts {
    * @throws IllegalArgumentException if it has another form, or exceeds a limit
    */
   public static Amounts parse(byte[] text) {
+    return parse(text, false);
+  }
+
+  private static Amounts parse(byte[] text, boolean keepsText) {
     long[] amounts = new long[USUAL_DIMENSIONS];
     int[] offsets = new int[2 * USUAL_DIMENSIONS];
     boolean isCanonical = true;
@@ -67,18 +73,34 @@ public final class Amounts {
       offsets[2 * count] = terms.nameAt();
       offsets[2 * count + 1] = terms.amountAt();
     }
-    Amounts given = new Amounts(text, count, amounts, offsets);
-    return isCanonical ? given : of(given.byName());
+    Amounts given = new Amounts(text, count, count, amounts, offsets);
+    if (isCanonical || keepsText) {
+      return given;
+    }
+    Amounts sorted = of(given.byName());
+    return new Amounts(sorted.text, sorted.dimensions, count, sorted.amounts, sorted.offsets);
   }
 
   static Amounts of(SortedMap<String, Long> byName) {
+    SortedMap<String, Long> positive = new TreeMap<>(byName);
+    positive.values().removeIf(amount -> amount == 0);
+    return withZeros(positive);
+  }
+
+  static Amounts withZeros(SortedMap<String, Long> byName) {
     StringJoiner text = new StringJoiner(" ");
-    byName.forEach((name, amount) -> {
-      if (amount != 0) {
-        text.add(name + "=" + amount);
-      }
-    });
-    return of(text.toString());
+    byName.forEach((name, amount) -> text.add(name + "=" + amount));
+    return parse(text.toString().getBytes(US_ASCII), true);
+  }
+
+  /** Throws {@link IllegalArgumentException} unless a dimension may have this name. */
+  public static void requireName(String name) {
+    if (name.isEmpty()
+        || name.length() > NAME_BYTES_MAX
+        || !name.chars().allMatch(Terms::isInName)) {
+      throw new IllegalArgumentException(
+          "the name of a dimension must have 1 to 63 ASCII letters, digits or ._/-");
+    }
   }
 
   public SortedMap<String, Long> byName() {
@@ -91,8 +113,13 @@ public final class Amounts {
     return all;
   }
 
-  int dimensions() {
+  public int dimensions() {
     return dimensions;
+  }
+
+  /** The terms of the text that was parsed. The limit on dimensions counts its zeros too. */
+  public int writtenTerms() {
+    return writtenTerms;
   }
 
   String name(int dimension) {

@@ -3,16 +3,25 @@ package dev.ordinal.journal.pool;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
 /**
  * A pool as clients, records and digests see it: {@code cpu=500/4000 memory=0/8192 allocations=1
  * closed}. That is the text of its capacity, with the use and a slash before each number, and then
  * the count of allocations. An open pool lacks the last word.
+ *
+ * <p>Clients of release 0.7.0 rely on a use within the capacity, and skip what follows the count.
+ * So an overcommitted dimension is written as full, and its true capacity comes there: {@code
+ * gpu=4/4 allocations=4 capacity:gpu:2}.
  */
 final class PoolText {
   private static final byte[] COUNT = "allocations=".getBytes(US_ASCII);
   private static final byte[] CLOSED = " closed".getBytes(US_ASCII);
+  private static final String TRUE_CAPACITY = " capacity:";
+  private static final Pattern TRUE_CAPACITIES = Pattern.compile(TRUE_CAPACITY + "([^:]+):(\\d+)");
   private static final long[] POWERS_OF_TEN =
       LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
 
@@ -28,13 +37,34 @@ final class PoolText {
 
   static int length(Amounts capacity, long[] used, long allocations, boolean closed) {
     int length = capacity.text().length + COUNT.length + digits(allocations);
-    for (long use : used) {
-      length += digits(use) + 1;
+    for (int i = 0; i < used.length; i++) {
+      length += digits(used[i]) + 1;
+      if (used[i] > capacity.amount(i)) {
+        length += digits(used[i]) + TRUE_CAPACITY.length() + capacity.name(i).length() + 1;
+      }
     }
     return length + (used.length > 0 ? 1 : 0) + (closed ? CLOSED.length : 0);
   }
 
   static PoolText of(ResourcePool pool) {
+    return pool.isOvercommitted() ? ofOvercommitted(pool) : withinCapacity(pool);
+  }
+
+  private static PoolText ofOvercommitted(ResourcePool pool) {
+    SortedMap<String, Long> shown = pool.capacity().byName();
+    StringBuilder rest = new StringBuilder();
+    for (int i = 0; i < pool.dimensions(); i++) {
+      if (pool.used(i) > pool.capacity(i)) {
+        shown.put(pool.name(i), pool.used(i));
+        rest.append(TRUE_CAPACITY).append(pool.name(i)).append(':').append(pool.capacity(i));
+      }
+    }
+    rest.append(pool.isClosed() ? new String(CLOSED, US_ASCII) : "");
+    ResourcePool full = ResourcePool.of(Amounts.of(shown), pool.used(), pool.allocations(), false);
+    return new PoolText((full.toString() + rest).getBytes(US_ASCII));
+  }
+
+  private static PoolText withinCapacity(ResourcePool pool) {
     byte[] capacity = pool.capacity().text();
     byte[] text = new byte[pool.textBytes()];
     int at = 0;
@@ -99,11 +129,23 @@ final class PoolText {
     }
     Amounts all = Amounts.parse(Arrays.copyOf(capacity, length));
     require(all.dimensions() == dimensions, bytes);
-    boolean closed = terms.end() < bytes.length;
+    boolean closed = terms.end() < bytes.length && bytes[bytes.length - 1] > '9';
     ResourcePool pool =
         ResourcePool.wrap(all, Arrays.copyOf(used, dimensions), terms.amount(), closed);
+    if (pool.textBytes() < bytes.length) {
+      pool = withTrueCapacities(pool, new String(bytes, US_ASCII));
+    }
     require(Arrays.equals(pool.text(), bytes), bytes);
     return pool;
+  }
+
+  private static ResourcePool withTrueCapacities(ResourcePool shown, String text) {
+    SortedMap<String, Long> capacity = shown.capacity().byName();
+    TRUE_CAPACITIES
+        .matcher(text)
+        .results()
+        .forEach(term -> capacity.replace(term.group(1), Long.valueOf(term.group(2))));
+    return Objects.requireNonNull(shown.resized(capacity));
   }
 
   private static void require(boolean holds, byte[] bytes) {

@@ -3,14 +3,15 @@ package dev.ordinal.journal.pool;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The capacity and the use of a pool. Dimensions are ascending by name, and none has the capacity
- * 0. Invariant: no use exceeds its capacity. Immutable.
+ * The capacity and the use of a pool. Dimensions are ascending by name, and each has a capacity or
+ * a use. The pool is overcommitted while a use exceeds its capacity. Immutable.
  *
  * <p>All versions of a pool share its capacity, with the names, until that is changed. So an
  * allocation copies only a few numbers. The {@linkplain PoolText text} is made when it is first
@@ -51,14 +52,31 @@ public final class ResourcePool {
     return new ResourcePool(capacity, used, allocations, closed);
   }
 
-  /** {@code capacity} must cover {@code used}. */
+  /** Throws {@link IllegalArgumentException} if both together have too many dimensions. */
   public static ResourcePool of(Amounts capacity, Amounts used, long allocations, boolean closed) {
-    long[] use = plus(capacity, new long[capacity.dimensions()], used, 1);
-    if (use == null) {
+    ResourcePool pool = of(capacity.byName(), used.byName(), allocations, closed);
+    if (pool == null) {
       throw new IllegalArgumentException(
           "a pool of '%s' cannot use '%s'".formatted(capacity, used));
     }
-    return new ResourcePool(capacity, use, allocations, closed);
+    return pool;
+  }
+
+  private static @Nullable ResourcePool of(
+      Map<String, Long> capacity, Map<String, Long> used, long allocations, boolean closed) {
+    SortedMap<String, Long> all = new TreeMap<>(capacity);
+    all.values().removeIf(amount -> amount == 0);
+    used.keySet().forEach(name -> all.putIfAbsent(name, 0L));
+    if (all.size() > Amounts.DIMENSIONS_MAX) {
+      return null;
+    }
+    long[] use = all.keySet().stream().mapToLong(name -> used.getOrDefault(name, 0L)).toArray();
+    return new ResourcePool(Amounts.withZeros(all), use, allocations, closed);
+  }
+
+  /** An open pool without allocations. */
+  public static ResourcePool empty(Amounts capacity) {
+    return new ResourcePool(capacity, new long[capacity.dimensions()], 0, false);
   }
 
   /** The number of dimensions. Other methods take an index below it. */
@@ -70,6 +88,7 @@ public final class ResourcePool {
     return capacity.name(dimension);
   }
 
+  /** It names every dimension, also one that has only a use. */
   public Amounts capacity() {
     return capacity;
   }
@@ -88,6 +107,31 @@ public final class ResourcePool {
 
   public long used(int dimension) {
     return used[dimension];
+  }
+
+  /** The use of the dimension {@code name}; 0 if the pool lacks it. */
+  public long used(String name) {
+    for (int i = 0; i < used.length; i++) {
+      if (name(i).equals(name)) {
+        return used[i];
+      }
+    }
+    return 0;
+  }
+
+  /** The use of the dimension that {@code amounts} have at {@code index}. */
+  private long used(Amounts amounts, int index) {
+    int own = capacity.indexOf(amounts, index, 0);
+    return own < 0 ? 0 : used[own];
+  }
+
+  public boolean isOvercommitted() {
+    for (int i = 0; i < used.length; i++) {
+      if (used[i] > capacity.amount(i)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public long allocations() {
@@ -116,37 +160,81 @@ public final class ResourcePool {
     return null;
   }
 
+  /** Those of {@code amounts} that would raise a use above what it was in {@code earlier}. */
+  public Amounts raisingAbove(ResourcePool earlier, Amounts amounts) {
+    SortedMap<String, Long> raising = new TreeMap<>();
+    for (int i = 0; i < amounts.dimensions(); i++) {
+      if (amounts.amount(i) > earlier.used(amounts, i) - used(amounts, i)) {
+        raising.put(amounts.name(i), amounts.amount(i));
+      }
+    }
+    return Amounts.of(raising);
+  }
+
+  /** The first dimension whose use would overflow with {@code amounts}; null if there is none. */
+  public @Nullable String overflowOf(Amounts amounts) {
+    for (int i = 0; i < amounts.dimensions(); i++) {
+      if (amounts.amount(i) > Long.MAX_VALUE - used(amounts, i)) {
+        return amounts.name(i);
+      }
+    }
+    return null;
+  }
+
   /** The pool with one more allocation; null if its {@code amounts} are not free. */
   public @Nullable ResourcePool allocate(Amounts amounts) {
-    long[] sum = plus(capacity, used, amounts, 1);
-    return sum == null ? null : new ResourcePool(capacity, sum, allocations + 1, closed);
-  }
-
-  /** The pool without one of its allocations. */
-  public ResourcePool free(Amounts amounts) {
-    long[] rest = plus(capacity, used, amounts, -1);
-    if (rest == null || allocations == 0) {
-      throw new IllegalStateException(
-          "the pool '%s' has not allocated '%s'".formatted(this, amounts));
-    }
-    return new ResourcePool(capacity, rest, allocations - 1, closed);
-  }
-
-  /** {@code sign} is 1 or -1. Returns null if a use would be negative or exceed its capacity. */
-  private static long @Nullable [] plus(Amounts capacity, long[] used, Amounts amounts, int sign) {
     long[] sum = used.clone();
     int own = -1;
     for (int i = 0; i < amounts.dimensions(); i++) {
       own = capacity.indexOf(amounts, i, own + 1);
-      if (own < 0) {
+      if (own < 0 || amounts.amount(i) > capacity.amount(own) - used[own]) {
         return null;
       }
-      sum[own] += sign * amounts.amount(i); // A sum that overflows is negative.
-      if (sum[own] < 0 || sum[own] > capacity.amount(own)) {
-        return null;
-      }
+      sum[own] += amounts.amount(i);
     }
-    return sum;
+    return new ResourcePool(capacity, sum, allocations + 1, closed);
+  }
+
+  /**
+   * The pool with one more allocation, whatever its capacity; null if it would have too many
+   * dimensions. No use may {@linkplain #overflowOf overflow}.
+   */
+  public @Nullable ResourcePool force(Amounts amounts) {
+    SortedMap<String, Long> sum = used().byName();
+    amounts.byName().forEach((name, amount) -> sum.merge(name, amount, Math::addExact));
+    return of(capacity.byName(), sum, allocations + 1, closed);
+  }
+
+  /** The pool without one of its allocations. */
+  public ResourcePool free(Amounts amounts) {
+    requireAllocated(allocations > 0, amounts);
+    long[] rest = used.clone();
+    boolean losesDimension = false;
+    int own = -1;
+    for (int i = 0; i < amounts.dimensions(); i++) {
+      own = capacity.indexOf(amounts, i, own + 1);
+      requireAllocated(own >= 0 && used[own] >= amounts.amount(i), amounts);
+      rest[own] -= amounts.amount(i);
+      losesDimension |= capacity.amount(own) == 0 && rest[own] == 0;
+    }
+    ResourcePool after = new ResourcePool(capacity, rest, allocations - 1, closed);
+    return losesDimension ? of(capacity, after.used(), after.allocations, closed) : after;
+  }
+
+  private void requireAllocated(boolean holds, Amounts amounts) {
+    if (!holds) {
+      throw new IllegalStateException(
+          "the pool '%s' has not allocated '%s'".formatted(this, amounts));
+    }
+  }
+
+  /** The pool with another capacity; null if it would have too many dimensions. */
+  public @Nullable ResourcePool resized(Map<String, Long> newCapacity) {
+    return of(newCapacity, used().byName(), allocations, closed);
+  }
+
+  public ResourcePool withClosed(boolean isClosed) {
+    return new ResourcePool(capacity, used, allocations, isClosed);
   }
 
   /** The bytes themselves, for encoders; the caller must not change them. */

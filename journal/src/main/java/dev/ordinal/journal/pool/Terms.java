@@ -46,7 +46,7 @@ final class Terms {
     return true;
   }
 
-  private static boolean isInName(byte c) {
+  static boolean isInName(int c) {
     // The range from '-' to '9' has '.', '/' and the digits.
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '-' && c <= '9') || c == '_';
   }

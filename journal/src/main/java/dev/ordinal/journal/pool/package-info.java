@@ -1,6 +1,6 @@
 /**
  * The arithmetic of resource pools. A replica calculates with numbers. Clients, records and digests
- * see a canonical text, which only {@link dev.ordinal.journal.pool.Terms} reads. PURE.
+ * see a canonical text, which only this package reads. PURE.
  */
 @NullMarked
 package dev.ordinal.journal.pool;

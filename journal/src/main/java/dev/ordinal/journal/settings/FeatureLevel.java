@@ -25,7 +25,10 @@ public enum FeatureLevel {
   /** The store has resource pools, and compresses the entries of its log. */
   V0_7(4, "0.7"),
 
-  /** The state packs its superseded versions into pages. */
+  /**
+   * The state packs its superseded versions into pages. Pools can be overcommitted, know their
+   * holders, and have higher limits.
+   */
   V0_8(5, "0.8");
 
   /** The highest level that this program supports. */

@@ -1,5 +1,7 @@
 package dev.ordinal.journal.state;
 
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Ownership;
@@ -84,6 +86,22 @@ final class Lease {
       }
     }
     return allocations;
+  }
+
+  /** The most bytes of pools that its end would write. */
+  long poolBytes(CurrentState present) {
+    if (allocations(present) == 0) {
+      return 0;
+    }
+    return keys.stream()
+        .flatMap(key -> stateOf(key, present).allocations().stream())
+        .mapToLong(each -> RecordSize.ofPools(each.pool(), stateOf(each.pool(), present)))
+        .sum();
+  }
+
+  private static KeyState stateOf(Key key, CurrentState present) {
+    VersionHeader header = present.header(key);
+    return header == null ? KeyState.DELETED : header.state();
   }
 
   void addAllocations(int more) {

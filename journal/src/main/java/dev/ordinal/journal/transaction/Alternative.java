@@ -22,9 +22,11 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
   int namedPools() {
     int pools = 0;
     for (Operation operation : operations) {
-      if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
-        pools += demands.size();
-      } else if (operation instanceof Operation.ChangePool) {
+      List<Demand> demands = operation.demands();
+      if (demands != null) {
+        pools += Demand.allocationsOf(demands);
+      } else if (operation instanceof Operation.ChangePool
+          || operation instanceof Operation.SetCapacity) {
         pools++;
       }
     }
@@ -35,7 +37,8 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
   int namedKeys() {
     int keys = guards.size() + operations.size();
     for (Operation operation : operations) {
-      if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
+      List<Demand> demands = operation.demands();
+      if (demands != null) {
         for (Demand demand : demands) {
           keys += demand.pools().size();
         }

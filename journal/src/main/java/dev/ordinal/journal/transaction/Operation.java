@@ -12,11 +12,9 @@ public sealed interface Operation extends Step {
   /** The key that is written; for a range, its start. */
   Key key();
 
-  /** Whether it allocates, or creates or changes a pool. */
-  default boolean namesPool() {
-    return this instanceof Put put
-        ? put.demands() != null
-        : this instanceof CreatePool || this instanceof ChangePool;
+  /** What replaces the allocations of its row; null if it does not allocate. */
+  default @Nullable List<Demand> demands() {
+    return null;
   }
 
   /**
@@ -81,7 +79,36 @@ public sealed interface Operation extends Step {
   /** Makes an open pool; refused if the key exists. */
   record CreatePool(Key key, Amounts capacity, boolean blind) implements Operation {}
 
-  /** Resizes, closes or opens a pool. Null keeps what it had. Refused below the pool's use. */
+  /**
+   * Resizes, closes or opens a pool. Null keeps what it had. Refused if it lowers a dimension below
+   * its use.
+   */
   record ChangePool(Key key, @Nullable Amounts capacity, @Nullable Boolean closed, boolean blind)
       implements Operation {}
+
+  /** Sets one dimension of a pool, even below its use. It never conflicts. */
+  record SetCapacity(Key key, String dimension, long capacity) implements Operation {
+    public SetCapacity {
+      Amounts.requireName(dimension);
+      Numbers.requireNatural("a capacity", capacity);
+    }
+  }
+
+  /** Replaces the value of an existing row, which keeps its lease, deadline and allocations. */
+  record UpdateValue(Key key, Value value, boolean blind) implements Operation {}
+
+  /** Replaces the allocations of an existing row, which keeps its value, lease and deadline. */
+  record Reallocate(Key key, List<Demand> demands, boolean blind) implements Operation {
+    public Reallocate {
+      demands = List.copyOf(demands);
+    }
+  }
+
+  /** Deletes the rows of {@code range} that hold {@code pool}. It never conflicts. */
+  record DeleteHolders(Key pool, KeyRange range) implements Operation {
+    @Override
+    public Key key() {
+      return range.start();
+    }
+  }
 }

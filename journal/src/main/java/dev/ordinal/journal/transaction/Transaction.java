@@ -125,14 +125,20 @@ public record Transaction(
   /** Whether it can cost much more than its size: by a range, or by a value that it reads. */
   public boolean canAmplify() {
     if (!isConditional()) {
-      return hasOperation(Operation.DeleteRange.class::isInstance);
+      return hasOperation(Transaction::readsState);
     }
     return Step.all(steps).stream().anyMatch(Transaction::amplifies);
   }
 
+  private static boolean readsState(Operation operation) {
+    return operation instanceof Operation.DeleteRange
+        || operation instanceof Operation.DeleteHolders
+        || operation instanceof Operation.Reallocate;
+  }
+
   private static boolean amplifies(Step step) {
     return switch (step) {
-      case Operation operation -> operation instanceof Operation.DeleteRange;
+      case Operation operation -> readsState(operation);
       case Step.Update update -> update.value() == null;
       case Step.Branch branch ->
           branch.conditions().stream()

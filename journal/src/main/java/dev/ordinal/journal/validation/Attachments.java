@@ -1,9 +1,7 @@
 package dev.ordinal.journal.validation;
 
-import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Tenure;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,15 +12,9 @@ import org.jspecify.annotations.Nullable;
  * detaches free no capacity within the same transaction.
  */
 final class Attachments {
-  /** Stands for the leases that the transaction makes for a time to live. */
-  private static final long IMPLICIT = 0;
-
-  private final CurrentState present;
   private final LeaseView leases;
   private final Map<Long, Load> loads = new HashMap<>();
-
-  /** By lease, how many more allocations its rows get. */
-  private final Map<Long, Integer> allocations = new HashMap<>();
+  private final LeaseAllocations allocations;
 
   private int keys;
   private int ownLeases;
@@ -33,7 +25,7 @@ final class Attachments {
   }
 
   Attachments(CurrentState present) {
-    this.present = present;
+    this.allocations = new LeaseAllocations(present);
     this.leases = present.leases();
   }
 
@@ -70,44 +62,17 @@ final class Attachments {
     return keys < room.keys() && bytes + LeaseView.bytesOf(key) + moreBytes <= room.bytes();
   }
 
-  /** Null unless {@code write}, which is counted, gives its lease too many allocations. */
-  @Nullable Refusal checkAllocations(Write write) {
-    if (addedAllocations(write) == 0) {
-      return null;
-    }
-    long lease = leaseOf(write);
-    int before = lease == IMPLICIT ? 0 : leases.allocations(lease, present);
-    return before + allocations.getOrDefault(lease, 0) <= Limits.LEASE_ALLOCATIONS_MAX
-        ? null
-        : new Refusal.OnPool(
-            write.key(), PoolProblem.LEASE_FULL, "", 0, Limits.LEASE_ALLOCATIONS_MAX);
-  }
-
-  private static long leaseOf(Write write) {
-    return write.tenure() instanceof Tenure.Leased(long lease) ? lease : IMPLICIT;
-  }
-
-  private static int addedAllocations(Write write) {
-    Write.Prior prior = write.prior();
-    int count = write.state().allocations().size();
-    if (write.tenure() instanceof Tenure.Leased(long lease)) {
-      return prior != null && prior.lease() == lease
-          ? Math.max(0, count - prior.allocations())
-          : count;
-    }
-    return write.tenure() instanceof Tenure.Limited ? count : 0;
+  LeaseAllocations allocations() {
+    return allocations;
   }
 
   /** Counts a write that enters the draft with {@code sign} 1, and one that leaves it with -1. */
   void count(Write write, int sign) {
+    allocations.count(write, sign);
     if (write.isUntied()) {
       return;
     }
     Key key = write.key();
-    int added = addedAllocations(write);
-    if (added > 0) {
-      allocations.merge(leaseOf(write), sign * added, Integer::sum);
-    }
     switch (write.tenure()) {
       case null -> {}
       case Tenure.Forever() -> {}

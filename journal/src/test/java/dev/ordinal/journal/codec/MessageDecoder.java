@@ -49,7 +49,7 @@ final class MessageDecoder {
     return switch (step.getKindCase()) {
       case OPERATION -> {
         Operation operation = operation(step.getOperation());
-        if (step.getOperation().hasAllocate()) {
+        if (step.getOperation().hasAllocate() || step.getOperation().hasReallocate()) {
           throw new IllegalArgumentException(
               "a conditional transaction cannot allocate; use a group with guards");
         }
@@ -203,6 +203,22 @@ final class MessageDecoder {
             change.hasClosed() ? change.getClosed() : null,
             blind);
       }
+      case UPDATE_VALUE ->
+          new Operation.UpdateValue(
+              key(operation), value(operation.getUpdateValue().getValue()), blind);
+      case REALLOCATE ->
+          new Operation.Reallocate(
+              key(operation),
+              each(operation.getReallocate().getDemandsList(), MessageDecoder::demand),
+              blind);
+      case SET_CAPACITY -> {
+        var set = operation.getSetCapacity();
+        yield new Operation.SetCapacity(key(operation), set.getDimension(), set.getCapacity());
+      }
+      case DELETE_HOLDERS -> {
+        var rows = operation.getDeleteHolders();
+        yield new Operation.DeleteHolders(key(operation), range(rows.getStart(), rows.getEnd()));
+      }
       case SET_BOUNDS -> {
         var set = operation.getSetBounds();
         Bounds bounds = new Bounds(set.getLow(), set.getHigh());
@@ -224,12 +240,15 @@ final class MessageDecoder {
         value(put.getValue()),
         blind,
         tenure(put),
-        allocate.getDemandsList().stream()
-            .map(each ->
-                new Demand(
-                    Amounts.of(each.getAmounts()),
-                    each.getPoolsList().stream().map(MessageDecoder::key).toList()))
-            .toList());
+        each(allocate.getDemandsList(), MessageDecoder::demand));
+  }
+
+  private static Demand demand(dev.ordinal.proto.store.v1.Demand demand) {
+    return new Demand(
+        Amounts.of(demand.getAmounts()),
+        each(demand.getPoolsList(), MessageDecoder::key),
+        demand.getForced(),
+        demand.getDistinct() == 0 ? 1 : demand.getDistinct());
   }
 
   private static Tenure tenure(Put put) {

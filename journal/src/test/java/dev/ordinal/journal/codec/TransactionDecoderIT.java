@@ -62,8 +62,10 @@ class TransactionDecoderIT {
   }
 
   private static ByteString onAPool(Random random, boolean tidy) {
+    int drawn =
+        random.nextInt(Operation.ALLOCATE_FIELD_NUMBER, Operation.DELETE_HOLDERS_FIELD_NUMBER);
     int kind =
-        random.nextInt(Operation.ALLOCATE_FIELD_NUMBER, Operation.CHANGE_POOL_FIELD_NUMBER + 1);
+        drawn == Operation.BLIND_FIELD_NUMBER ? Operation.DELETE_HOLDERS_FIELD_NUMBER : drawn;
     Descriptor type = Operation.getDescriptor().findFieldByNumber(kind).getMessageType();
     ByteString operation =
         field(Operation.KEY_FIELD_NUMBER, ByteString.copyFromUtf8("k"))

@@ -103,6 +103,9 @@ public final class JournalCoverage {
       return written == null ? "kept by a put" : "deleted with its pool";
     }
     if (row.allocations().stream().anyMatch(each -> each.pool().equals(had.pool()))) {
+      if (written instanceof KeyState.Pool(var state) && state.isOvercommitted()) {
+        return "renewed in an overcommitted pool";
+      }
       return pool.closed() ? "renewed in a closed pool" : "renewed";
     }
     if (row.allocations().isEmpty()) {
@@ -117,6 +120,8 @@ public final class JournalCoverage {
         new TreeSet<>(
             List.of(
                 "a resource pool needs feature level 0.7",
+                "an operation of this transaction needs feature level 0.8",
+                "renewed in an overcommitted pool",
                 "freed by a time to live",
                 "freed by a lease",
                 "freed by a deletion",

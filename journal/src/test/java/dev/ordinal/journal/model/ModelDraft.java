@@ -6,6 +6,7 @@ import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Guard;
@@ -35,8 +36,9 @@ final class ModelDraft {
   private NavigableMap<Key, Tenure> written = new TreeMap<>();
   private Map<ModelLeases.Claim, Long> claims;
   private final ModelLeases leases;
+  private final FeatureLevel level;
 
-  /** The keys that got a new value, and kept their lease. */
+  /** The keys that got a new value or new allocations, and kept their lease. */
   private final Set<Key> rewritten = new TreeSet<>();
 
   /** Those of its own operations: a copy begins without any. */
@@ -44,7 +46,12 @@ final class ModelDraft {
 
   private long keptBytes;
 
-  ModelDraft(NavigableMap<Key, KeyState> before, int deletedKeysMax, ModelLeases leases) {
+  ModelDraft(
+      NavigableMap<Key, KeyState> before,
+      int deletedKeysMax,
+      ModelLeases leases,
+      FeatureLevel level) {
+    this.level = level;
     this.leases = leases;
     this.before = before;
     this.deletedKeysMax = deletedKeysMax;
@@ -53,7 +60,7 @@ final class ModelDraft {
   }
 
   ModelDraft copy() {
-    ModelDraft copy = new ModelDraft(before, deletedKeysMax, leases);
+    ModelDraft copy = new ModelDraft(before, deletedKeysMax, leases, level);
     copy.become(this);
     return copy;
   }
@@ -62,6 +69,7 @@ final class ModelDraft {
     now = new TreeMap<>(other.now);
     written = new TreeMap<>(other.written);
     claims = new HashMap<>(other.claims);
+    rewritten.addAll(other.rewritten);
   }
 
   NavigableMap<Key, KeyState> state() {
@@ -147,6 +155,18 @@ final class ModelDraft {
       case Operation.ChangePool(Key key, var capacity, var closed, _) -> {
         return pools().change(key, capacity, closed);
       }
+      case Operation.SetCapacity(Key key, String dimension, long capacity) -> {
+        return pools().setCapacity(key, dimension, capacity);
+      }
+      case Operation.UpdateValue(Key key, Value value, _) -> {
+        return perform(new Step.Update(key, value, null));
+      }
+      case Operation.Reallocate(Key key, var demands, _) -> {
+        Refusal refusal = perform(new Step.Update(key, null, null));
+        return refusal != null ? refusal : allocate(key, demands);
+      }
+      case Operation.DeleteHolders(Key pool, KeyRange range) ->
+          ModelPools.holders(now, pool, range).forEach(this::delete);
       case Operation.Add(Key key, long delta) -> {
         return move(key, delta, claims);
       }
@@ -202,11 +222,13 @@ final class ModelDraft {
     now.put(key, row);
     written.put(key, put.tenure());
     List<Demand> demands = put.demands();
-    if (demands != null) {
-      refusal = pools().allocate(key, row, demands);
-      placements.add(
-          new Placement(key, allocationsOf(key).stream().map(Allocation::pool).toList()));
-    }
+    return demands == null ? null : allocate(key, demands);
+  }
+
+  private @Nullable Refusal allocate(Key key, List<Demand> demands) {
+    KeyState.Stored row = (KeyState.Stored) Objects.requireNonNull(now.get(key));
+    Refusal refusal = pools().allocate(key, row, demands, before);
+    placements.add(new Placement(key, allocationsOf(key).stream().map(Allocation::pool).toList()));
     return refusal;
   }
 
@@ -223,7 +245,7 @@ final class ModelDraft {
   }
 
   ModelPools pools() {
-    return new ModelPools(now, this::put);
+    return new ModelPools(now, this::put, level);
   }
 
   List<Placement> placements() {

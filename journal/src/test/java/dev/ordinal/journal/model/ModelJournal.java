@@ -261,7 +261,7 @@ public final class ModelJournal {
     for (Key key : gone.keys()) {
       KeyState row = Objects.requireNonNull(next.remove(key));
       effects.put(key, KeyState.DELETED);
-      new ModelPools(next, effects::put).recount(row.allocations());
+      new ModelPools(next, effects::put, level).recount(row.allocations());
     }
     gone.claimed()
         .forEach((key, claimed) -> {
@@ -276,6 +276,9 @@ public final class ModelJournal {
   }
 
   private Outcome submit(long slot, Transaction transaction) {
+    if (!level.isAtLeast(FeatureLevel.V0_8) && transaction.hasOperation(ModelPools::needsLevel08)) {
+      return new Outcome.Malformed("an operation of this transaction needs feature level 0.8");
+    }
     if (!level.isAtLeast(FeatureLevel.V0_7) && transaction.hasOperation(ModelPools::isNamedBy)) {
       return new Outcome.Malformed("a resource pool needs feature level 0.7");
     }
@@ -283,7 +286,7 @@ public final class ModelJournal {
         LongStream.rangeClosed(orderBeforeSlot + 1, lastOrder()).map(this::bytesOf).sum();
     if (level.isAtLeast(FeatureLevel.V0_3)
         && slotBytes + readInSlot > SLOT_BYTES_MAX
-        && (transaction.hasOperation(operation -> operation instanceof Operation.DeleteRange)
+        && (transaction.hasOperation(ModelJournal::readsMuch)
             || transaction.steps().stream().anyMatch(ModelJournal::readsMuch))) {
       return new Outcome.SlotFull();
     }
@@ -311,6 +314,7 @@ public final class ModelJournal {
 
   private static boolean readsMuch(Step step) {
     return switch (step) {
+      case Operation.DeleteRange _, Operation.DeleteHolders _, Operation.Reallocate _ -> true;
       case Operation _ -> false;
       case Step.Update update -> update.value() == null;
       case Step.Branch(var conditions, var then, var otherwise) ->
@@ -325,7 +329,7 @@ public final class ModelJournal {
     states.getLast().forEach((key, state) -> before.put(key, facts(key, state)));
     ModelPath path = new ModelPath(before, deletedKeysMax);
     List<Step> writes = path.follow(transaction.steps());
-    ModelDraft draft = new ModelDraft(states.getLast(), deletedKeysMax, leases);
+    ModelDraft draft = new ModelDraft(states.getLast(), deletedKeysMax, leases, level);
     Refusal refusal =
         path.refusal() != null ? path.refusal() : first(writes, step -> perform(step, draft));
     refusal = first(refusal, draft.pools().checkOrphans());
@@ -347,7 +351,16 @@ public final class ModelJournal {
       Stream<Key> own = draft.touched().stream().filter(range::contains);
       readInSlot += own.mapToLong(key -> 128 + key.length()).sum();
     }
-    return draft.perform(step);
+    if (step instanceof Operation.DeleteHolders(Key pool, KeyRange range)) {
+      List<Key> read = ModelPools.holders(states.getLast(), pool, range);
+      readInSlot += 512 + read.stream().mapToLong(key -> 128 + key.length()).sum();
+    }
+    boolean readsValue =
+        step instanceof Operation.Reallocate move && !draft.touched().contains(move.key());
+    long keptBefore = draft.keptBytes();
+    Refusal refusal = draft.perform(step);
+    readInSlot += readsValue && refusal == null ? draft.keptBytes() - keptBefore : 0;
+    return refusal;
   }
 
   private ModelPath.Facts facts(Key key, KeyState state) {
@@ -374,7 +387,7 @@ public final class ModelJournal {
         return journalMoved(transaction);
       }
     }
-    ModelDraft draft = new ModelDraft(states.getLast(), deletedKeysMax, leases);
+    ModelDraft draft = new ModelDraft(states.getLast(), deletedKeysMax, leases, level);
     List<GroupOutcome> outcomes = new ArrayList<>();
     for (Group group : transaction.groups()) {
       outcomes.add(judge(group, snapshot, draft));
@@ -423,6 +436,7 @@ public final class ModelJournal {
     if (refusal != null) {
       return new GroupOutcome.Rejected(refusal);
     }
+    List<Refusal> refusals = new ArrayList<>();
     for (int i = 0; i < group.alternatives().size(); i++) {
       Alternative alternative = group.alternatives().get(i);
       ModelDraft attempt = draft.copy();
@@ -438,8 +452,9 @@ public final class ModelJournal {
         draft.become(attempt);
         return new GroupOutcome.Accepted(i, attempt.placements());
       }
+      refusals.add(refusal);
     }
-    return new GroupOutcome.Rejected(Objects.requireNonNull(refusal));
+    return new GroupOutcome.Rejected(ModelDemands.ofGroup(refusals));
   }
 
   private @Nullable Refusal changedWrite(
@@ -455,7 +470,12 @@ public final class ModelJournal {
       case Operation.SetBounds set -> changedKey(set.key(), set.blind(), group, snapshot);
       case Operation.CreatePool create -> changedKey(create.key(), create.blind(), group, snapshot);
       case Operation.ChangePool change -> changedKey(change.key(), change.blind(), group, snapshot);
-      case Operation.Add _, Operation.Claim _ -> null;
+      case Operation.UpdateValue(Key key, _, boolean blind) ->
+          changedKey(key, blind, group, snapshot);
+      case Operation.Reallocate(Key key, _, boolean blind) ->
+          changedKey(key, blind, group, snapshot);
+      case Operation.Add _, Operation.Claim _, Operation.SetCapacity _, Operation.DeleteHolders _ ->
+          null;
       case Operation.DeleteRange(KeyRange range, boolean blind) ->
           blind || group.readRanges().stream().anyMatch(read -> read.range().equals(range))
               ? null

@@ -7,8 +7,10 @@ import dev.ordinal.journal.record.KeyState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +20,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
   private static final Pattern DIMENSION = Pattern.compile("(\\S+)=\\d+/(\\d+)");
+  private static final Pattern TRUE_CAPACITY = Pattern.compile("capacity:(\\S+):(\\d+)");
   private static final Pattern AMOUNT = Pattern.compile("(\\S+)=(\\d+)");
 
   /** Null if {@code state} is not a pool. */
   static @Nullable ModelPool of(@Nullable KeyState state) {
-    return state instanceof KeyState.Pool(ResourcePool pool)
-        ? new ModelPool(read(DIMENSION, pool.toString()), pool.toString().endsWith(" closed"))
-        : null;
+    if (!(state instanceof KeyState.Pool(ResourcePool pool))) {
+      return null;
+    }
+    SortedMap<String, Long> capacity = read(DIMENSION, pool.toString());
+    capacity.putAll(read(TRUE_CAPACITY, pool.toString()));
+    return new ModelPool(capacity, pool.toString().endsWith(" closed"));
   }
 
   public static SortedMap<String, Long> numbers(Amounts amounts) {
@@ -63,9 +69,19 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
   public ResourcePool holding(List<Amounts> held) {
     Map<String, Long> used = sum(held);
     StringBuilder text = new StringBuilder();
-    capacity.forEach(
-        (name, all) -> text.append(name + "=" + used.getOrDefault(name, 0L) + "/" + all + " "));
-    text.append("allocations=").append(held.size()).append(closed ? " closed" : "");
+    StringBuilder exceeded = new StringBuilder();
+    Set<String> names = new TreeSet<>(capacity.keySet());
+    names.addAll(used.keySet());
+    for (String name : names) {
+      long use = used.getOrDefault(name, 0L);
+      long all = capacity.getOrDefault(name, 0L);
+      text.append(use > 0 || all > 0 ? name + "=" + use + "/" + Math.max(use, all) + " " : "");
+      exceeded.append(use > all ? " capacity:" + name + ":" + all : "");
+    }
+    text.append("allocations=")
+        .append(held.size())
+        .append(exceeded)
+        .append(closed ? " closed" : "");
     return ResourcePool.parse(text.toString().getBytes(StandardCharsets.US_ASCII));
   }
 }

@@ -6,14 +6,19 @@ import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.pool.Shortage;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class ModelPools {
   private final Map<Key, KeyState> rows;
   private final BiConsumer<Key, KeyState> writer;
+  private final FeatureLevel level;
 
   /** {@code writer} puts a pool into {@code rows}. */
-  ModelPools(Map<Key, KeyState> rows, BiConsumer<Key, KeyState> writer) {
+  ModelPools(Map<Key, KeyState> rows, BiConsumer<Key, KeyState> writer, FeatureLevel level) {
+    this.level = level;
     this.rows = rows;
     this.writer = writer;
   }
@@ -36,6 +43,17 @@ final class ModelPools {
     return operation instanceof Operation.CreatePool
         || operation instanceof Operation.ChangePool
         || (operation instanceof Operation.Put put && put.demands() != null);
+  }
+
+  static boolean needsLevel08(Operation operation) {
+    if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
+      return demands.size() > 4
+          || demands.stream().anyMatch(each -> each.forced() || each.distinct() > 1);
+    }
+    return operation instanceof Operation.SetCapacity
+        || operation instanceof Operation.UpdateValue
+        || operation instanceof Operation.Reallocate
+        || operation instanceof Operation.DeleteHolders;
   }
 
   @Nullable Refusal create(Key key, Amounts capacity) {
@@ -58,16 +76,44 @@ final class ModelPools {
         new ModelPool(
             capacity == null ? pool.capacity() : ModelPool.numbers(capacity),
             closed == null ? pool.closed() : closed);
-    if (next.shortage(ModelPool.sum(heldOf(key)), List.of())
-        instanceof Shortage(String name, long used, long all)) {
+    SortedMap<String, Long> lowered = ModelPool.sum(heldOf(key));
+    lowered
+        .keySet()
+        .removeIf(name ->
+            next.capacity().getOrDefault(name, 0L) >= pool.capacity().getOrDefault(name, 0L));
+    if (next.shortage(lowered, List.of()) instanceof Shortage(String name, long used, long all)) {
       return new Refusal.OnPool(key, PoolProblem.BELOW_USE, name, used - all, used);
     }
     write(key, next);
     return null;
   }
 
-  /** Replaces the allocations of the row {@code key}. */
-  @Nullable Refusal allocate(Key key, KeyState.Stored row, List<Demand> demands) {
+  @Nullable Refusal setCapacity(Key key, String dimension, long capacity) {
+    ModelPool pool = ModelPool.of(rows.get(key));
+    if (pool == null) {
+      return new Refusal.OnPool(key, PoolProblem.MISSING);
+    }
+    pool.capacity().put(dimension, capacity);
+    write(key, pool);
+    return null;
+  }
+
+  /**
+   * Replaces the allocations of the row {@code key}. {@code before} is the state before the
+   * transaction.
+   */
+  @Nullable Refusal allocate(
+      Key key, KeyState.Stored row, List<Demand> demands, Map<Key, KeyState> before) {
+    if (!level.isAtLeast(FeatureLevel.V0_8)) {
+      return allocateAtLevel07(key, row, demands);
+    }
+    Refusal refusal = new ModelDemands(before, rows, key, row).meet(demands);
+    recount(row.allocations());
+    recount(Objects.requireNonNull(rows.get(key)).allocations());
+    return refusal;
+  }
+
+  private @Nullable Refusal allocateAtLevel07(Key key, KeyState.Stored row, List<Demand> demands) {
     List<Allocation> had = new ArrayList<>(row.allocations());
     List<Allocation> made = new ArrayList<>();
     rows.put(key, new KeyState.Stored(row.value()));
@@ -135,7 +181,18 @@ final class ModelPools {
   }
 
   private Refusal inUse(Key key) {
-    return new Refusal.OnPool(key, PoolProblem.IN_USE, "", 0, heldOf(key).size());
+    int named = level.isAtLeast(FeatureLevel.V0_8) ? 3 : 0;
+    return new Refusal.OnPool(key, PoolProblem.IN_USE, "", 0, heldOf(key).size())
+        .withHolders(holders(rows, key, KeyRange.EVERYTHING).stream().limit(named).toList());
+  }
+
+  static List<Key> holders(Map<Key, KeyState> state, Key pool, KeyRange range) {
+    return state.entrySet().stream()
+        .filter(row -> !heldOf(pool, List.of(row.getValue())).isEmpty())
+        .map(Map.Entry::getKey)
+        .filter(range::contains)
+        .sorted()
+        .toList();
   }
 
   private void write(Key key, ModelPool pool) {
@@ -143,7 +200,15 @@ final class ModelPools {
   }
 
   private List<Amounts> heldOf(Key pool) {
-    return allocations().filter(each -> each.pool().equals(pool)).map(Allocation::amounts).toList();
+    return heldOf(pool, rows.values());
+  }
+
+  static List<Amounts> heldOf(Key pool, Collection<? extends KeyState> by) {
+    return by.stream()
+        .flatMap(row -> row.allocations().stream())
+        .filter(each -> each.pool().equals(pool))
+        .map(Allocation::amounts)
+        .toList();
   }
 
   private Stream<Allocation> allocations() {

@@ -40,6 +40,9 @@ public final class RandomCommands {
 
   private final FeatureLevel upgradeTo;
 
+  /** The command that raises it to 0.8, in a run with pools. */
+  private final int level08At;
+
   private int made;
 
   /** How many order IDs a snapshot usually is behind. */
@@ -61,7 +64,10 @@ public final class RandomCommands {
     }
   }
 
-  /** With {@code usesPools} the feature level soon rises to 0.7, and otherwise at most to 0.3. */
+  /**
+   * With {@code usesPools} the feature level soon rises to 0.7, and often later to 0.8. Otherwise
+   * it rises at most to 0.3.
+   */
   public RandomCommands(RandomGenerator random, long history, boolean usesPools) {
     this.random = random;
     this.history = history;
@@ -69,6 +75,7 @@ public final class RandomCommands {
     this.steps = new RandomSteps(random, groups);
     this.upgradeTo = usesPools ? FeatureLevel.V0_7 : FeatureLevel.V0_3;
     this.upgradeAt = usesPools || random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
+    this.level08At = upgradeAt % 3 == 0 ? Integer.MAX_VALUE : 2 * upgradeAt + 5;
     this.stalenessMax = 1 + random.nextInt(12);
     this.sessionRate = random.nextDouble();
     this.repeatRate = random.nextDouble() * 0.3;
@@ -100,6 +107,13 @@ public final class RandomCommands {
   private Command command(long lastOrder) {
     if (made++ == upgradeAt) {
       return new Command.Configure(new SettingsChange.RaiseLevel(upgradeTo));
+    }
+    RandomPools pools = groups.pools();
+    if (pools != null && made >= level08At - 3) {
+      pools.useLevel08(); // A few operations come too early.
+    }
+    if (pools != null && made == level08At) {
+      return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_8));
     }
     if (!repeatable.isEmpty() && random.nextDouble() < repeatRate) {
       return repeatable.get(random.nextInt(repeatable.size()));

@@ -1,10 +1,11 @@
 package dev.ordinal.journal.model;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Key;
-import dev.ordinal.journal.transaction.Limits;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Mode;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
@@ -14,6 +15,7 @@ import dev.ordinal.journal.transaction.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -29,15 +31,36 @@ final class RandomPools {
   private final RandomGenerator random;
   private final RandomGroups parts;
 
+  private boolean usesLevel08;
+
   RandomPools(RandomGenerator random, RandomGroups parts) {
     this.random = random;
     this.parts = parts;
+  }
+
+  /** Adds the operations of feature level 0.8 from now on. */
+  void useLevel08() {
+    usesLevel08 = true;
+  }
+
+  /** True once in so many {@code times}, and never before {@link #useLevel08}. */
+  private boolean picksLevel08(int times) {
+    return usesLevel08 && random.nextInt(times) == 0;
   }
 
   /** A transaction without reads and guards, so that only pools and leases can refuse it. */
   Transaction transaction() {
     if (random.nextInt(8) == 0) {
       List<Group> groups = KEYS.stream().map(key -> Group.of(create(key, true))).toList();
+      return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of());
+    }
+    if (picksLevel08(6)) {
+      List<Alternative> choices =
+          Stream.generate(() -> new Alternative(List.of(), List.of(allocation(true), step(true))))
+              .limit(3)
+              .toList();
+      List<Group> groups =
+          List.of(new Group(List.of(), List.of(), List.of(), choices), Group.of(step(true)));
       return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of());
     }
     return Transaction.blind(
@@ -53,7 +76,8 @@ final class RandomPools {
     Key pool = pool();
     List<Operation> operations = new ArrayList<>();
     operations.add(new Operation.Delete(pool, true));
-    operations.add(new Operation.DeleteRange(parts.range(), true));
+    operations.add(
+        picksLevel08(2) ? deleteHolders(pool) : new Operation.DeleteRange(parts.range(), true));
     operations.add(allocation(true));
     operations.add(
         random.nextInt(4) == 0 ? new Operation.Put(pool, parts.value(), true) : create(pool, true));
@@ -62,14 +86,26 @@ final class RandomPools {
   }
 
   Operation allocation(boolean blind) {
-    int count = random.nextBoolean() ? 1 : random.nextInt(Limits.DEMANDS_MAX + 1);
+    int count = random.nextBoolean() ? 1 : random.nextInt(usesLevel08 ? 7 : 5);
     List<Demand> demands = Stream.generate(this::demand).limit(count).toList();
+    if (picksLevel08(3)) {
+      return new Operation.Reallocate(parts.likelyValue(), demands, blind);
+    }
     Tenure tenure = random.nextBoolean() ? Tenure.FOREVER : parts.tenure();
     return new Operation.Put(parts.likelyValue(), parts.value(), blind, tenure, demands);
   }
 
   /** An operation that a conditional transaction may have too. */
   Operation step(boolean blind) {
+    if (picksLevel08(2)) {
+      return switch (random.nextInt(4)) {
+        case 0 -> new Operation.UpdateValue(parts.likelyValue(), parts.value(), blind);
+        case 1 -> deleteHolders(pool());
+        default ->
+            new Operation.SetCapacity(
+                pool(), DIMENSIONS.get(random.nextInt(DIMENSIONS.size())), 3L * random.nextInt(5));
+      };
+    }
     return switch (random.nextInt(8)) {
       case 0 -> create(pool(), blind);
       case 1 -> new Operation.ChangePool(pool(), capacity(), null, blind);
@@ -84,9 +120,16 @@ final class RandomPools {
     return new Operation.CreatePool(key, capacity(), blind);
   }
 
+  private Operation deleteHolders(Key pool) {
+    return new Operation.DeleteHolders(
+        pool, random.nextBoolean() ? KeyRange.EVERYTHING : parts.range());
+  }
+
   private Demand demand() {
-    return new Demand(
-        amounts(0.5, 7), Stream.generate(this::pool).limit(1 + random.nextInt(3)).toList());
+    Amounts amounts = amounts(0.5, 7);
+    List<Key> pools = Stream.generate(this::pool).limit(1 + random.nextInt(3)).toList();
+    int distinct = picksLevel08(3) ? 1 + random.nextInt(Set.copyOf(pools).size()) : 1;
+    return new Demand(amounts, pools, picksLevel08(4), distinct);
   }
 
   private Amounts capacity() {

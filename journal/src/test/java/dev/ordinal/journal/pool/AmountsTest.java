@@ -61,8 +61,8 @@ final class AmountsTest {
             .mapToObj(i -> i + "=1")
             .collect(Collectors.joining(" "));
 
-    assertThat(Amounts.of(most).byName()).hasSize(16);
-    assertThatThrownBy(() -> Amounts.of(most + " gpu=1")).hasMessageContainingAll("16", "'gpu'");
+    assertThat(Amounts.of(most).byName()).hasSize(64);
+    assertThatThrownBy(() -> Amounts.of(most + " gpu=1")).hasMessageContainingAll("64", "'gpu'");
     assertThatThrownBy(() -> Amounts.of("cpu=0 cpu=1")).hasMessageContaining("'cpu' twice");
     assertThatThrownBy(() -> Amounts.of("cpu=-1")).hasMessageContaining("at byte 4");
   }

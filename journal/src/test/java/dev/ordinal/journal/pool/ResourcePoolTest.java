@@ -88,6 +88,8 @@ final class ResourcePoolTest {
       strings = {
         "allocations=0",
         "allocations=3 closed",
+        "cpu=1/8 gpu=10/10 allocations=4 capacity:gpu:2",
+        "a/b=4/4 c=1/1 allocations=1 capacity:a/b:0 capacity:c:0 closed",
         "a/b=0/1 allocations=7/9 allocations=2",
         "closed=9223372036854775807/9223372036854775807 allocations=9223372036854775807 closed"
       })
@@ -103,6 +105,9 @@ final class ResourcePoolTest {
       strings = {
         "",
         "cpu=1/2",
+        "cpu=2/2 allocations=1 capacity:cpu:2",
+        "cpu=2/3 allocations=1 capacity:cpu:1",
+        "cpu=2/2 allocations=1 capacity:gpu:1",
         "cpu=3/2 allocations=1",
         "cpu=0/0 allocations=0",
         "cpu=1/2 tasks=1",

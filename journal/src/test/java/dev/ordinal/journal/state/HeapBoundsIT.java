@@ -109,7 +109,8 @@ class HeapBoundsIT {
             new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL)),
             leases,
             new RangeCache(),
-            new PoolCache(PoolCache.BYTES_MAX));
+            new PoolCache(PoolCache.BYTES_MAX),
+            () -> FeatureLevel.NEWEST);
     for (int tick = 0; tick < 250; tick++) {
       leases.begin();
       assertThat(leases.expire(1_001, present).isEmpty()).isFalse();

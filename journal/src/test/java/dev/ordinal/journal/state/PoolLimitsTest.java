@@ -1,12 +1,14 @@
 package dev.ordinal.journal.state;
 
+import static dev.ordinal.journal.state.PoolStore.TTL_MILLIS;
+import static dev.ordinal.journal.state.PoolStore.each;
+import static dev.ordinal.journal.state.PoolStore.raise;
+import static dev.ordinal.journal.state.PoolStore.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.Commands;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.CommandEncoder;
-import dev.ordinal.journal.codec.OutcomeCodec;
-import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
@@ -15,8 +17,6 @@ import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.settings.FeatureLevel;
-import dev.ordinal.journal.settings.SettingsChange;
-import dev.ordinal.journal.store.MemoryStateStore;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Group;
@@ -27,14 +27,13 @@ import dev.ordinal.journal.transaction.Mode;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Policy;
+import dev.ordinal.journal.transaction.PoolLevels;
 import dev.ordinal.journal.transaction.Step;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.transaction.Value;
-import dev.ordinal.journal.validation.Horizon;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,27 +43,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each limit of pools admits its maximum, and refuses one more. */
+/**
+ * Each limit of pools admits its maximum, and refuses one more. The store is at feature level 0.7.
+ */
 final class PoolLimitsTest {
   private static final Key POOL = Key.of("pool");
   private static final Amounts ONE = Amounts.of("n=1");
   private static final Value EMPTY = Value.of("");
-  private static final long TTL_MILLIS = 1_000;
   private static final Tenure FIRST = new Tenure.Leased(1);
   private static final Tenure SECOND = new Tenure.Leased(2);
 
   /** So many rows with all their demands fill a lease. */
-  private static final int LEASE_ROWS = Limits.LEASE_ALLOCATIONS_MAX / Limits.DEMANDS_MAX;
+  private static final int LEASE_ROWS =
+      Limits.LEASE_ALLOCATIONS_MAX / PoolLevels.EARLY_ALLOCATIONS_MAX;
 
   /** An allocation of {@link #ONE} of this pool has 256 bytes. */
   private static final Key LONG_POOL = Key.of("p".repeat(253));
 
   /** The allocations of so many rows on that pool fill a transaction. */
-  private static final int FULL_ROWS = Limits.POOL_WRITE_BYTES_MAX / (256 * Limits.DEMANDS_MAX);
+  private static final int FULL_ROWS =
+      Limits.POOL_WRITE_BYTES_MAX / (256 * PoolLevels.EARLY_ALLOCATIONS_MAX);
 
-  private final MemoryStateStore store =
-      new MemoryStateStore(Head.initial(1, Horizon.Limits.SMALL));
-  private StateMachine machine = StateMachine.open(store);
+  private final PoolStore store = new PoolStore();
 
   @ParameterizedTest
   @EnumSource(names = {"V0_2", "V0_3", "V0_4"})
@@ -73,31 +73,31 @@ final class PoolLimitsTest {
     Command allocate = allocate(0, 1, POOL, Tenure.FOREVER);
     Command free = Commands.submit(allocation(0, Tenure.FOREVER, List.of()));
     Command close = conditional(new Operation.ChangePool(POOL, null, true, true));
-    apply(raise(earlier));
+    store.apply(raise(earlier));
 
-    assertThat(apply(create, allocate, free, close))
+    assertThat(store.apply(create, allocate, free, close))
         .containsOnly(new Outcome.Malformed("a resource pool needs feature level 0.7"));
 
-    apply(raise(FeatureLevel.V0_7), create, allocate, free, close);
-    assertThat(store.head().order().order()).isEqualTo(4);
+    store.apply(raise(FeatureLevel.V0_7), create, allocate, free, close);
+    assertThat(store.view().head().order().order()).isEqualTo(4);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aFullLeaseTakesNoFurtherAllocationUntilOneLeaves(boolean restarts) {
     begin();
-    commit(allocate(0, LEASE_ROWS, POOL, FIRST));
-    commit(Commands.submit(allocation(-1, SECOND, demands(1, POOL))));
-    machine = restarts ? StateMachine.open(store) : machine;
+    store.commit(allocate(0, LEASE_ROWS, POOL, FIRST));
+    store.commit(Commands.submit(allocation(-1, SECOND, demands(1, POOL))));
+    store.restartIf(restarts);
 
     assertThat(
             List.of(
                 Commands.submit(allocation(-1, FIRST, demands(1, POOL))),
                 Commands.submit(put(-1, FIRST)),
                 conditional(new Step.Update(row(-1), null, FIRST))))
-        .allSatisfy(more -> assertThat(refusalOf(more)).isEqualTo(leaseFull(-1)));
-    commit(allocate(0, 2, POOL, FIRST));
-    commit(Commands.submit(put(0, FIRST), put(-2, FIRST)));
+        .allSatisfy(more -> assertThat(store.refusalOf(more)).isEqualTo(leaseFull(-1)));
+    store.commit(allocate(0, 2, POOL, FIRST));
+    store.commit(Commands.submit(put(0, FIRST), put(-2, FIRST)));
 
     int next = LEASE_ROWS;
     for (Operation leaving :
@@ -106,9 +106,9 @@ final class PoolLimitsTest {
             put(1, SECOND),
             put(2, Tenure.FOREVER),
             allocation(3, FIRST, List.of()))) {
-      machine = restarts ? StateMachine.open(store) : machine;
-      commit(Commands.submit(leaving), allocate(next, next + 1, POOL, FIRST));
-      assertThat(refusalOf(Commands.submit(put(-1, FIRST)))).isEqualTo(leaseFull(-1));
+      store.restartIf(restarts);
+      store.commit(Commands.submit(leaving), allocate(next, next + 1, POOL, FIRST));
+      assertThat(store.refusalOf(Commands.submit(put(-1, FIRST)))).isEqualTo(leaseFull(-1));
       next++;
     }
   }
@@ -118,37 +118,37 @@ final class PoolLimitsTest {
     Tenure limited = new Tenure.Limited(TTL_MILLIS);
     begin();
 
-    assertThat(refusalOf(allocate(0, LEASE_ROWS + 1, POOL, limited)))
+    assertThat(store.refusalOf(allocate(0, LEASE_ROWS + 1, POOL, limited)))
         .isEqualTo(leaseFull(LEASE_ROWS));
-    commit(allocate(0, LEASE_ROWS, POOL, limited));
-    tick();
-    tick();
-    assertThat(allocationsOf(POOL)).isZero();
+    store.commit(allocate(0, LEASE_ROWS, POOL, limited));
+    store.tick();
+    store.tick();
+    assertThat(store.allocationsOf(POOL)).isZero();
   }
 
   @ParameterizedTest
   @CsvSource({"0, false, 0", "1, false, 8", "0, true, 0", "1, true, 8"})
   void oneTickFreesNoMoreThanOneLeaseMayHold(int excessRows, boolean restarts, long left) {
     begin();
-    commit(allocate(0, LEASE_ROWS - 1, POOL, FIRST));
-    commit(allocate(LEASE_ROWS - 1, LEASE_ROWS + excessRows, POOL, SECOND));
-    tick();
-    machine = restarts ? StateMachine.open(store) : machine;
+    store.commit(allocate(0, LEASE_ROWS - 1, POOL, FIRST));
+    store.commit(allocate(LEASE_ROWS - 1, LEASE_ROWS + excessRows, POOL, SECOND));
+    store.tick();
+    store.restartIf(restarts);
 
-    tick();
-    assertThat(allocationsOf(POOL)).isEqualTo(left);
-    tick();
-    assertThat(allocationsOf(POOL)).isZero();
+    store.tick();
+    assertThat(store.allocationsOf(POOL)).isEqualTo(left);
+    store.tick();
+    assertThat(store.allocationsOf(POOL)).isZero();
   }
 
   @Test
   void theEndOfAFullLeaseOnTheLargestPoolsKeepsToTheLimitOfATransaction() {
     Amounts most =
         Amounts.of(
-            IntStream.range(0, Amounts.DIMENSIONS_MAX)
+            IntStream.range(0, PoolLevels.EARLY_DIMENSIONS_MAX)
                 .mapToObj(i -> i + "=" + Long.MAX_VALUE)
                 .collect(Collectors.joining(" ")));
-    Key key = Key.of("p".repeat(Limits.POOL_BYTES_MAX - most.text().length));
+    Key key = Key.of("p".repeat(PoolLevels.EARLY_POOL_BYTES_MAX - most.text().length));
     KeyState largest = new KeyState.Pool(ResourcePool.of(most, most, Long.MAX_VALUE, true));
 
     assertThat(Limits.LEASE_ALLOCATIONS_MAX * RecordSize.ofPools(key, largest))
@@ -158,32 +158,33 @@ final class PoolLimitsTest {
   @Test
   void shortPutsCountTheAllocationsThatTheyKeepForTheirTransactionAndSlot() {
     begin();
-    commit(allocate(0, 10, LONG_POOL, Tenure.FOREVER));
-    commit(allocate(10, FULL_ROWS + 1, LONG_POOL, Tenure.FOREVER));
+    store.commit(allocate(0, 10, LONG_POOL, Tenure.FOREVER));
+    store.commit(allocate(10, FULL_ROWS + 1, LONG_POOL, Tenure.FOREVER));
     Step[] updates =
         IntStream.rangeClosed(0, FULL_ROWS)
             .mapToObj(i -> new Step.Update(row(i), EMPTY, null))
             .toArray(Step[]::new);
 
-    assertThat(refusalOf(rewrite(FULL_ROWS + 1))).isEqualTo(tooManyChanges(FULL_ROWS));
-    assertThat(refusalOf(conditional(updates))).isEqualTo(tooManyChanges(FULL_ROWS));
-    assertThat(apply(rewrite(FULL_ROWS), rewrite(1), rewrite(1)))
+    assertThat(store.refusalOf(rewrite(FULL_ROWS + 1))).isEqualTo(tooManyChanges(FULL_ROWS));
+    assertThat(store.refusalOf(conditional(updates))).isEqualTo(tooManyChanges(FULL_ROWS));
+    assertThat(store.apply(rewrite(FULL_ROWS), rewrite(1), rewrite(1)))
         .hasExactlyElementsOfTypes(
             Outcome.Committed.class, Outcome.Committed.class, Outcome.SlotFull.class);
-    commit(rewrite(1));
+    store.commit(rewrite(1));
   }
 
   @Test
   void aRevocationWaitsForASlotThatMayStillChangePools() {
     begin();
-    commit(allocate(0, 10, LONG_POOL, Tenure.FOREVER));
-    commit(allocate(10, FULL_ROWS, LONG_POOL, Tenure.FOREVER));
-    commit(allocate(-1, 0, POOL, FIRST));
+    store.commit(allocate(0, 10, LONG_POOL, Tenure.FOREVER));
+    store.commit(allocate(10, FULL_ROWS, LONG_POOL, Tenure.FOREVER));
+    store.commit(allocate(-1, 0, POOL, FIRST));
     Command revoke = new Command.RevokeLease(1);
 
-    assertThat(apply(rewrite(FULL_ROWS), rewrite(1), revoke)).endsWith(new Outcome.SlotFull());
-    apply(revoke);
-    assertThat(allocationsOf(POOL)).isZero();
+    assertThat(store.apply(rewrite(FULL_ROWS), rewrite(1), revoke))
+        .endsWith(new Outcome.SlotFull());
+    store.apply(revoke);
+    assertThat(store.allocationsOf(POOL)).isZero();
   }
 
   @Test
@@ -193,15 +194,16 @@ final class PoolLimitsTest {
     begin();
     for (int from = 0; from <= fitting; from += 3_000) {
       int until = Math.min(from + 3_000, fitting + 1);
-      commit(each(from, until, i -> new Operation.CreatePool(pool.apply(i), ONE, true)));
-      commit(each(from, until, i -> allocation(i, Tenure.FOREVER, demands(1, pool.apply(i)))));
+      store.commit(each(from, until, i -> new Operation.CreatePool(pool.apply(i), ONE, true)));
+      store.commit(
+          each(from, until, i -> allocation(i, Tenure.FOREVER, demands(1, pool.apply(i)))));
     }
 
-    assertThat(refusalOf(Commands.submit(deleteRows(fitting + 1))))
+    assertThat(store.refusalOf(Commands.submit(deleteRows(fitting + 1))))
         .isEqualTo(tooManyChanges(fitting));
-    commit(Commands.submit(deleteRows(fitting)));
-    assertThat(allocationsOf(pool.apply(fitting - 1))).isZero();
-    assertThat(allocationsOf(pool.apply(fitting))).isOne();
+    store.commit(Commands.submit(deleteRows(fitting)));
+    assertThat(store.allocationsOf(pool.apply(fitting - 1))).isZero();
+    assertThat(store.allocationsOf(pool.apply(fitting))).isOne();
   }
 
   @Test
@@ -209,24 +211,25 @@ final class PoolLimitsTest {
     IntFunction<Operation> longKey =
         i -> new Operation.Put(Key.of(row(i) + "k".repeat(4_000)), EMPTY, true, Tenure.FOREVER);
     begin();
-    commit(allocate(0, 1, POOL, Tenure.FOREVER));
+    store.commit(allocate(0, 1, POOL, Tenure.FOREVER));
     for (int from = 0; from < 3_600; from += 900) {
-      commit(each(from, from + 900, longKey));
+      store.commit(each(from, from + 900, longKey));
     }
     Command all = Commands.submit(deleteRows(3_600));
 
-    assertThat(refusalOf(all))
+    assertThat(store.refusalOf(all))
         .isInstanceOfSatisfying(
             Refusal.OnPool.class,
             refusal -> assertThat(refusal.problem()).isEqualTo(PoolProblem.TOO_MANY_CHANGES));
-    commit(Commands.submit(deleteRows(1)), all);
+    store.commit(Commands.submit(deleteRows(1)), all);
   }
 
   /** A long undo log has each pool only once. */
   @Test
   void refusedAlternativesThatFreedManyRowsLeaveTheirPoolsAsTheyWere() {
     begin();
-    commit(allocate(0, 500, POOL, Tenure.FOREVER), allocate(500, 510, LONG_POOL, Tenure.FOREVER));
+    store.commit(
+        allocate(0, 500, POOL, Tenure.FOREVER), allocate(500, 510, LONG_POOL, Tenure.FOREVER));
     Group refused = Group.of(deleteRows(509), new Operation.Delete(LONG_POOL, true));
     List<Group> groups =
         List.of(
@@ -235,12 +238,12 @@ final class PoolLimitsTest {
             refused,
             Group.of(deleteRows(1)));
 
-    commit(
+    store.commit(
         new Command.Submit(
             new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of())));
 
-    assertThat(allocationsOf(POOL)).isEqualTo(499L * Limits.DEMANDS_MAX);
-    assertThat(allocationsOf(LONG_POOL)).isEqualTo(9L * Limits.DEMANDS_MAX);
+    assertThat(store.allocationsOf(POOL)).isEqualTo(499L * PoolLevels.EARLY_ALLOCATIONS_MAX);
+    assertThat(store.allocationsOf(LONG_POOL)).isEqualTo(9L * PoolLevels.EARLY_ALLOCATIONS_MAX);
   }
 
   @Test
@@ -249,7 +252,7 @@ final class PoolLimitsTest {
     String poolBytes = "bytes of the key and the capacity of a pool";
 
     assertLimit(
-        "demands of one row",
+        "allocations of one row",
         Limits.DEMANDS_MAX,
         count -> Commands.submit(allocation(0, FIRST, demands(count, POOL))));
     assertLimit(
@@ -283,24 +286,15 @@ final class PoolLimitsTest {
   }
 
   private void begin() {
-    apply(
+    store.apply(
         raise(FeatureLevel.V0_7),
         new Command.GrantLease(1, TTL_MILLIS),
         new Command.GrantLease(2, TTL_MILLIS));
-    commit(Commands.submit(create(POOL), create(LONG_POOL)));
-  }
-
-  private static Command raise(FeatureLevel level) {
-    return new Command.Configure(new SettingsChange.RaiseLevel(level));
+    store.commit(Commands.submit(create(POOL), create(LONG_POOL)));
   }
 
   private static Operation create(Key pool) {
     return new Operation.CreatePool(pool, Amounts.of("n=1000000"), true);
-  }
-
-  /** Rows sort by their numbers. */
-  private static Key row(int number) {
-    return Key.of("row/" + (20_000 + number));
   }
 
   private static List<Demand> demands(int count, Key pool) {
@@ -321,16 +315,12 @@ final class PoolLimitsTest {
 
   /** Each row gets as many allocations as it may have. */
   private static Command allocate(int from, int until, Key pool, Tenure tenure) {
-    return each(from, until, i -> allocation(i, tenure, demands(Limits.DEMANDS_MAX, pool)));
+    return each(
+        from, until, i -> allocation(i, tenure, demands(PoolLevels.EARLY_ALLOCATIONS_MAX, pool)));
   }
 
   private static Command rewrite(int until) {
     return each(0, until, i -> put(i, Tenure.FOREVER));
-  }
-
-  private static Command each(int from, int until, IntFunction<Operation> operation) {
-    return Commands.submit(
-        IntStream.range(from, until).mapToObj(operation).toArray(Operation[]::new));
   }
 
   private static Command conditional(Step... steps) {
@@ -345,34 +335,5 @@ final class PoolLimitsTest {
   private static Refusal tooManyChanges(int row) {
     return new Refusal.OnPool(
         row(row), PoolProblem.TOO_MANY_CHANGES, "", 0, Limits.POOL_WRITE_BYTES_MAX);
-  }
-
-  private long allocationsOf(Key pool) {
-    return ((KeyState.Pool) Objects.requireNonNull(store.latest(pool)).state())
-        .pool()
-        .allocations();
-  }
-
-  /** The first tick after a grant sets the lease's deadline, and the second reaches it. */
-  private void tick() {
-    apply(new Command.Tick(store.head().clock().mark(), TTL_MILLIS, 0));
-  }
-
-  private void commit(Command... commands) {
-    assertThat(apply(commands)).hasOnlyElementsOfType(Outcome.Committed.class);
-  }
-
-  /** As a client gets it. */
-  private Refusal refusalOf(Command command) {
-    Outcome outcome = OutcomeCodec.decode(OutcomeCodec.encode(apply(command).getFirst()));
-    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((GroupOutcome.Rejected) ((Outcome.Refused) outcome).groups().getFirst()).refusal();
-  }
-
-  private List<Outcome> apply(Command... commands) {
-    long slot = store.head().slot().slot() + 1;
-    Applied applied = machine.apply(slot, Commands.entryHash(slot), List.of(commands));
-    store.write(applied.changes());
-    return applied.outcomes();
   }
 }

@@ -22,12 +22,12 @@ final class PoolMutantsTest {
     UnaryOperator<List<Allocation>> twice =
         held -> Stream.concat(held.stream(), held.stream()).toList();
 
-    SEARCH.assertBreaks(Check.POOLS, 34, runs(twice, twice));
+    SEARCH.assertBreaks(Check.POOLS, 58, runs(twice, twice));
   }
 
   @Test
   void anAllocationThatIsNeverFreedIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 2, runs(_ -> List.of(), _ -> List.of()));
+    SEARCH.assertBreaks(Check.POOLS, 5, runs(_ -> List.of(), _ -> List.of()));
   }
 
   @Test

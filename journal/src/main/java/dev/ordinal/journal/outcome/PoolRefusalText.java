@@ -1,0 +1,75 @@
+package dev.ordinal.journal.outcome;
+
+import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.Limits;
+import java.util.List;
+import java.util.StringJoiner;
+
+/** Words the refusals of pools. No digest has these texts, so they may change. */
+final class PoolRefusalText {
+  private PoolRefusalText() {}
+
+  static String of(Refusal.OnPool refusal) {
+    UnmetDemand unmet = refusal.unmet();
+    if (unmet == null) {
+      return problem(refusal);
+    }
+    String alternative = unmet.alternative() == 0 ? "" : " in alternative " + unmet.alternative();
+    String demand = "demand " + unmet.demand() + " of " + unmet.row().describe() + alternative;
+    String taken = unmet.taken() == 0 ? "" : " after this transaction took " + unmet.taken();
+    return demand + " is not met: " + problem(refusal) + taken + candidates(unmet.failed());
+  }
+
+  private static String problem(Refusal.OnPool refusal) {
+    String key = refusal.key().describe();
+    long present = refusal.present();
+    String shortfall = Long.toUnsignedString(refusal.shortfall());
+    String dimension = refusal.dimension();
+    return switch (refusal.problem()) {
+      case EXHAUSTED ->
+          key + " lacks " + shortfall + " of " + dimension + ": only " + present + " is free";
+      case CLOSED -> key + " is closed to new allocations";
+      case MISSING -> key + " is not a pool";
+      case OVERWRITTEN -> key + " is a pool; delete it before you put a value";
+      case KEY_EXISTS -> key + " exists; resize it if it is a pool, or delete it first";
+      case IN_USE ->
+          "%s is still allocated (%s)%s; delete or move those rows too"
+              .formatted(key, present, holders(refusal.holders()));
+      case BELOW_USE ->
+          "%s uses %s of %s; free %s of it first, or set the capacity of that dimension alone"
+              .formatted(key, present, dimension, shortfall);
+      case LEASE_FULL ->
+          "rows that expire together may have %s allocations; use another lease for %s"
+              .formatted(present, key);
+      case TOO_MANY_CHANGES ->
+          "a transaction may change %s bytes of pools and moved rows; split it before %s"
+              .formatted(present, key);
+      case TOO_LARGE ->
+          dimension.isEmpty()
+              ? "%s would exceed %s dimensions, or %s bytes of key and capacity; split the pool"
+                  .formatted(key, Amounts.DIMENSIONS_MAX, Limits.POOL_BYTES_MAX)
+              : "%s would use 2^63 or more of %s; use a larger unit".formatted(key, dimension);
+    };
+  }
+
+  private static String holders(List<Key> rows) {
+    StringJoiner text = new StringJoiner(", ", ", for example by ", "").setEmptyValue("");
+    rows.forEach(row -> text.add(row.describe()));
+    return text.toString();
+  }
+
+  private static String candidates(UnmetDemand.Candidates failed) {
+    StringJoiner text = new StringJoiner(", ", " (candidates: ", ")");
+    if (failed.exhausted() > 0) {
+      text.add(failed.exhausted() + " exhausted");
+    }
+    if (failed.closed() > 0) {
+      text.add(failed.closed() + " closed");
+    }
+    if (failed.missing() > 0) {
+      text.add(failed.missing() + " missing");
+    }
+    return text.toString();
+  }
+}
