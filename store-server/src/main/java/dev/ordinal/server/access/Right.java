@@ -7,15 +7,24 @@ import org.jspecify.annotations.Nullable;
 /** What a role may do with the keys under a prefix. */
 public enum Right {
   READ,
-  /** Includes {@link #READ}, because the outcome of a write reveals the old value. */
+  /** Includes {@link #ALLOCATE}, and {@link #READ} because its outcome reveals the old value. */
   WRITE,
   /** Receive every change. */
   SUBSCRIBE,
   /** All rights, and granting them to others. */
-  ADMIN;
+  ADMIN,
+  /**
+   * Allocate from pools within their capacity. Includes {@link #READ}: a refusal reveals the use.
+   */
+  ALLOCATE;
 
   public boolean includes(Right other) {
-    return this == other || this == ADMIN || (this == WRITE && other == READ);
+    return switch (this) {
+      case READ, SUBSCRIBE -> other == this;
+      case ALLOCATE -> other == this || other == READ;
+      case WRITE -> other == this || ALLOCATE.includes(other);
+      case ADMIN -> true;
+    };
   }
 
   /** The name in rules and messages, such as {@code read}. */
@@ -29,6 +38,7 @@ public enum Right {
       case READ -> "read";
       case WRITE -> "write";
       case SUBSCRIBE -> "subscribe to";
+      case ALLOCATE -> "allocate from";
       case ADMIN -> "administer";
     };
   }

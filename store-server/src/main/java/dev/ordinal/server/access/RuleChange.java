@@ -79,6 +79,10 @@ public record RuleChange(Map<Rule, String> before, Map<Rule, String> add, Set<Ru
 
   /** The level from which all replicas understand {@code rules}. */
   public static FeatureLevel levelOf(Collection<Rule> rules) {
+    if (rules.stream()
+        .anyMatch(rule -> rule instanceof Rule.Grant grant && grant.right() == Right.ALLOCATE)) {
+      return FeatureLevel.V0_8;
+    }
     return rules.stream().allMatch(RuleChange::isKnownToV02)
         ? FeatureLevel.V0_2
         : FeatureLevel.V0_3;

@@ -66,6 +66,10 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
   }
 
   private void add(Operation operation) {
+    if (operation instanceof Operation.DeleteHolders(_, KeyRange range)) {
+      needs.add(new RequiredRight(Right.WRITE, range)); // The store's own keys hold no pools.
+      return;
+    }
     KeyRange written = written(operation);
     if (!written.overlaps(Reserved.ALL)) {
       needs.add(new RequiredRight(Right.WRITE, written));
@@ -75,9 +79,12 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
     } else {
       needs.add(RequiredRight.ADMINISTRATOR);
     }
-    if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
-      demands.forEach(
-          demand -> demand.pools().forEach(pool -> needs.add(RequiredRight.of(Right.WRITE, pool))));
+    var demands = operation.demands();
+    if (demands != null) {
+      for (var demand : demands) {
+        Right right = demand.forced() ? Right.WRITE : Right.ALLOCATE;
+        demand.pools().forEach(pool -> needs.add(RequiredRight.of(right, pool)));
+      }
     }
     if (operation instanceof Operation.Put(_, _, _, Tenure.Leased(long lease), _)) {
       leases.add(lease);

@@ -1,6 +1,7 @@
 package dev.ordinal.server.auth;
 
 import dev.ordinal.journal.Journal;
+import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.LeaseBounds;
 import dev.ordinal.journal.transaction.Key;
@@ -15,6 +16,7 @@ import dev.ordinal.server.access.Right;
 import dev.ordinal.server.access.Rights;
 import dev.ordinal.server.access.Rule;
 import dev.ordinal.server.access.TransactionNeeds;
+import dev.ordinal.server.access.VisibleHolders;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import java.util.Collection;
@@ -230,6 +232,12 @@ public final class Authorizer {
             .rights()
             .of(authenticated(caller).who().name())
             .allow(RequiredRight.of(Right.READ, key));
+  }
+
+  /** What {@code caller} may see of the outcome of its transaction. */
+  public Outcome shownTo(@Nullable AuthorizedCall caller, Outcome outcome) {
+    String identity = caller == null ? IdentityRights.EVERYBODY : caller.who().name();
+    return isEnforced() ? VisibleHolders.in(outcome, policy.rights().of(identity)) : outcome;
   }
 
   /** Whether {@code caller} may see who committed a record. */

@@ -68,10 +68,7 @@ final class TransactionGate {
   private void requireFeatureLevel(Transaction transaction) {
     Limits.TooNew tooNew = Limits.tooNew(transaction, journal.head().settings().level());
     if (tooNew != null) {
-      List<Integer> older = access.heldUpBy(tooNew.level());
-      throw older.isEmpty()
-          ? Errors.levelPending(tooNew.toString())
-          : Errors.olderNodes(older, tooNew.level());
+      throw Errors.tooNew(tooNew, access.heldUpBy(tooNew.level()));
     }
   }
 

@@ -21,7 +21,7 @@ public final class WriteGate {
   /** What a transaction adds to the disk beside its encoding. */
   private static final long RECORD_BYTES = 128;
 
-  /** The largest row of a pool, see {@link Limits#POOL_BYTES_MAX}. */
+  /** The estimate for the row of a pool. Few are larger. */
   private static final long POOL_ROW_BYTES = 1 << 10;
 
   /** Bytes admitted during this many polls may be missing from the members' reports. */
@@ -30,16 +30,22 @@ public final class WriteGate {
   private final AtomicLong admittedBytes = new AtomicLong();
   private final LongAdder refused = new LongAdder();
 
-  /** {@link #admittedBytes} at the last polls, oldest first. Used by the polling thread. */
-  private final Deque<Long> marks = new ArrayDeque<>();
+  /** The counts at the last polls, oldest first. Used by the polling thread. */
+  private final Deque<Mark> marks = new ArrayDeque<>();
 
   private final Supplier<Head> head;
   private volatile Allowance allowance;
 
-  /** The room that was free when {@code sinceBytes} of commands had been admitted. */
-  private record Allowance(StoreDisks disks, long quotaSetting, DiskSpace space, long sinceBytes) {
-    static Allowance of(StoreDisks disks, long setting, DiskSpace.Level before, long sinceBytes) {
-      return new Allowance(disks, setting, disks.space(setting, before), sinceBytes);
+  /**
+   * The bytes that had been admitted, and those of all records. A move or a large pool writes more
+   * than its command shows, and that counts as soon as it is applied.
+   */
+  private record Mark(long admittedBytes, long recordBytes) {}
+
+  /** The room that was free at the mark {@code since}. */
+  private record Allowance(StoreDisks disks, long quotaSetting, DiskSpace space, Mark since) {
+    static Allowance of(StoreDisks disks, long setting, DiskSpace.Level before, Mark since) {
+      return new Allowance(disks, setting, disks.space(setting, before), since);
     }
   }
 
@@ -53,7 +59,12 @@ public final class WriteGate {
 
   WriteGate(StoreDisks disks, Supplier<Head> head) {
     this.head = head;
-    this.allowance = Allowance.of(disks, head.get().settings().quotaBytes(), DiskSpace.Level.OK, 0);
+    this.allowance =
+        Allowance.of(disks, head.get().settings().quotaBytes(), DiskSpace.Level.OK, mark());
+  }
+
+  private Mark mark() {
+    return new Mark(admittedBytes.get(), head.get().order().bytes());
   }
 
   /** A new quota takes effect with the command that sets it, not at the next poll. */
@@ -62,7 +73,7 @@ public final class WriteGate {
     long setting = head.get().settings().quotaBytes();
     return setting == last.quotaSetting()
         ? last
-        : Allowance.of(last.disks(), setting, DiskSpace.Level.OK, last.sinceBytes());
+        : Allowance.of(last.disks(), setting, DiskSpace.Level.OK, last.since());
   }
 
   /** How full the store was at the last poll. */
@@ -84,8 +95,8 @@ public final class WriteGate {
 
   /** Takes a new measurement of the disks. For one thread. */
   void follow(StoreDisks disks) {
-    marks.addLast(admittedBytes.get());
-    long since = marks.size() > UNREPORTED_POLLS ? marks.removeFirst() : marks.getFirst();
+    marks.addLast(mark());
+    Mark since = marks.size() > UNREPORTED_POLLS ? marks.removeFirst() : marks.getFirst();
     Allowance last = present();
     allowance = Allowance.of(disks, last.quotaSetting(), last.space().level(), since);
   }
@@ -95,9 +106,10 @@ public final class WriteGate {
     Allowance now = present();
     DiskSpace.Room room = now.space().room();
     boolean isFull = now.space().level() == DiskSpace.Level.FULL;
-    long taken = admittedBytes.get() - now.sinceBytes();
+    long taken = admittedBytes.get() - now.since().admittedBytes();
+    long recorded = head.get().order().bytes() - now.since().recordBytes();
     boolean hasRoom =
-        (!isFull && taken < room.forWrites())
+        (!isFull && Math.max(taken, recorded) < room.forWrites())
             || (taken < room.forDeletes() && DiskSpace.isDelete(transaction));
     if (hasRoom && !(isFull && room.isCompacting())) {
       admittedBytes.addAndGet(

@@ -95,7 +95,7 @@ public enum ErrorReason {
       ""),
   BACKUP_PROGRAM_TOO_OLD(
       Code.FAILED_PRECONDITION,
-      "The backup would have a resource pool, and the caller does not know feature level 0.7.",
+      "The backup would have a resource pool of a feature level that the caller does not know.",
       "Upgrade the backup program. It continues the same backup.",
       ""),
   NODE_NOT_CONNECTED(

@@ -319,6 +319,11 @@ public final class Errors {
     return again(ErrorReason.OVERLOADED, why + ", which is about to begin; try again");
   }
 
+  /** The store lacks a feature level. {@code older} are the nodes that hold it up, if any. */
+  public static RequestFailure tooNew(Limits.TooNew what, List<Integer> older) {
+    return older.isEmpty() ? levelPending(what.toString()) : olderNodes(older, what.level());
+  }
+
   public static RequestFailure noAdministrator() {
     return error(
         ErrorReason.NO_ADMINISTRATOR,
@@ -413,7 +418,9 @@ public final class Errors {
     }
     return error(
         ErrorReason.VIOLATION,
-        "a guard or a bound does not hold: " + ordered.getFirst(),
+        ordered.getFirst() instanceof Refusal.OnPool onPool
+            ? onPool.text()
+            : "a guard or a bound does not hold: " + ordered.getFirst(),
         Violation.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
   }
 
@@ -430,10 +437,19 @@ public final class Errors {
       if (bytes <= REFUSALS_BYTES_MAX) {
         fitting.add(told);
       } else if (fitting.isEmpty()) {
-        return List.of(told.toBuilder().clearKey().clearRangeEnd().build());
+        return List.of(withoutKeys(told));
       }
     }
     return fitting;
+  }
+
+  private static dev.ordinal.proto.store.v1.Refusal withoutKeys(
+      dev.ordinal.proto.store.v1.Refusal refusal) {
+    var shorter = refusal.toBuilder().clearKey().clearRangeEnd().clearHolders();
+    if (shorter.hasUnmet()) {
+      shorter.getUnmetBuilder().clearRow();
+    }
+    return shorter.build();
   }
 
   private static RetryInfo retryInfo() {

@@ -37,10 +37,14 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
    * the journal. A delete may also change counters, to give back what the deleted keys had taken.
    */
   public static boolean isDelete(Transaction transaction) {
-    return transaction.hasOperation(
-            each -> each instanceof Operation.Delete || each instanceof Operation.DeleteRange)
+    return transaction.hasOperation(each ->
+        each instanceof Operation.Delete
+            || each instanceof Operation.DeleteRange
+            || each instanceof Operation.DeleteHolders)
         && !transaction.hasOperation(each ->
             each instanceof Operation.Put
+                || each instanceof Operation.UpdateValue
+                || each instanceof Operation.Reallocate
                 || each instanceof Operation.CreateCounter
                 || each instanceof Operation.CreatePool);
   }

@@ -26,6 +26,7 @@ import dev.ordinal.server.rpc.commit.UnaryCommit;
 import dev.ordinal.server.rpc.lease.KeepAliveBatcher;
 import dev.ordinal.server.rpc.lease.LeaseService;
 import dev.ordinal.server.rpc.lease.SessionCalls;
+import dev.ordinal.server.rpc.read.HolderCalls;
 import dev.ordinal.server.rpc.read.MomentCalls;
 import dev.ordinal.server.rpc.read.PageReader;
 import dev.ordinal.server.rpc.read.ReadCalls;
@@ -136,12 +137,15 @@ public final class ClientServices {
         StoreGrpc.getServiceDescriptor(),
         single(
             inBytes(StoreGrpc.getCommitMethod()),
-            new UnaryCommit(store, leaders, replica.counts())),
+            new UnaryCommit(store, leaders, access, replica.counts())),
         stream(
             inBytes(StoreGrpc.getCommitStreamMethod()), replies -> commitStream(streams, replies)),
         single(StoreGrpc.getSubscribeMethod(), subscriptions::subscribe),
         route(StoreGrpc.getReadMethod(), reads::read),
         route(StoreGrpc.getReadStreamMethod(), reads::readStream),
+        route(
+            StoreGrpc.getListHoldersMethod(),
+            new HolderCalls(replica.journal(), pages, access)::list),
         route(StoreGrpc.getFindMomentMethod(), new MomentCalls(replica.journal())::find),
         route(StoreGrpc.getOpenSessionMethod(), sessions::open),
         route(StoreGrpc.getCloseSessionMethod(), sessions::close),

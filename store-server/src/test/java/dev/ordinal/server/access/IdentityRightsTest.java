@@ -61,6 +61,7 @@ class IdentityRightsTest {
     boolean right =
         switch (wanted) {
           case READ -> grant.right() != Right.SUBSCRIBE;
+          case ALLOCATE -> grant.right() != Right.SUBSCRIBE && grant.right() != Right.READ;
           case WRITE -> grant.right() == Right.WRITE || grant.right() == Right.ADMIN;
           case SUBSCRIBE -> grant.right() == Right.SUBSCRIBE || grant.right() == Right.ADMIN;
           case ADMIN -> grant.right() == Right.ADMIN;

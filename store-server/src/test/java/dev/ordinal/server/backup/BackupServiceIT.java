@@ -46,6 +46,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -309,6 +310,33 @@ class BackupServiceIT {
         new Interlude.Settings(
             FeatureLevel.V0_7, now.settings().quotaBytes(), now.settings().retention());
     assertThat(restored(saved)).isEqualTo(new LogicalState(now.rows(), now.leases(), settings));
+  }
+
+  @Test
+  void aProgramOfRelease07StopsAtAnOvercommittedPoolAndANewOneKeepsIt() {
+    var stub = BackupGrpc.newBlockingStub(store.channel(1));
+    int level = FeatureLevel.V0_7.number();
+    BaseRequest base = BaseRequest.newBuilder().setKnownFeatureLevel(level).build();
+    FollowRequest follow = FollowRequest.newBuilder().setKnownFeatureLevel(level).build();
+    SavedStore saved = new SavedStore(new ArrayList<>(), new ArrayList<>());
+    stub.base(base).forEachRemaining(saved.base()::add);
+    Stream.of(
+            Requests.createPool("pool", "cpu=2"),
+            Requests.allocate("task", "cpu=1", "pool"),
+            Requests.setCapacity("pool", "cpu", 0))
+        .forEach(operation ->
+            assertThat(store.stub(1).commit(commit(transaction(operation))).hasCommitted())
+                .isTrue());
+
+    assertThat(
+            List.of(
+                failure(() -> stub.follow(follow).forEachRemaining(saved.batches()::add)),
+                failure(() -> stub.base(base).forEachRemaining(_ -> {}))))
+        .allSatisfy(error -> assertThat(error).hasMessageContaining("use version 0.8"));
+
+    assertThat(saved.end()).isEqualTo(2);
+    saved.catchUp(store.channel(1));
+    assertThat(restored(saved)).isEqualTo(LogicalState.of(journal()));
   }
 
   private LogicalState restored(SavedStore saved) {

@@ -6,6 +6,7 @@ import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Transaction;
@@ -16,6 +17,7 @@ import dev.ordinal.server.quota.StoreDisks;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,33 @@ class WriteGateTest {
 
     assertThat(placements).isPositive().isLessThan(room >> 10).isEqualTo(resizes);
     assertThat(puts).isGreaterThan(room >> 8);
+  }
+
+  @Test
+  void whatMovesHaveWrittenCountsBeforeTheDisksReportIt() {
+    Head first = Head.initial(1, Horizon.Limits.SMALL);
+    AtomicReference<Head> head = new AtomicReference<>(first);
+    WriteGate gate = new WriteGate(disks, head::get);
+    Transaction move = Transaction.blind(List.of(new Operation.Reallocate(KEY, List.of(), true)));
+    Transaction clear =
+        Transaction.blind(List.of(new Operation.DeleteHolders(KEY, KeyRange.EVERYTHING)));
+    assertThat(gate.admit(move, COMMAND_BYTES)).isEqualTo(WriteGate.Entry.ADMITTED);
+
+    head.set(
+        new Head(
+            first.history(),
+            first.slot(),
+            new Head.OrderTip(1, 0, first.order().digest(), DISK_BYTES),
+            first.horizon(),
+            first.clock(),
+            first.leasesMade(),
+            first.sessionsOpened(),
+            first.retention(),
+            first.settings(),
+            first.times()));
+
+    assertThat(gate.admit(move, COMMAND_BYTES)).isEqualTo(WriteGate.Entry.DELAYED);
+    assertThat(gate.admit(clear, COMMAND_BYTES)).isEqualTo(WriteGate.Entry.ADMITTED);
   }
 
   private WriteGate gate() {

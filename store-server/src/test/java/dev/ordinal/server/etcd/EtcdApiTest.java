@@ -310,9 +310,9 @@ class EtcdApiTest {
     long lease = Etcd.grant(etcd, 3_600);
 
     assertThatThrownBy(() -> Etcd.put(etcd, "pool/a", "x"))
-        .hasMessageContaining("pool/a is a resource pool");
+        .hasMessageContaining("pool/a is a pool");
     assertThatThrownBy(() -> Etcd.kv(etcd).deleteRange(Etcd.deletionUnder("pool").build()))
-        .hasMessageContaining("has 2 allocations");
+        .hasMessageContaining("is still allocated (2);");
     Etcd.put(etcd, "deleted/1", "running");
     var _ =
         Etcd.kv(etcd).put(Etcd.putOf("revoked/1", "").setIgnoreValue(true).setLease(lease).build());

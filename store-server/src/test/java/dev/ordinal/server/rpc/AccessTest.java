@@ -41,6 +41,7 @@ import dev.ordinal.proto.store.v1.LeaseGrpc;
 import dev.ordinal.proto.store.v1.LeaseListRequest;
 import dev.ordinal.proto.store.v1.LeaseRevokeRequest;
 import dev.ordinal.proto.store.v1.LeaseTimeToLiveRequest;
+import dev.ordinal.proto.store.v1.ListHoldersRequest;
 import dev.ordinal.proto.store.v1.OpenSession;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
 import dev.ordinal.proto.store.v1.Operation;
@@ -161,6 +162,8 @@ class AccessTest {
     requests.put(
         "Store/ReadStream",
         ReadRequest.newBuilder().setRange(Range.newBuilder().setStart(bytes("own/"))).build());
+    requests.put(
+        "Store/ListHolders", ListHoldersRequest.newBuilder().setPool(bytes("own/pool")).build());
     requests.put("Store/Subscribe", SubscribeRequest.getDefaultInstance());
     requests.put("Retention/Change", ChangeRetentionRequest.getDefaultInstance());
     requests.put("Lease/List", LeaseListRequest.getDefaultInstance());

@@ -80,4 +80,10 @@ public final class Requests {
         .addPools(bytes(pool));
     return operation.build();
   }
+
+  public static Operation setCapacity(String pool, String dimension, long capacity) {
+    Operation.Builder operation = Operation.newBuilder().setKey(bytes(pool));
+    operation.getSetCapacityBuilder().setDimension(dimension).setCapacity(capacity);
+    return operation.build();
+  }
 }

@@ -129,7 +129,8 @@ public final class KvSteps {
           Code.FAILED_PRECONDITION, key + " is a counter; delete it before you put a value");
     }
     if (refusal instanceof Refusal.OnPool pool) {
-      return EtcdFailure.own(Code.FAILED_PRECONDITION, describe(pool));
+      // The caller's rights are not known here, so the text names no holders.
+      return EtcdFailure.own(Code.FAILED_PRECONDITION, pool.withHolders(List.of()).text());
     }
     if (refusal instanceof Refusal.LeaseFull(long lease)) {
       return EtcdFailure.own(
@@ -145,19 +146,6 @@ public final class KvSteps {
               .formatted(keysAllowed(level)));
     }
     return refusal instanceof Refusal.GuardFailed ? EtcdError.KEY_NOT_FOUND.failure() : null;
-  }
-
-  private static String describe(Refusal.OnPool refusal) {
-    Key key = refusal.key();
-    return switch (refusal.problem()) {
-      case IN_USE ->
-          "the pool " + key + " has " + refusal.present() + " allocations; delete their rows first";
-      case LEASE_FULL ->
-          "the rows of a lease may have " + refusal.present() + " allocations; use another lease";
-      case TOO_MANY_CHANGES -> "the request changes too many pools; split it before " + key;
-      case OVERWRITTEN, EXHAUSTED, CLOSED, MISSING, KEY_EXISTS, BELOW_USE ->
-          key + " is a resource pool; delete it before you put a value";
-    };
   }
 
   private static String keysAllowed(FeatureLevel level) {

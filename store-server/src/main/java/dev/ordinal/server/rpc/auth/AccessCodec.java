@@ -93,9 +93,10 @@ final class AccessCodec {
 
   private static Right right(dev.ordinal.proto.admin.v1.Right right) {
     return switch (right) {
-      case READ, WRITE, SUBSCRIBE, ADMIN -> Right.valueOf(right.name());
+      case READ, WRITE, SUBSCRIBE, ADMIN, ALLOCATE -> Right.valueOf(right.name());
       case RIGHT_UNSPECIFIED, UNRECOGNIZED ->
-          throw Errors.malformed("a grant needs a right: read, write, subscribe or admin");
+          throw Errors.malformed(
+              "a grant needs a right: read, allocate, write, subscribe or admin");
     };
   }
 

@@ -1,6 +1,7 @@
 package dev.ordinal.server.rpc.auth;
 
 import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.proto.store.v1.ListHoldersRequest;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.SubscribeRequest;
 import dev.ordinal.server.access.Demand;
@@ -17,7 +18,10 @@ final class RequestRights {
   /** Throws {@link RequestFailure} if the request is invalid. */
   static List<RequiredRight> of(Demand demand, Object request) {
     return switch (demand) {
-      case READ -> read((ReadRequest) request);
+      case READ ->
+          request instanceof ListHoldersRequest holders
+              ? List.of(new RequiredRight(Right.READ, ReadQuery.range(holders.getRange())))
+              : read((ReadRequest) request);
       case SUBSCRIBE -> subscribe((SubscribeRequest) request);
       case ADMINISTRATOR -> List.of(RequiredRight.ADMINISTRATOR);
       case NOTHING, SOME_RIGHT, TRANSACTION, GRANTED, OWN_SESSION, OWN_LEASES -> List.of();

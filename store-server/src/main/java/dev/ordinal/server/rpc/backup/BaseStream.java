@@ -115,9 +115,9 @@ final class BaseStream {
 
   private ByteString rowsFrom(Key from) {
     ScanPage page = folder.journal().reader().scan(new KeyRange(from, null), order, PAGE);
-    if (page.rows().stream().anyMatch(row -> KnownLevel.usesPools(row.version().state()))) {
-      known.requirePools(order);
-    }
+    page.rows()
+        .forEach(
+            row -> known.require(KnownLevel.neededBy(row.key(), row.version().state()), order));
     nextKey = page.resumeAt();
     page.rows().stream().filter(row -> !Roster.ROWS.contains(row.key())).forEach(hasher::add);
     return BackupCodec.encodeRows(page.rows());

@@ -60,7 +60,7 @@ final class ChangeStream {
     long bytes = 0;
     while (cursor < last && bytes < BATCH_BYTES) {
       JournalRecord record = nextRecord();
-      if (bytes > 0 && !known.hasPools() && usesPools(record)) {
+      if (bytes > 0 && !known.level().isAtLeast(KnownLevel.neededBy(record))) {
         // The caller gets all that it can restore, before the next batch fails.
         ahead.addFirst(record);
         break;
@@ -96,9 +96,10 @@ final class ChangeStream {
           Errors.retained(record.order(), head.order().order(), head.history()));
     }
     int bytes = add(side.before(), record.origin().slot(), list);
-    if (usesPools(record)) {
-      known.requirePools(record.order());
-      bytes += addLevel(record.origin().slot(), list);
+    FeatureLevel needed = KnownLevel.neededBy(record);
+    if (needed.isAtLeast(FeatureLevel.V0_7)) {
+      known.require(needed, record.order());
+      bytes += addLevel(needed, record.origin().slot(), list);
     }
     Change change =
         BackupCodec.toMessage(side.leases(), side.ties())
@@ -111,18 +112,13 @@ final class ChangeStream {
     return bytes + change.getSerializedSize();
   }
 
-  private static boolean usesPools(JournalRecord record) {
-    return record.effects().stream().anyMatch(effect -> KnownLevel.usesPools(effect.state()));
-  }
-
-  /** An older program may have saved the base, or the rise of the level, as level 0.4. */
-  private int addLevel(long slot, ChangeList.Builder list) {
+  /** An older program may have saved the base, or the rise of the level, as its own level. */
+  private int addLevel(FeatureLevel level, long slot, ChangeList.Builder list) {
     Change change =
         Change.newBuilder()
             .setOrder(cursor)
             .setSlot(slot)
-            .setSettings(
-                ReplicatedSettings.newBuilder().setFeatureLevel(FeatureLevel.V0_7.number()))
+            .setSettings(ReplicatedSettings.newBuilder().setFeatureLevel(level.number()))
             .build();
     list.addChanges(change);
     return change.getSerializedSize();

@@ -8,6 +8,8 @@ import dev.ordinal.journal.transaction.Origin;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.server.api.StoreApi;
+import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.LeaderHints;
@@ -18,17 +20,21 @@ import dev.ordinal.server.rpc.call.Replies;
 import dev.ordinal.server.wire.CommitFrames;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import org.jspecify.annotations.Nullable;
 
 /** The method {@code Commit}: one transaction per call. */
 public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], CommitReply> {
   private final StoreApi store;
   private final LeaderHints leaders;
+  private final Authorizer access;
   private final CommitCounters counts;
   private final long history;
 
-  public UnaryCommit(StoreApi store, LeaderHints leaders, CommitCounters counts) {
+  public UnaryCommit(
+      StoreApi store, LeaderHints leaders, Authorizer access, CommitCounters counts) {
     this.store = store;
     this.leaders = leaders;
+    this.access = access;
     this.counts = counts;
     this.history = store.status().head().history();
   }
@@ -38,7 +44,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     long began = System.nanoTime();
     Call call = new Call(reply);
     try {
-      store.submit(CurrentCall.caller(), CommitFrames.ofRequest(request), call);
+      store.submit(call.caller, CommitFrames.ofRequest(request), call);
     } catch (InvalidProtocolBufferException e) {
       call.fail(Errors.malformed("not an encoded CommitRequest"));
     }
@@ -47,6 +53,7 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
 
   private final class Call extends PendingCommit {
     private final StreamObserver<CommitReply> reply;
+    private final @Nullable AuthorizedCall caller = CurrentCall.caller();
     private Origin origin = Origin.NONE;
 
     Call(StreamObserver<CommitReply> reply) {
@@ -59,7 +66,8 @@ public final class UnaryCommit implements ServerCalls.UnaryMethod<byte[], Commit
     }
 
     @Override
-    protected void onOutcome(Outcome outcome) {
+    protected void onOutcome(Outcome whole) {
+      Outcome outcome = access.shownTo(caller, whole);
       if (outcome instanceof Outcome.Committed committed) {
         succeed(
             CommitReply.newBuilder()

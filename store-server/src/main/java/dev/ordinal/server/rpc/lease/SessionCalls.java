@@ -66,7 +66,7 @@ public final class SessionCalls {
           QueryOutcomeReply.Builder answer = QueryOutcomeReply.newBuilder().setCurrentOrder(order);
           Outcome outcome = journal.outcome(request.getSession(), request.getSequence());
           if (outcome != null) {
-            answer.setOutcome(OutcomeCodec.toMessage(outcome));
+            answer.setOutcome(OutcomeCodec.toMessage(access.shownTo(call.caller(), outcome)));
           }
           return answer.build();
         });

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.journal.codec.RowCodec;
 import dev.ordinal.journal.read.SnapshotReader;
 import dev.ordinal.journal.record.Row;
+import dev.ordinal.journal.store.HolderPage;
 import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.store.ScanPage;
 import dev.ordinal.journal.transaction.Key;
@@ -36,9 +37,16 @@ public final class PageReader {
     return page(
         range == null
             ? reader.read(query.keysLeft(), order, limit)
-            : reader.scan(from == null ? range : new KeyRange(from, range.end()), order, limit),
+            : reader.scan(from == null ? range : ReadQuery.rest(range, from), order, limit),
         order,
         query.keysOnly());
+  }
+
+  /** One page of holders, at the last order ID. */
+  public ReadReply holders(HolderQuery query) {
+    HolderPage found =
+        reader.holders(query.pool(), query.rows(), new PageLimit(query.rowsMax(), BYTES_MAX));
+    return page(found.page(), found.order(), false);
   }
 
   /** The first page of {@code keys}, ascending, at the last order ID. */

@@ -94,7 +94,19 @@ public record ReadQuery(
         : keys.stream().filter(key -> key.compareTo(resumeAt) >= 0).toList();
   }
 
-  private static int rows(int limit) {
+  /**
+   * The part of {@code range} from a continuation on. Rights cover the range, so it never grows.
+   */
+  static KeyRange rest(KeyRange range, Key continuation) {
+    if (range.contains(continuation)) {
+      return new KeyRange(continuation, range.end());
+    }
+    return continuation.compareTo(range.start()) < 0
+        ? range
+        : new KeyRange(continuation, continuation);
+  }
+
+  static int rows(int limit) {
     return limit == 0 ? ROWS_MAX : (int) Math.min(Integer.toUnsignedLong(limit), ROWS_MAX);
   }
 
@@ -109,7 +121,8 @@ public record ReadQuery(
     return new ArrayList<>(keys);
   }
 
-  private static KeyRange range(Range range) {
+  /** Throws {@link RequestFailure} if it is invalid. */
+  public static KeyRange range(Range range) {
     Key start = key(range.getStart());
     Key end = range.getEnd().isEmpty() ? null : key(range.getEnd());
     if (end != null && end.compareTo(start) < 0) {
