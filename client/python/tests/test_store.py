@@ -29,15 +29,9 @@ from ordinal.store import (
 )
 from ordinal.store._wire import Message, message
 
+pytestmark = pytest.mark.store
+
 PATIENCE = 300
-
-
-@pytest.fixture
-def client() -> Iterator[Client]:
-    addresses = os.environ.get("ORDINAL_TEST_ADDRESSES") or pytest.skip("needs ORDINAL_TEST_ADDRESSES")
-    with Client(addresses, timeout=PATIENCE) as client:
-        client.commit(Transaction().delete_range("t/"))
-        yield client
 
 
 def contents(view: View | Client, prefix: str = "t/") -> dict[bytes, bytes | Counter]:
@@ -320,12 +314,12 @@ def test_a_pool_is_resized_closed_and_opened(client: Client) -> None:
     client.commit(Transaction().create_pool("t/a", {}).resize_pool("t/a", {"allocations": 2}).close_pool("t/a"))
     assert pool(client, "t/a") == Pool({"allocations": 2}, {"allocations": 0}, 0, is_closed=True)
     placement = Transaction().allocate("t/1", "", Demand({"allocations": 2}, ["t/a"]))
-    with pytest.raises(RefusedError, match=r"^t/a is closed to new allocations$") as refused:
+    with pytest.raises(RefusedError, match="t/a is closed") as refused:
         client.commit(placement)
     assert refused.value.refusals == [Refusal("POOL_CLOSED", b"t/a", 0)]
     client.commit(Transaction().open_pool("t/a"))
     client.commit(placement)
-    with pytest.raises(RefusedError, match=r"^t/a lacks 1 of cpu$"):
+    with pytest.raises(RefusedError, match="t/a lacks 1 of cpu"):
         client.commit(Transaction().allocate("t/2", "", Demand({"cpu": 1}, ["t/a"])))
     client.commit(Transaction().allocate("t/1", "done").resize_pool("t/a", {}))
     assert pool(client, "t/a") == Pool({}, {}, 0, is_closed=False)

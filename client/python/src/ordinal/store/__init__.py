@@ -9,7 +9,7 @@ from ._pools import Allocation, Demand, Pool
 from ._security import Tls
 from ._subscription import Subscription
 from ._transaction import Transaction, Writes
-from ._values import Committed, Counter, Data, Range, Record, Refusal, Row
+from ._values import Committed, Counter, Data, Range, Record, Refusal, Row, UnmetDemand
 from ._view import View
 
 __all__ = [
@@ -38,6 +38,7 @@ __all__ = [
     "Transacted",
     "Transaction",
     "UnavailableError",
+    "UnmetDemand",
     "View",
     "Writes",
 ]

@@ -21,7 +21,7 @@ from ._sessions import Sessions
 from ._subscription import Subscription
 from ._transaction import Transaction, read_committed, run_body, write_request
 from ._values import Committed, Data, Range, Row, encode
-from ._view import Position, Snapshot, View, find_position
+from ._view import Position, Snapshot, View, find_position, list_holders
 
 USUAL_ADDRESSES = "127.0.0.1:7411,127.0.0.1:7412,127.0.0.1:7413"
 TIMEOUT_SECONDS_MAX = 86_400
@@ -44,7 +44,7 @@ def _is_outdated(error: StoreError) -> bool:
 def _contended_key(transaction: Transaction, error: StoreError) -> bytes | None:
     """Returns a key that the transaction wanted to change, and that another has changed first."""
     refusals = error.refusals if isinstance(error, RefusedError) else ()
-    wanted = transaction._read_keys & transaction._written_keys
+    wanted = transaction._read_keys & transaction._affected_keys
     return next((each.key for each in refusals if each.key in wanted), None)
 
 
@@ -86,6 +86,13 @@ class Client(AbstractContextManager["Client"]):
     def scan(self, keys: Range | Data) -> Iterator[Row]:
         """Yields the rows of a range or prefix, all from one current snapshot."""
         return Snapshot(self._replicas).scan(keys)
+
+    def holders(self, pool: Data, rows: Range | Data) -> Iterator[Row]:
+        """Yields the rows of a range or prefix that hold an allocation of `pool`, ascending by key.
+
+        It takes time in proportion to their number. Each page of about 1 MiB is current, but they are not one snapshot.
+        """
+        return list_holders(self._replicas, encode(pool), Range.of(rows))
 
     def snapshot(self, at: int | None = None) -> View:
         """Returns the current state, or that at an order ID."""
@@ -136,7 +143,7 @@ class Client(AbstractContextManager["Client"]):
             try:
                 value = run_body(body, transaction)
                 # A turn for a key that stays as it is would only delay others.
-                self._hot.forget(transaction._read_keys - transaction._written_keys)
+                self._hot.forget(transaction._read_keys - transaction._affected_keys)
                 if transaction.is_read_only:
                     return Transacted(value, Committed(transaction.order))
                 return Transacted(value, self.commit(transaction))

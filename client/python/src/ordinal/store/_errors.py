@@ -53,7 +53,7 @@ def error_of(outcome: Message) -> StoreError:
         case "refused":
             refusals = [read_refusal(each.refusal) for each in outcome.refused.groups if each.HasField("refusal")]
             reason = "CONFLICT" if any(each.kind in _CONFLICTS for each in refusals) else "VIOLATION"
-            text = _pool_problem(refusals) or f"the transaction was refused: {refusals[:1]}"
+            text = _explanation(refusals) or f"the transaction was refused: {refusals[:1]}"
             return RefusedError(text, reason, refusals[:_REFUSALS_MAX], outcome.refused.current_order)
         case "too_old" | "out_of_range":
             reason = "NOT_RETAINED" if kind == "too_old" else "BEYOND_HEAD"
@@ -64,26 +64,11 @@ def error_of(outcome: Message) -> StoreError:
             return OutcomeUnknownError("the store no longer has the outcome; read the state", (kind or "").upper())
 
 
-def _pool_problem(refusals: Sequence[Refusal]) -> str:
-    """Returns a sentence if the first refusal is that of a pool."""
-    if not refusals or refusals[0].kind not in _POOL_PROBLEMS:
-        return ""
-    first = refusals[0]
-    key = first.key.decode(errors="backslashreplace")
-    return _POOL_PROBLEMS[first.kind].format(key=key, shortfall=first.shortfall, dimension=first.dimension)
+def _explanation(refusals: Sequence[Refusal]) -> str:
+    """Returns the store's text for the first refusal. Only those of pools have one."""
+    return refusals[0].text if refusals else ""
 
 
-_POOL_PROBLEMS = {
-    "POOL_EXHAUSTED": "{key} lacks {shortfall} of {dimension}",
-    "POOL_CLOSED": "{key} is closed to new allocations",
-    "POOL_MISSING": "{key} is not a pool",
-    "POOL_OVERWRITTEN": "{key} is a pool; delete it before you put a value",
-    "POOL_KEY_EXISTS": "{key} exists; resize it if it is a pool, or delete it first",
-    "POOL_IN_USE": "{key} still has allocations; delete or move those rows too",
-    "POOL_BELOW_USE": "{key} uses more {dimension} than that; free {shortfall} of it first",
-    "POOL_LEASE_FULL": "the lease has too many allocations; use another one for {key}",
-    "POOL_TOO_MANY_CHANGES": "the transaction changes too many pools; split it before {key}",
-}
 _REFUSALS_MAX = 16
 _CONFLICTS = {"WRITE", "DELETE", "PHANTOM", "JOURNAL_MOVED"}
 _TYPES = {"UNAUTHENTICATED": DeniedError, "PERMISSION_DENIED": DeniedError, "OUT_OF_RANGE": NotRetainedError}
@@ -151,7 +136,7 @@ class Failure:
         if self.reason in ("CONFLICT", "VIOLATION"):
             detail = self._detail(self.reason.capitalize())
             refusals = list(map(read_refusal, detail.refusals))
-            return RefusedError(_pool_problem(refusals) or self.text, self.reason, refusals, detail.current_order)
+            return RefusedError(_explanation(refusals) or self.text, self.reason, refusals, detail.current_order)
         return _TYPES.get(self.code, StoreError)(self.text, self.reason)
 
     def _detail(self, name: str) -> Message:

@@ -7,7 +7,7 @@ from types import MappingProxyType
 
 from ._follower import Follower
 from ._forks import refuse_inherited
-from ._pools import Pool, PoolChanges
+from ._pools import Amounts, Pool, PoolChanges
 from ._replicas import Replicas
 from ._subscription import Event, Feed
 from ._values import Record
@@ -33,7 +33,7 @@ class _Numbers:
     """Decodes the updates of one stream, as `PoolUpdate` in store.proto describes them."""
 
     def __init__(self) -> None:
-        self._definitions: dict[int, tuple[bytes, dict[str, int], bool]] = {}
+        self._definitions: dict[int, tuple[bytes, Amounts, bool]] = {}
         self._pools: dict[int, Pool] = {}
         # What the next complete state changes: the keys that numbers had in the previous one, and the new pools.
         self._replaced: list[bytes] = []
@@ -45,13 +45,13 @@ class _Numbers:
                 self._replaced.append(former[0])
                 self._changed.discard(each.number)
             if each.key:
-                capacity = dict(zip(each.dimensions, each.capacities, strict=True))
+                capacity = Amounts(zip(each.dimensions, each.capacities, strict=True))
                 self._definitions[each.number] = each.key, capacity, each.closed
         uses = iter(update.uses)
         for number in uses:
             _, capacity, is_closed = self._definitions[number]
             allocations = next(uses)
-            used = dict(zip(capacity, islice(uses, len(capacity)), strict=True))
+            used = Amounts(zip(capacity, islice(uses, len(capacity)), strict=True))
             self._pools[number] = Pool(capacity, used, allocations, is_closed)
             self._changed.add(number)
 

@@ -3,10 +3,21 @@
 import operator
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
+from typing import Self
 
 _NAME = re.compile(r"[A-Za-z0-9._/-]{1,63}")
 _DIMENSION = re.compile(r"(\S+)=(\d+)/(\d+)")
+_EXCEEDED_CAPACITY = re.compile(r" capacity:(\S+):(\d+)")
+
+
+class Amounts(dict[str, int]):
+    """An amount for each dimension. Looking up any other dimension gives 0."""
+
+    __slots__ = ()
+
+    def __missing__(self, dimension: str) -> int:
+        return 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -15,12 +26,24 @@ class Demand:
 
     amounts: Mapping[str, int]
     pools: Sequence[bytes | str]
+    count: int = 1
+    is_forced: bool = False
 
     def __post_init__(self) -> None:
         if isinstance(self.pools, bytes | str):
             raise TypeError(f"the pools are {self.pools!r}; give a list of keys")
         if not self.pools:
             raise ValueError(f"the demand for {self.amounts} names no pool; it needs at least one")
+        if not 1 <= self.count <= len(self.pools):
+            raise ValueError(f"the count is {self.count}; give 1 to {len(self.pools)}, the number of candidates")
+
+    def distinct(self, count: int) -> Self:
+        """Returns a demand that takes the amounts from each of `count` different candidates."""
+        return replace(self, count=count)
+
+    def forced(self) -> Self:
+        """Returns a demand that charges a full or closed pool if no candidate fits. It needs the right `write`."""
+        return replace(self, is_forced=True)
 
 
 @dataclass(frozen=True, slots=True)
@@ -33,7 +56,7 @@ class Allocation:
 
 @dataclass(frozen=True, slots=True)
 class Pool:
-    """A resource pool. `used` is the sum of its allocations. Dimensions without capacity are left out."""
+    """A resource pool. `used` is the sum of its allocations. A dimension that it lacks reads as 0."""
 
     capacity: Mapping[str, int]
     used: Mapping[str, int]
@@ -42,7 +65,12 @@ class Pool:
 
     @property
     def free(self) -> dict[str, int]:
-        return {name: max(0, amount - self.used[name]) for name, amount in self.capacity.items()}
+        return Amounts({name: max(0, amount - self.used[name]) for name, amount in self.capacity.items()})
+
+    @property
+    def is_overcommitted(self) -> bool:
+        """Whether its use exceeds its capacity in any dimension."""
+        return any(self.used[name] > amount for name, amount in self.capacity.items())
 
     def fits(self, amounts: Mapping[str, int]) -> bool:
         """Whether it is open, and has these amounts free."""
@@ -59,26 +87,27 @@ class PoolChanges:
 
 
 def write_amounts(amounts: Mapping[str, int]) -> str:
-    return " ".join(_term(name, amount) for name, amount in sorted(amounts.items()))
+    return " ".join(f"{name}={checked_amount(name, amount):d}" for name, amount in sorted(amounts.items()))
 
 
-def _term(name: str, amount: int) -> str:
+def checked_amount(name: str, amount: int) -> int:
     if not _NAME.fullmatch(name):
         raise ValueError(f"a dimension is named {name!r}; use 1 to 63 ASCII letters, digits or ._/-")
     if not hasattr(amount, "__index__") or not 0 <= amount < 2**63:
         raise ValueError(f"the amount of {name} is {amount!r}; give a whole number from 0 to 2**63 - 1")
-    return f"{name}={operator.index(amount):d}"
+    return int(operator.index(amount))
 
 
 def read_amounts(text: str) -> dict[str, int]:
-    return {name: int(amount) for name, amount in (term.split("=") for term in text.split())}
+    return Amounts({name: int(amount) for name, amount in (term.split("=") for term in text.split())})
 
 
 def read_pool(text: str) -> Pool:
     dimensions = _DIMENSION.findall(text)
+    exceeded = dict(_EXCEEDED_CAPACITY.findall(text))
     return Pool(
-        capacity={name: int(capacity) for name, _, capacity in dimensions},
-        used={name: int(used) for name, used, _ in dimensions},
+        capacity=Amounts({name: int(exceeded.get(name, capacity)) for name, _, capacity in dimensions}),
+        used=Amounts({name: int(used) for name, used, _ in dimensions}),
         allocations=int(text.rpartition("=")[2].split()[0]),
         is_closed=text.endswith(" closed"),
     )

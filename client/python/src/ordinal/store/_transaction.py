@@ -2,10 +2,11 @@
 
 import inspect
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
 from typing import Self, TypeVar
 
 from ._lease import Lease
-from ._pools import Demand, write_amounts
+from ._pools import Demand, checked_amount, write_amounts
 from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
 from ._view import Position, View
 from ._wire import Message, message
@@ -30,6 +31,23 @@ def _put(key: Data, value: Data, lease: Lease | int | None, ttl: float | None) -
     return put
 
 
+def _demand(demand: Demand) -> Message:
+    """Leaves out options that have their default, because older stores refuse unknown fields."""
+    return message(
+        "Demand",
+        amounts=write_amounts(demand.amounts),
+        pools=list(map(encode, demand.pools)),
+        forced=demand.is_forced or None,
+        distinct=demand.count if demand.count > 1 else None,
+    )
+
+
+def _unless_deleted(deleted_holders: Iterable[tuple[bytes, Range]], row: Row) -> Row:
+    if any(each.pool == pool and row.key in rows for pool, rows in deleted_holders for each in row.allocations):
+        raise ValueError(f"the transaction has deleted {row.key!r}, and would read its old state; read it first")
+    return row
+
+
 class Writes:
     """Guards, and the writes that take effect together if they hold. Guards see the state before these writes."""
 
@@ -37,6 +55,9 @@ class Writes:
         self._alternative = message("Alternative")
         self._written_keys: set[bytes] = set()
         self._written_ranges: list[Range] = []
+        self._deleted_holders: list[tuple[bytes, Range]] = []
+        # The written keys, and the pools that the store may choose.
+        self._affected_keys: set[bytes] = set()
         self._is_closed = False
 
     def put(self, key: Data, value: Data, *, lease: Lease | int | None = None, ttl: float | None = None) -> Self:
@@ -48,12 +69,18 @@ class Writes:
     ) -> Self:
         """Puts a value, frees the allocations that its key had, and makes one for each demand.
 
-        A later put keeps the allocations, and whatever deletes the row frees them.
+        Like a put, it replaces the row's lease or time to live. A later put keeps the allocations, and whatever deletes
+        the row frees them.
         """
-        wanted = [{"amounts": write_amounts(each.amounts), "pools": list(map(encode, each.pools))} for each in demands]
-        self._write(key, allocate={"put": _put(key, value, lease, ttl), "demands": wanted})
-        self._written_keys.update(encode(pool) for each in demands for pool in each.pools)
-        return self
+        return self._write(key, allocate={"put": _put(key, value, lease, ttl), "demands": self._demands(demands)})
+
+    def reallocate(self, key: Data, *demands: Demand) -> Self:
+        """Replaces all allocations of a row, and keeps its value, lease and deadline. A missing row is refused."""
+        return self._write(key, reallocate={"demands": self._demands(demands)})
+
+    def update(self, key: Data, value: Data) -> Self:
+        """Replaces the value of a row, and keeps its lease, deadline and allocations. A missing row is refused."""
+        return self._write(key, update_value={"value": encode(value)})
 
     def create_pool(self, key: Data, capacity: Mapping[str, int]) -> Self:
         """Creates an open resource pool. It is refused if the key exists."""
@@ -62,6 +89,10 @@ class Writes:
     def resize_pool(self, key: Data, capacity: Mapping[str, int]) -> Self:
         """Replaces the capacity in all dimensions. It is refused below the pool's use."""
         return self._write(key, change_pool={"capacity": write_amounts(capacity)})
+
+    def set_capacity(self, pool: Data, dimension: str, capacity: int) -> Self:
+        """Sets the capacity in one dimension, even below its use. Existing allocations stay."""
+        return self._write(pool, set_capacity={"dimension": dimension, "capacity": checked_amount(dimension, capacity)})
 
     def close_pool(self, key: Data) -> Self:
         """Makes a pool refuse new allocations. Those that it has stay."""
@@ -78,6 +109,12 @@ class Writes:
         range = Range.of(keys)
         self._written_ranges.append(range)
         return self._write(range.start, delete_range={"end": range.end})
+
+    def delete_holders(self, pool: Data, rows: Range | Data) -> Self:
+        """Deletes the rows of a range or prefix that hold an allocation of `pool`. It never conflicts."""
+        range = Range.of(rows)
+        self._deleted_holders.append((encode(pool), range))
+        return self._write(pool, delete_holders={"start": range.start, "end": range.end})
 
     def create_counter(self, key: Data, value: int = 0, *, low: int = -INT64_MAX - 1, high: int = INT64_MAX) -> Self:
         """Creates a counter. It is refused if the key exists."""
@@ -113,11 +150,17 @@ class Writes:
         """Requires that the lease has not ended. That fences a holder who was paused."""
         return self._require(lease_alive=_id_of(lease))
 
+    def _demands(self, demands: Iterable[Demand]) -> list[Message]:
+        messages = list(map(_demand, demands))
+        self._affected_keys.update(pool for each in messages for pool in each.pools)
+        return messages
+
     def _write(self, key: Data, **operation: object) -> Self:
         self._require_open()
         # The read set lists every read, so no write needs to count as one.
         self._alternative.operations.add(key=encode(key), blind=True, **operation)
         self._written_keys.add(encode(key))
+        self._affected_keys.add(encode(key))
         return self
 
     def _require(self, **guard: object) -> Self:
@@ -133,8 +176,8 @@ class Writes:
 class Transaction(Writes, View):
     """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
 
-    It cannot read a key that it has written. With `at_least`, it consists of calls of `one_of`, and commits if so many
-    of them succeed.
+    It cannot read a key that it has written. A pool reads as it was before the transaction's own allocations.
+    With `at_least`, it consists of calls of `one_of`, and commits if so many of them succeed.
     """
 
     def __init__(self, view: View | None = None, *, at_least: int | None = None) -> None:
@@ -158,13 +201,14 @@ class Transaction(Writes, View):
         wanted = set(map(encode, keys))
         self._require_unwritten(wanted)
         self._read_keys |= wanted
-        return self._source.get_all(wanted)
+        return {key: _unless_deleted(self._deleted_holders, row) for key, row in self._source.get_all(wanted).items()}
 
     def scan(self, keys: Range | Data) -> Iterator[Row]:
         range = Range.of(keys)
         self._require_unwritten([range.start, *(key for key in self._written_keys if key in range)])
         self._read_ranges.add(range)
-        return self._source.scan(range)
+        rows = self._source.scan(range)
+        return map(partial(_unless_deleted, tuple(self._deleted_holders)), rows) if self._deleted_holders else rows
 
     def one_of(self, *alternatives: Writes) -> Self:
         """Takes the first alternative whose guards and bounds hold, after the transaction's own writes."""
@@ -175,6 +219,8 @@ class Transaction(Writes, View):
         for each in alternatives:
             self._written_keys |= each._written_keys
             self._written_ranges += each._written_ranges
+            self._deleted_holders += each._deleted_holders
+            self._affected_keys |= each._affected_keys
         return self
 
     def label(self, name: str, value: str) -> Self:

@@ -59,6 +59,7 @@ class Row:
     """A key, its content, and the order ID of its last change.
 
     The content of a pool is its text. With `keys_only`, any other content is empty, and `has_content` is false.
+    `lease` is the ID of its lease. It is None for a permanent row, and for one with a time to live.
     """
 
     key: bytes
@@ -67,6 +68,7 @@ class Row:
     allocations: tuple[Allocation, ...] = ()
     is_pool: bool = False
     has_content: bool = True
+    lease: int | None = field(default=None, compare=False)
 
     @property
     def value(self) -> bytes:
@@ -107,16 +109,39 @@ class Record:
 
 
 @dataclass(frozen=True, slots=True)
+class UnmetDemand:
+    """A demand that too few candidates could meet. `demand` and `alternative` are indexes, from 0.
+
+    `exhausted`, `closed` and `missing` count the candidates, over all alternatives that failed on a demand. `taken` is
+    how much of the exhausted dimension the transaction itself had already taken.
+    """
+
+    row: bytes
+    demand: int
+    alternative: int
+    exhausted: int
+    closed: int
+    missing: int
+    taken: int
+
+
+@dataclass(frozen=True, slots=True)
 class Refusal:
     """A check that has failed. `kind` is a name of `Refusal.Kind` in transaction.proto, such as WRITE or BOUND.
 
-    For a pool it is a name of `PoolProblem`, such as POOL_EXHAUSTED. `dimension` then says what falls short.
+    For a pool it is a name of `PoolProblem`, such as POOL_EXHAUSTED. `dimension` then says what falls short, and
+    `text` is the store's explanation. `present` is the counter's value, or the number that `PoolProblem` describes.
+    For POOL_IN_USE, `holders` has up to three of the rows. Only the first four fields count for equality.
     """
 
     kind: str
     key: bytes
     shortfall: int
     dimension: str = ""
+    present: int = field(default=0, compare=False)
+    unmet_demand: UnmetDemand | None = field(default=None, compare=False)
+    holders: tuple[bytes, ...] = field(default=(), compare=False)
+    text: str = field(default="", compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -124,7 +149,7 @@ class Committed:
     """A transaction's order ID, and the results of its calls of `one_of`, by their number from 0.
 
     `choices` has the index of the alternative that a call has taken. With `at_least`, `refusals` has the other calls.
-    `placements` has the pool of each demand, by the key of its row.
+    `placements` has the pool of each allocation, by the key of its row.
     """
 
     order: int
@@ -141,7 +166,8 @@ def read_row(row: Message, modified_at: int) -> Row:
     if row.HasField("counter"):
         return Row(row.key, Counter(row.counter.value, row.counter.low, row.counter.high), modified_at)
     allocations = tuple(Allocation(each.pool, read_amounts(each.amounts)) for each in row.allocations)
-    return Row(row.key, row.value, modified_at, allocations, row.is_pool, row.HasField("value"))
+    lease = row.lease if row.lease > 0 else None
+    return Row(row.key, row.value, modified_at, allocations, row.is_pool, row.HasField("value"), lease)
 
 
 def read_record(record: Message) -> Record:
@@ -152,4 +178,19 @@ def read_record(record: Message) -> Record:
 def read_refusal(refusal: Message) -> Refusal:
     name = "pool_problem" if refusal.pool_problem else "kind"
     kind = refusal.DESCRIPTOR.fields_by_name[name].enum_type.values_by_number.get(getattr(refusal, name))
-    return Refusal(kind.name if kind else "KIND_UNSPECIFIED", refusal.key, refusal.shortfall, refusal.dimension)
+    return Refusal(
+        kind.name if kind else "KIND_UNSPECIFIED",
+        refusal.key,
+        refusal.shortfall,
+        refusal.dimension,
+        refusal.present,
+        _read_unmet(refusal.unmet) if refusal.HasField("unmet") else None,
+        tuple(refusal.holders),
+        refusal.text,
+    )
+
+
+def _read_unmet(unmet: Message) -> UnmetDemand:
+    return UnmetDemand(
+        unmet.row, unmet.demand, unmet.alternative, unmet.exhausted, unmet.closed, unmet.missing, unmet.taken
+    )

@@ -50,6 +50,17 @@ def find_position(replicas: Replicas, order: int | None) -> Position:
     return Position(reply.found.order, reply.history)
 
 
+def list_holders(replicas: Replicas, pool: bytes, rows: Range) -> Iterator[Row]:
+    request = message("ListHoldersRequest", pool=pool, range={"start": rows.start, "end": rows.end})
+    while True:
+        refuse_inherited()
+        page = replicas.call("Store/ListHolders", request)
+        yield from (read_row(row, row.modified_at) for row in page.rows)
+        if not page.HasField("continuation"):
+            return
+        request.continuation, request.history = page.continuation, page.history
+
+
 class Snapshot(View):
     """Reads from the store. Without a position, its first read is linearizable and gives it one.
 

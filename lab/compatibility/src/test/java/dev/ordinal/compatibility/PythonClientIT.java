@@ -23,7 +23,7 @@ class PythonClientIT {
     try (LocalCluster cluster = LocalCluster.start(Ordinal.launcher(), layout, false)) {
       for (String interpreter : interpreters) {
         ProcessBuilder pytest =
-            Python.of(Python.PACKAGE, interpreter, "-m", "pytest", "-q", "tests/test_store.py");
+            Python.of(Python.PACKAGE, interpreter, "-m", "pytest", "-q", "-m", "store");
         pytest.environment().put("ORDINAL_TEST_ADDRESSES", cluster.addresses().getFirst());
         assertThat(Program.run(0, pytest)).contains(" passed").doesNotContain(" skipped");
       }

@@ -1,0 +1,117 @@
+"""What a placement service asks of resource pools, against a real store."""
+
+import pytest
+
+from ordinal.store import Allocation, Client, Demand, Pool, Refusal, RefusedError, Row, Transaction, UnmetDemand
+
+pytestmark = pytest.mark.store
+
+PATIENCE = 300
+
+
+def create(client: Client, **cpus: int) -> None:
+    for name, amount in cpus.items():
+        client.commit(Transaction().create_pool(f"t/{name}", {"cpu": amount, "gpu": 0}))
+
+
+def cpu(amount: int, *pools: str) -> Demand:
+    return Demand({"cpu": amount}, [f"t/{name}" for name in pools])
+
+
+def row(client: Client, key: str) -> Row:
+    found = client.get(key)
+    assert found
+    return found
+
+
+def refusal(client: Client, transaction: Transaction) -> Refusal:
+    with pytest.raises(RefusedError) as refused:
+        client.commit(transaction)
+    [only] = refused.value.refusals
+    assert only.text in str(refused.value)
+    return only
+
+
+def test_a_row_stays_on_its_lease_when_it_is_moved_or_updated(client: Client) -> None:
+    create(client, n1=8, n2=8)
+    with client.lease(PATIENCE) as lease, client.mirror("t/", keys_only=True) as mirror:
+        client.commit(Transaction().allocate("t/task", "spec", cpu(6, "n1"), lease=lease))
+        client.transact(lambda transaction: transaction.reallocate("t/task", cpu(6, "n2")))
+        assert row(client, "t/task").text == "spec"
+        mirror.wait_for(client.commit(Transaction().update("t/task", "running")).order)
+        task = row(client, "t/task")
+        assert (task.text, task.lease, task.allocations) == ("running", lease.id, (Allocation(b"t/n2", {"cpu": 6}),))
+        assert [each.lease for each in mirror.view().scan("t/")] == [None, None, lease.id]
+    assert [each.pool.used["cpu"] for each in client.scan("t/")] == [0, 0]
+    assert refusal(client, Transaction().update("t/task", "late")).kind == "GUARD"
+    assert refusal(client, Transaction().reallocate("t/task")).kind == "GUARD"
+
+
+def test_lost_capacity_is_not_given_away_again(client: Client) -> None:
+    gpu = Demand({"gpu": 1}, ["t/node"])
+    client.commit(Transaction().create_pool("t/node", {"cpu": 64, "gpu": 4}))
+    for n in range(4):
+        client.commit(Transaction().allocate(f"t/task{n}", "", gpu))
+    client.commit(Transaction().set_capacity("t/node", "gpu", 2))
+    client.delete("t/task3")
+    assert refusal(client, Transaction().allocate("t/new", "", gpu)) == Refusal("POOL_EXHAUSTED", b"t/node", 2, "gpu")
+    client.commit(Transaction().allocate("t/new", "", cpu(1, "node")).close_pool("t/node"))
+    done = client.commit(Transaction().allocate("t/found", "", Demand({"disk": 5}, ["t/node"]).forced()))
+
+    expected = Pool({"cpu": 64, "disk": 0, "gpu": 2}, {"cpu": 1, "disk": 5, "gpu": 3}, 5, is_closed=True)
+    with client.watch_pools("t/") as watch:
+        watch.wait_for(done.order)
+        for pool in row(client, "t/node").pool, watch.view().pools[b"t/node"]:
+            assert pool == expected and pool.is_overcommitted
+            assert pool.free["gpu"] == pool.free["other"] == pool.used["other"] == pool.capacity["other"] == 0
+
+
+def test_a_task_takes_a_machine_two_gpus_and_two_quotas(client: Client) -> None:
+    create(client, node=64, team=64, department=64)
+    gpus = [f"t/node/gpu{n}".encode() for n in range(8)]
+    for each in gpus:
+        client.commit(Transaction().create_pool(each, {"milli": 1000}))
+    shared = [cpu(4, "node"), cpu(4, "team"), cpu(4, "department")]
+    whole = Transaction().allocate("t/a", "", *shared, *[Demand({"milli": 1000}, gpus)] * 2)
+    halves = Transaction().allocate("t/b", "", *shared, Demand({"milli": 500}, gpus).distinct(2))
+    assert client.commit(whole).placements[b"t/a"][3:] == gpus[:2]
+    assert client.commit(halves).placements[b"t/b"][3:] == gpus[2:4]
+    with pytest.raises(ValueError, match="give 1 to 8"):
+        Demand({"milli": 1}, gpus).distinct(0)
+
+
+def test_a_refusal_names_the_row_and_counts_the_candidates(client: Client) -> None:
+    create(client, full=4, small=4, large=8)
+    client.commit(Transaction().allocate("t/old", "", cpu(3, "full")))
+    why = refusal(client, Transaction().allocate("t/task", "", cpu(1, "small"), cpu(2, "gone", "full")))
+    assert (why.kind, why.key, why.present) == ("POOL_EXHAUSTED", b"t/full", 1)
+    assert why.unmet_demand == UnmetDemand(b"t/task", 1, 0, exhausted=1, closed=0, missing=1, taken=0)
+
+    gang = Transaction().allocate("t/a", "", cpu(4, "large", "small")).allocate("t/b", "", cpu(8, "large", "small"))
+    why = refusal(client, gang)
+    assert why.unmet_demand == UnmetDemand(b"t/b", 0, 0, exhausted=2, closed=0, missing=0, taken=4)
+    assert "t/b" in why.text
+    assert refusal(client, Transaction().delete("t/full")).holders == (b"t/old",)
+
+
+def test_holders_are_listed_across_pages_and_deleted(client: Client) -> None:
+    create(client, dead=8, live=8)
+    tasks = [f"t/task/{n}".encode() for n in range(4)]
+    for task, node in zip(tasks, ["dead", "dead", "dead", "live"], strict=True):
+        client.commit(Transaction().allocate(task, "x" * 600_000, cpu(1, node)))
+    assert [each.key for each in client.holders("t/dead", "t/task/")] == tasks[:3]
+
+    clearing = Transaction(client.snapshot()).delete_holders("t/dead", "t/task/").delete("t/dead")
+    assert clearing.get(tasks[3])
+    with pytest.raises(ValueError, match="has deleted"):
+        clearing.get(tasks[0])
+    with pytest.raises(ValueError, match="has deleted"):
+        list(clearing.scan("t/task/"))
+    client.commit(clearing)
+    assert [each.key for each in client.scan("t/")] == [b"t/live", tasks[3]]
+
+
+def test_a_candidate_can_be_read_after_an_allocation(client: Client) -> None:
+    create(client, a=4, b=4)
+    done = client.transact(lambda transaction: transaction.allocate("t/task", "", cpu(1, "a", "b")).get("t/b"))
+    assert done.value == row(client, "t/b")
