@@ -4,7 +4,8 @@ import java.util.List;
 
 /**
  * Asks for {@code amounts} from the first of {@code pools} that has them. The store skips a key
- * that is not a pool. It also skips a closed or overcommitted pool, unless the row already had that much of it.
+ * that is not a pool. It also skips a closed or overcommitted pool, unless the row already had that
+ * much of it.
  */
 public record Demand(Amounts amounts, List<Key> pools) implements AllocationRequest {
   /** The most allocations of one row. A store below feature level 0.8 accepts 4. */

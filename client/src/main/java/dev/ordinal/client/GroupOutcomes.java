@@ -71,7 +71,8 @@ final class GroupOutcomes extends AbstractList<GroupOutcome> implements RandomAc
   public String toString() {
     StringJoiner text = new StringJoiner(", ", "[", "]");
     for (int i = 0; i < size(); i++) {
-      text.add(poolDiagnosis(this, i).map(why -> "Refused[" + why + "]").orElseGet(get(i)::toString));
+      text.add(
+          poolDiagnosis(this, i).map(why -> "Refused[" + why + "]").orElseGet(get(i)::toString));
     }
     return text.toString();
   }

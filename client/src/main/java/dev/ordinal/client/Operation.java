@@ -51,9 +51,9 @@ public sealed interface Operation {
   }
 
   /**
-   * Puts a value, frees the allocations that its key had, and makes one for each demand. Like a put, it replaces
-   * the row's lease or time to live; {@link #reallocate} keeps them. A later put keeps the allocations, and whatever
-   * deletes the row frees them. The pools never count as read.
+   * Puts a value, frees the allocations that its key had, and makes one for each demand. Like a
+   * put, it replaces the row's lease or time to live; {@link #reallocate} keeps them. A later put
+   * keeps the allocations, and whatever deletes the row frees them. The pools never count as read.
    *
    * <p>It is refused if no candidate of a demand has its amounts. It cannot be a step of a {@link
    * ConditionalTransaction}.

@@ -1,12 +1,8 @@
 package dev.ordinal.client;
 
-import static dev.ordinal.proto.store.v1.Demand.FORCED_FIELD_NUMBER;
-import static dev.ordinal.proto.store.v1.Demand.DISTINCT_FIELD_NUMBER;
-import static dev.ordinal.proto.store.v1.Operation.REALLOCATE_FIELD_NUMBER;
-import static dev.ordinal.proto.store.v1.Operation.UPDATE_VALUE_FIELD_NUMBER;
-import static dev.ordinal.proto.store.v1.Operation.SET_CAPACITY_FIELD_NUMBER;
-import static dev.ordinal.proto.store.v1.Operation.DELETE_HOLDERS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.AMOUNTS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.DISTINCT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.FORCED_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.POOLS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.ADD_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.ALLOCATE_FIELD_NUMBER;
@@ -16,16 +12,15 @@ import static dev.ordinal.proto.store.v1.Operation.CLAIM_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.CREATE_COUNTER_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.CREATE_POOL_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.DELETE_HOLDERS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.DELETE_RANGE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.KEY_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.PUT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.REALLOCATE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.SET_BOUNDS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.SET_CAPACITY_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Operation.UPDATE_VALUE_FIELD_NUMBER;
 
-import java.util.List;
-import dev.ordinal.proto.store.v1.Reallocate;
-import dev.ordinal.proto.store.v1.UpdateValue;
-import dev.ordinal.proto.store.v1.SetCapacity;
-import dev.ordinal.proto.store.v1.DeleteHolders;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.ordinal.proto.store.v1.Add;
 import dev.ordinal.proto.store.v1.Allocate;
@@ -33,9 +28,14 @@ import dev.ordinal.proto.store.v1.ChangePool;
 import dev.ordinal.proto.store.v1.Claim;
 import dev.ordinal.proto.store.v1.CreateCounter;
 import dev.ordinal.proto.store.v1.CreatePool;
+import dev.ordinal.proto.store.v1.DeleteHolders;
 import dev.ordinal.proto.store.v1.DeleteRange;
 import dev.ordinal.proto.store.v1.Put;
+import dev.ordinal.proto.store.v1.Reallocate;
 import dev.ordinal.proto.store.v1.SetBounds;
+import dev.ordinal.proto.store.v1.SetCapacity;
+import dev.ordinal.proto.store.v1.UpdateValue;
+import java.util.List;
 
 /** Encodes an operation, for {@link TransactionCodec} and for a {@link Step}. */
 final class OperationCodec {

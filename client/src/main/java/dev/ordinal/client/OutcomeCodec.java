@@ -141,7 +141,8 @@ final class OutcomeCodec {
           case POOL_BELOW_USE -> PoolRefusal.Problem.BELOW_USE;
           case POOL_LEASE_FULL -> PoolRefusal.Problem.LEASE_FULL;
           case POOL_TOO_MANY_CHANGES -> PoolRefusal.Problem.TOO_MANY_CHANGES;
-          case POOL_TOO_LARGE, POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> PoolRefusal.Problem.UNRECOGNIZED;
+          case POOL_TOO_LARGE, POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED ->
+              PoolRefusal.Problem.UNRECOGNIZED;
         };
     return Optional.of(
         new PoolRefusal(
@@ -172,7 +173,8 @@ final class OutcomeCodec {
       case RANGE_TOO_LARGE -> Refusal.Kind.RANGE_TOO_LARGE;
       case LEASE_ENDED -> Refusal.Kind.LEASE_ENDED;
       case LEASE_FULL -> Refusal.Kind.LEASE_FULL;
-      case POOL -> message.getKey().isEmpty() ? Refusal.Kind.UNRECOGNIZED : kind(message.getPoolProblem());
+      case POOL ->
+          message.getKey().isEmpty() ? Refusal.Kind.UNRECOGNIZED : kind(message.getPoolProblem());
       case KIND_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
     };
   }

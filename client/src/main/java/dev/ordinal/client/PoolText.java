@@ -4,15 +4,15 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses and writes the value of a pool's row, as in {@code Effect.is_pool} of record.proto. An instance reads
- * the pools that have certain dimensions, and so creates no names.
+ * Parses and writes the value of a pool's row, as in {@code Effect.is_pool} of record.proto. An
+ * instance reads the pools that have certain dimensions, and so creates no names.
  */
 final class PoolText {
   private static final int RECENT_MAX = 8;

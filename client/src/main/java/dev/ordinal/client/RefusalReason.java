@@ -31,7 +31,8 @@ public sealed interface RefusalReason {
   record JournalMoved(OrderId order, long session) implements Conflict {}
 
   /**
-   * A counter would leave its bounds, now or when its claims are released. Or a pool is exhausted, closed or too large.
+   * A counter would leave its bounds, now or when its claims are released. Or a pool is exhausted,
+   * closed or too large.
    *
    * @param shortfall by how much
    * @param present its value at that moment
@@ -53,7 +54,10 @@ public sealed interface RefusalReason {
   /** A new counter or pool on a key that exists. */
   record CounterExists(Key key) implements RefusalReason {}
 
-  /** New bounds exclude the counter's {@code value}, or what that becomes when leases end. Or the use of a pool prevents resizing or deleting it. */
+  /**
+   * New bounds exclude the counter's {@code value}, or what that becomes when leases end. Or the
+   * use of a pool prevents resizing or deleting it.
+   */
   record ValueExcluded(Key key, long value) implements RefusalReason {}
 
   /**
@@ -65,7 +69,9 @@ public sealed interface RefusalReason {
   /** A guard, put or claim names a lease that has ended or never existed. */
   record LeaseEnded() implements RefusalReason {}
 
-  /** The limit on keys, claims or allocations is reached, for this lease or for all leases together. */
+  /**
+   * The limit on keys, claims or allocations is reached, for this lease or for all leases together.
+   */
   record LeaseFull() implements RefusalReason {}
 
   /** One that this client is too old to know. */

@@ -36,7 +36,8 @@ final class StoreAccess implements AccessEntries {
   }
 
   @Override
-  public Change apply(List<? extends AccessEntry> add, List<? extends AccessEntry> remove, boolean force) {
+  public Change apply(
+      List<? extends AccessEntry> add, List<? extends AccessEntry> remove, boolean force) {
     ChangeAccessRequest.Builder request = request(add, remove);
     return send(force ? request.setForce(true) : request);
   }
@@ -104,7 +105,9 @@ final class StoreAccess implements AccessEntries {
     Key prefix = grant.getPrefix().isEmpty() ? null : Key.of(grant.getPrefix());
     return switch (grant.getRight()) {
       case READ, WRITE, SUBSCRIBE, ADMIN ->
-          Optional.of(new AccessRule.Grant(grant.getRole(), AccessRule.Right.valueOf(grant.getRight().name()), prefix));
+          Optional.of(
+              new AccessRule.Grant(
+                  grant.getRole(), AccessRule.Right.valueOf(grant.getRight().name()), prefix));
       case ALLOCATE -> Optional.of(new AllocateGrant(grant.getRole(), prefix));
       case RIGHT_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
@@ -120,7 +123,8 @@ final class StoreAccess implements AccessEntries {
   private static dev.ordinal.proto.admin.v1.AccessRule message(AccessEntry rule) {
     var message = dev.ordinal.proto.admin.v1.AccessRule.newBuilder();
     if (rule instanceof AccessRule.Grant grant) {
-      message.setGrant(grantMessage(grant.role(), Right.valueOf(grant.right().name()), grant.prefix()));
+      message.setGrant(
+          grantMessage(grant.role(), Right.valueOf(grant.right().name()), grant.prefix()));
     } else if (rule instanceof AllocateGrant grant) {
       message.setGrant(grantMessage(grant.role(), Right.ALLOCATE, grant.prefix()));
     } else if (rule instanceof AccessRule.Member member) {
@@ -138,7 +142,8 @@ final class StoreAccess implements AccessEntries {
     } else if (rule instanceof AccessRule.Enforced) {
       message.setEnforced(Enforced.getDefaultInstance());
     } else {
-      throw new IllegalArgumentException(rule + " is not a known kind of rule; give an AccessRule or an AllocateGrant");
+      throw new IllegalArgumentException(
+          rule + " is not a known kind of rule; give an AccessRule or an AllocateGrant");
     }
     return message.build();
   }

@@ -270,7 +270,9 @@ final class StoreSnapshot implements Snapshot {
 
   private <R> Stream<R> scan(
       ReadRequest request, Function<dev.ordinal.proto.store.v1.Row, R> decoder) {
-    return RowPages.stream(from -> calls.await(() -> read(from.isEmpty() ? request : after(request, from)))).map(decoder);
+    return RowPages.stream(
+            from -> calls.await(() -> read(from.isEmpty() ? request : after(request, from))))
+        .map(decoder);
   }
 
   /** Reads one page. The first read uses the consistency level, all later ones its order ID. */

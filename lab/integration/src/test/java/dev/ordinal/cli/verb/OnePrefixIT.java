@@ -265,6 +265,7 @@ class OnePrefixIT {
     client.transact(view -> writesAll(calls.of(TransactionView.class, view), counter)).orThrow();
     client.transact(view -> readsAll(calls.of(TransactionView.class, view))).orThrow();
     client.transactAsync(view -> writesAll(view, counter)).join().orThrow();
+    assertThat(client.holders(POOL, KeyRange.prefix("app/"))).hasSize(1);
     client.transactAsync(OnePrefixIT::readsAll, Runnable::run).join().orThrow();
     try (Mirror mirror = client.mirror(PREFIXES)) {
       client.transact(mirror, OnePrefixIT::readsAll).orThrow();
@@ -277,7 +278,15 @@ class OnePrefixIT {
     view.delete(Key.of("app/gone"));
     view.deleteRange(KeyRange.prefix("app/old/"));
     view.add(counter, 1);
-    view.allocate(Key.of("app/task"), VALUE, Demand.of(Amounts.of("cpu", 1), POOL));
+    Key task = Key.of("app/task");
+    Demand demand = Demand.of(Amounts.of("cpu", 1), POOL);
+    view.deleteHolders(POOL, KeyRange.prefix("app/"));
+    view.setCapacity(POOL, "cpu", 1);
+    view.allocate(task, VALUE, Tenure.limited(LONG), demand);
+    view.allocate(task, VALUE, demand.forced());
+    view.allocate(task, VALUE, demand);
+    view.reallocate(task, demand);
+    view.update(task, VALUE);
     view.operation(Operation.put(Key.of("app/hint"), VALUE, Tenure.limited(LONG)));
     view.require(Guard.counterAtLeast(counter, 0));
     view.label("why", "test");
@@ -388,6 +397,7 @@ class OnePrefixIT {
     assertThat(client.retention().status().node()).isEqualTo(1);
     assertThat(client.retention().status(address).node()).isEqualTo(1);
     assertThat(client.access().rules()).isNotNull();
+    assertThat(client.access().entries().list().identity()).isEqualTo("app");
     assertThat(client.figures()).isNotNull();
     assertThat(client.health(address).orElseThrow().commitTimes().total()).isPositive();
     try (Lease own = client.lease(LONG)) {
