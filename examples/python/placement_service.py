@@ -9,11 +9,12 @@ fleet/task/JOB/INDEX  STATE NODE, where STATE is running, migrating, stopping or
 """
 
 import json
+import time
 from collections.abc import Iterable
 from dataclasses import asdict, dataclass
 from itertools import islice
 
-from ordinal.store import Allocation, Client, Demand, Lease, RefusedError, Row, Transaction, View, Writes
+from ordinal.store import Allocation, Client, Demand, Lease, RefusedError, Row, StoreError, Transaction, View, Writes
 
 NODE, GPU, ALIVE, QUOTA, JOB, TASK = (f"fleet/{kind}/" for kind in ("node", "gpu", "alive", "quota", "job", "task"))
 SPARE_CANDIDATES = 4
@@ -33,6 +34,9 @@ class Job:
     grace_seconds: float = 30
 
     def __post_init__(self) -> None:
+        numbers = self.cpus, self.gpus, self.shares, self.tasks, self.priority
+        if not all(isinstance(each, int) and each < 2**31 for each in numbers) or not self.grace_seconds <= 86_400:
+            raise ValueError(f"{self} needs whole numbers below 2**31, and a grace period of at most a day")
         if not (1 <= self.tasks <= 16 and 0 <= self.gpus <= 8 and min(self.cpus, self.shares, self.grace_seconds) > 0):
             raise ValueError(f"{self} needs 1 to 16 tasks, 0 to 8 GPUs, and positive CPUs, shares and grace")
 
@@ -50,6 +54,13 @@ def again(allocations: Iterable[Allocation]) -> list[Demand]:
     return [Demand(each.amounts, [each.pool]) for each in allocations]
 
 
+def settle(transaction: Transaction, task: Row, node: str) -> None:
+    """Ends a migration on one of its two machines, and frees the other."""
+    quota, *machines = task.allocations
+    kept = again([quota, *(each for each in machines if name_of(each.pool) == node)])
+    transaction.reallocate(task.key, *kept).update(task.key, f"running {node}")
+
+
 @dataclass(frozen=True)
 class Fleet:
     """The calls of agents, operators and users. Names must not contain slashes or spaces."""
@@ -57,6 +68,7 @@ class Fleet:
     client: Client
 
     def join(self, node: str, lease: Lease, cpus: int, gpus: int = 0) -> None:
+        """After a restart, this is refused until the old lease has ended and the machine has been cleared."""
         transaction = Transaction().put(ALIVE + node, "", lease=lease).create_pool(NODE + node, {"cpu": cpus})
         for index in range(gpus):
             transaction.create_pool(f"{GPU}{node}/{index}", {"shares": 1000})
@@ -89,14 +101,10 @@ class Fleet:
         self.client.commit(Transaction().require_value(TASK + task, f"stopping {node}").delete(TASK + task))
 
     def report_arrived(self, task: str, node: str) -> None:
-        """Ends a migration, and frees the machine that the task has left."""
-
         def release_source(transaction: Transaction) -> None:
             row = transaction.get(TASK + task)
             if row and row.text == f"migrating {node}":
-                quota, *machines = row.allocations
-                kept = again([quota, *(each for each in machines if name_of(each.pool) == node)])
-                transaction.reallocate(row.key, *kept).update(row.key, f"running {node}")
+                settle(transaction, row, node)
 
         self.client.transact(release_source)
 
@@ -123,24 +131,28 @@ class Round:
                 self.clear(node)
         for name, job in sorted(self.jobs.items(), key=lambda each: -each[1].priority):
             missing = [key for index in range(job.tasks) if not self.view.get(key := f"{TASK}{name}/{index}")]
-            if missing and not self.place(name, missing) and len(missing) == 1:
+            if missing and (nodes := self.candidates(job, len(missing))):
+                self.place(name, missing, nodes)
+            elif len(missing) == 1:
                 self.preempt(name, missing[0])
 
     def clear(self, node: str) -> None:
-        """Removes a dead machine with its tasks. A later round replaces them."""
-        transaction = Transaction().require_absent(ALIVE + node).require_exists(NODE + node)
+        """Removes a dead machine with its tasks. A later round replaces them. Arriving tasks stay where they were."""
+        arriving = self.tasks.get(f"migrating {node}", [])
+        transaction = self.unless_changed(ALIVE + node, NODE + node, *(task.key for task in arriving))
+        for task in arriving:
+            settle(transaction, task, name_of(task.allocations[1].pool))
         self.commit(transaction.delete_holders(NODE + node, TASK).delete(NODE + node).delete_range(f"{GPU}{node}/"))
 
-    def place(self, name: str, tasks: list[str]) -> bool:
+    def place(self, name: str, tasks: list[str], nodes: list[str]) -> None:
         """Places all tasks or none. One alternative for each machine keeps a task's CPUs and GPUs together."""
         job = self.jobs[name]
-        nodes = self.candidates(job, len(tasks))
         transaction = self.unless_changed(JOB + name, *tasks)
         for task in tasks:
             transaction.one_of(
                 *(Writes().allocate(task, f"running {to}", job.quota, *self.needs(job, to)) for to in nodes)
             )
-        return bool(nodes) and self.commit(transaction)
+        self.commit(transaction)
 
     def evacuate(self, node: str) -> None:
         """Moves tasks off a draining machine or a failed GPU. They hold both machines until they have arrived."""
@@ -160,6 +172,8 @@ class Round:
         """Stops tasks of lower priority on one machine, lowest first, until this task fits. It spares gangs."""
         job = self.jobs[name]
         for node in self.usable(job):
+            if f"stopping {node}" in self.tasks:
+                continue  # Those victims still count, so too many others would have to stop.
             running = sorted(self.tasks.get(f"running {node}", []), key=lambda row: self.job_of(row).priority)
             lower = [row for row in running if self.job_of(row).priority < job.priority]
             victims = [row for row in lower if self.job_of(row).tasks == 1][:VICTIMS_MAX]
@@ -221,5 +235,9 @@ if __name__ == "__main__":
         print("scheduling", flush=True)
         while True:
             view = mirror.view()
-            Round(client, view).run()
-            mirror.wait_for(view.order + 1)
+            try:
+                Round(client, view).run()
+                mirror.wait_for(view.order + 1)
+            except StoreError as error:  # Even after an unknown outcome, deciding again is safe.
+                print(f"retrying: {error}", flush=True)
+                time.sleep(1)

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 
 import placement_service
 import pytest
-from placement_service import GPU, NODE, QUOTA, TASK, Fleet, Job
+from placement_service import GPU, NODE, QUOTA, TASK, Fleet, Job, Round
 
 from ordinal.store import Client, Row, Transaction
 
@@ -120,3 +120,47 @@ def test_two_copies_run_a_fleet_and_one_is_killed_during_a_preemption(client: Cl
         expect(fleet, "c", {f"{job}/0": "running c" for job in ("top", "urgent", "batch", "intruder")})
         assert not [*client.scan(NODE + "b"), *client.scan(GPU + "b/")]
     audit(client, start)
+
+
+@pytest.fixture
+def fleet(client: Client) -> Iterator[Fleet]:
+    """The machine a is full with four tasks. Rounds run only when the test calls `schedule`."""
+    client.commit(Transaction().delete_range("fleet/"))
+    fleet = Fleet(client)
+    with client.lease(HOUR) as lease:
+        fleet.set_quota("ml", 100)
+        fleet.join("a", lease, cpus=4)
+        for n in range(4):
+            fleet.submit(f"low{n}", Job("ml", cpus=1, grace_seconds=HOUR))
+        schedule(fleet)
+        yield fleet
+
+
+def schedule(fleet: Fleet) -> Counter[str]:
+    """Runs two rounds, and counts the states of the tasks that hold the machine a."""
+    for _ in range(2):
+        Round(fleet.client, fleet.client.snapshot()).run()
+    return Counter(fleet.tasks_on("a").values())
+
+
+def test_nothing_is_preempted_while_machines_are_empty(fleet: Fleet) -> None:
+    with fleet.client.lease(HOUR) as lease:
+        for n in range(7):
+            fleet.join(f"empty{n}", lease, cpus=4)
+            fleet.submit(f"high{n}", Job("ml", cpus=4, priority=1))
+        assert schedule(fleet) == {"running a": 4}
+        assert len(list(fleet.client.scan(TASK + "high"))) == 7
+
+
+def test_a_second_preemption_waits_for_the_first(fleet: Fleet) -> None:
+    for n in range(2):
+        fleet.submit(f"high{n}", Job("ml", cpus=1, priority=1))
+    assert schedule(fleet) == {"running a": 3, "stopping a": 1, "reserved a": 1}
+
+
+def test_tasks_stay_at_the_source_if_their_destination_dies(fleet: Fleet) -> None:
+    with fleet.client.lease(HOUR) as lease:
+        fleet.join("b", lease, cpus=4)
+        fleet.drain("a")
+        assert schedule(fleet) == {"migrating b": 4}
+    assert schedule(fleet) == {"running a": 4}

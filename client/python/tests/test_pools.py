@@ -115,3 +115,5 @@ def test_a_candidate_can_be_read_after_an_allocation(client: Client) -> None:
     create(client, a=4, b=4)
     done = client.transact(lambda transaction: transaction.allocate("t/task", "", cpu(1, "a", "b")).get("t/b"))
     assert done.value == row(client, "t/b")
+    with pytest.raises(ValueError, match="has written"):
+        client.transact(lambda transaction: transaction.reallocate("t/task", cpu(1, "b")).get("t/b"))

@@ -65,8 +65,12 @@ def error_of(outcome: Message) -> StoreError:
 
 
 def _explanation(refusals: Sequence[Refusal]) -> str:
-    """Returns the store's text for the first refusal. Only those of pools have one."""
-    return refusals[0].text if refusals else ""
+    """Explains the first refusal if it is that of a pool. A store of 0.7.0 sends no text."""
+    if not refusals or not refusals[0].kind.startswith("POOL"):
+        return ""
+    first = refusals[0]
+    lack = f", short of {first.shortfall} {first.dimension}" if first.dimension else ""
+    return first.text or f"{first.key.decode(errors='backslashreplace')}: {first.kind}{lack}"
 
 
 _REFUSALS_MAX = 16

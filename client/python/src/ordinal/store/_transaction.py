@@ -150,10 +150,12 @@ class Writes:
         """Requires that the lease has not ended. That fences a holder who was paused."""
         return self._require(lease_alive=_id_of(lease))
 
-    def _demands(self, demands: Iterable[Demand]) -> list[Message]:
-        messages = list(map(_demand, demands))
-        self._affected_keys.update(pool for each in messages for pool in each.pools)
-        return messages
+    def _demands(self, demands: tuple[Demand, ...]) -> list[Message]:
+        for each in demands:
+            self._affected_keys.update(map(encode, each.pools))
+            if each.count == len(each.pools):  # The store has no choice.
+                self._written_keys.update(map(encode, each.pools))
+        return list(map(_demand, demands))
 
     def _write(self, key: Data, **operation: object) -> Self:
         self._require_open()
@@ -176,7 +178,7 @@ class Writes:
 class Transaction(Writes, View):
     """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
 
-    It cannot read a key that it has written. A pool reads as it was before the transaction's own allocations.
+    It cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
     With `at_least`, it consists of calls of `one_of`, and commits if so many of them succeed.
     """
 

@@ -33,7 +33,8 @@ class OvercommittedPoolIT {
             Demand demand = Demand.of(gpu, row.key());
             var task = Transaction.blind().allocate(Key.of("new"), Value.of(""), demand);
             var problem = client.commit(task.build()).poolRefusal(0).orElseThrow().problem();
-            IO.println(row.pool() + " " + row.pool().fits(gpu) + " " + problem);
+            Pool pool = row.pool();
+            IO.println(List.of(pool.capacity(), pool.used(), pool.isClosed(), problem));
           }
         }
       }
@@ -89,8 +90,7 @@ class OvercommittedPoolIT {
 
     assertThat(Program.run(0, program).lines())
         .containsSubsequence(
-            "cpu=0/8 gpu=4/4 allocations=1 false EXHAUSTED",
-            "gpu=4/4 allocations=1 closed false CLOSED");
+            "[cpu=8 gpu=4, gpu=4, false, EXHAUSTED]", "[gpu=4, gpu=4, true, CLOSED]");
   }
 
   @Test
