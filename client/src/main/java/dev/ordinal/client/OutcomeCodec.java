@@ -191,7 +191,8 @@ final class OutcomeCodec {
       case POOL_KEY_EXISTS -> Refusal.Kind.COUNTER_EXISTS;
       case POOL_IN_USE, POOL_BELOW_USE -> Refusal.Kind.INITIAL_OUT_OF_BOUNDS;
       case POOL_LEASE_FULL -> Refusal.Kind.LEASE_FULL;
-      case POOL_TOO_MANY_CHANGES -> Refusal.Kind.RANGE_TOO_LARGE;
+      // Not RANGE_TOO_LARGE: a program that answers that by counting keys would retry forever.
+      case POOL_TOO_MANY_CHANGES -> Refusal.Kind.UNRECOGNIZED;
       case POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
     };
   }

@@ -96,7 +96,7 @@ public record Refusal(
     LEASE_ENDED,
     /** The limit on keys or claims is reached, for this lease or for all leases together. */
     LEASE_FULL,
-    /** A kind that this client is too old to know. */
+    /** A kind that this client is too old to know, or too many changes to pools. */
     UNRECOGNIZED
   }
 }

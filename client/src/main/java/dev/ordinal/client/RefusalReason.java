@@ -62,7 +62,7 @@ public sealed interface RefusalReason {
 
   /**
    * A range to delete matches more keys than one transaction may write, or a conditional
-   * transaction would read more than it may, or a transaction changes too many pools.
+   * transaction would read more than it may.
    */
   record RangeTooLarge(KeyRange range) implements RefusalReason {}
 
@@ -74,6 +74,6 @@ public sealed interface RefusalReason {
    */
   record LeaseFull() implements RefusalReason {}
 
-  /** One that this client is too old to know. */
+  /** One that this client is too old to know, or a transaction that changes too many pools. */
   record Unrecognized() implements RefusalReason {}
 }
