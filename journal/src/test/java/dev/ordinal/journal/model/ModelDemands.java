@@ -43,8 +43,8 @@ final class ModelDemands {
     List<Refusal.OnPool> unmet = new ArrayList<>();
     boolean isLastUnmet = false;
     for (int i = 0; i < refusals.size(); i++) {
-      if (refusals.get(i) instanceof Refusal.OnPool each
-          && each.unmet() instanceof UnmetDemand it) {
+      if (refusals.get(i) instanceof Refusal.OnPool each && each.unmet() != null) {
+        UnmetDemand it = each.unmet();
         unmet.add(each.withUnmet(it.with(i, it.failed())));
         isLastUnmet = i == refusals.size() - 1;
       }
@@ -54,7 +54,7 @@ final class ModelDemands {
 
   private static Refusal summary(List<Refusal.OnPool> all) {
     Refusal.OnPool main =
-        Collections.min(all, Comparator.comparing(each -> PRECEDENCE.indexOf(each.problem())));
+        Collections.min(all, Comparator.comparingInt(each -> PRECEDENCE.indexOf(each.problem())));
     UnmetDemand.Candidates failed =
         all.stream()
             .map(each -> Objects.requireNonNull(each.unmet()).failed())
