@@ -118,6 +118,15 @@ final class ServerCommand implements Callable<Integer> {
               + " the client port plus 200.")
   private @Nullable String listenMetrics;
 
+  @Option(
+      names = "--pool-metrics",
+      paramLabel = "PREFIX",
+      split = ",",
+      description =
+          "Up to 16 prefixes. The metrics show the total use and capacity of the resource pools"
+              + " under each.")
+  private List<String> poolMetrics = List.of();
+
   @Mixin private EtcdOptions etcd = new EtcdOptions();
 
   @Option(
@@ -317,6 +326,8 @@ final class ServerCommand implements Callable<Integer> {
                   subscribersMax,
                   ShareSettings.parse(shares)),
               tls)
+          .withPoolMetrics(
+              poolMetrics.stream().map(String::strip).filter(each -> !each.isEmpty()).toList())
           .withEtcd(etcd.read(tls.clients()));
     } catch (IllegalArgumentException e) {
       throw new ConfigRefused(e.getMessage());

@@ -169,7 +169,8 @@ class AdministratorIT {
             usual.clientLimits(),
             ServerConfig.Tls.NONE,
             usual.etcd(),
-            usual.processors());
+            usual.processors(),
+            usual.poolMetrics());
     ManagedChannel channel =
         NettyChannelBuilder.forAddress(members.member(1).clients().socketAddress())
             .usePlaintext()

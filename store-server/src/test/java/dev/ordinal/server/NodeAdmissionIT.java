@@ -294,7 +294,8 @@ class NodeAdmissionIT {
             usual.clientLimits(),
             named(name),
             usual.etcd(),
-            usual.processors());
+            usual.processors(),
+            usual.poolMetrics());
     joined.add(ServerSupervisor.start(config, (_, _) -> {}));
     return joined.getLast();
   }

@@ -10,6 +10,7 @@ import dev.ordinal.server.auth.ShareSettings;
 import dev.ordinal.server.net.EventLoops;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param consensus the timing, queues and threads of consensus
  * @param etcd null if it does not serve etcd's API
  * @param processors the number of processors that it plans its threads for
+ * @param poolMetrics the prefixes whose pools the metrics sum
  */
 public record ServerConfig(
     Node node,
@@ -31,11 +33,20 @@ public record ServerConfig(
     ClientLimits clientLimits,
     Tls tls,
     @Nullable EtcdSettings etcd,
-    int processors) {
-  /** Throws {@link IllegalArgumentException} if the consensus settings are inconsistent. */
+    int processors,
+    List<String> poolMetrics) {
+  private static final int POOL_PREFIXES_MAX = 16;
+
+  /** Throws {@link IllegalArgumentException} if the settings are inconsistent or out of range. */
   public ServerConfig {
     var _ = consensus.settings();
     var _ = consensus.driver(processors);
+    poolMetrics = poolMetrics.stream().distinct().toList();
+    if (poolMetrics.size() > POOL_PREFIXES_MAX) {
+      throw new IllegalArgumentException(
+          "pool-metrics takes at most %d prefixes, but has %d"
+              .formatted(POOL_PREFIXES_MAX, poolMetrics.size()));
+    }
   }
 
   /** A server without etcd's API, for the processors of this machine. */
@@ -54,18 +65,26 @@ public record ServerConfig(
         clientLimits,
         tls,
         null,
-        Runtime.getRuntime().availableProcessors());
+        Runtime.getRuntime().availableProcessors(),
+        List.of());
   }
 
   /** The same server, which also serves etcd's API. */
   public ServerConfig withEtcd(@Nullable EtcdSettings settings) {
     return new ServerConfig(
-        node, addressing, consensus, memory, clientLimits, tls, settings, processors);
+        node, addressing, consensus, memory, clientLimits, tls, settings, processors, poolMetrics);
   }
 
   /** The same server, with the threads of a machine that has {@code count} processors. */
   public ServerConfig withProcessors(int count) {
-    return new ServerConfig(node, addressing, consensus, memory, clientLimits, tls, etcd, count);
+    return new ServerConfig(
+        node, addressing, consensus, memory, clientLimits, tls, etcd, count, poolMetrics);
+  }
+
+  /** The same server, whose metrics sum the pools under each of {@code prefixes}. */
+  public ServerConfig withPoolMetrics(List<String> prefixes) {
+    return new ServerConfig(
+        node, addressing, consensus, memory, clientLimits, tls, etcd, processors, prefixes);
   }
 
   /** The settings of the consensus driver. */

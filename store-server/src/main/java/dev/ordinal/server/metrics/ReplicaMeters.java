@@ -45,6 +45,7 @@ final class ReplicaMeters {
   private final MultiGauge lag;
   private final MultiGauge applyLag;
   private final MultiGauge silence;
+  private final PoolMeters pools;
 
   ReplicaMeters(
       MeterRegistry registry, StoreReplica replica, ReplicaFacts facts, Outbound outbound) {
@@ -64,6 +65,7 @@ final class ReplicaMeters {
     silence =
         ofMembers(
             "ordinal.member.silence", "seconds", "Time since the member last answered a heartbeat");
+    pools = new PoolMeters(registry, facts.config().poolMetrics());
     LogStore log = facts.folder().log();
     leadership();
     slots(log, replica.journal());
@@ -79,13 +81,14 @@ final class ReplicaMeters {
     backups(replica.journal(), facts.gate());
   }
 
-  /** Members come and go, so their gauges are made anew each time. */
+  /** Members and pools come and go, so their gauges are made anew each time. */
   void refresh() {
     ReplicaView view = replica.consensus();
     double tick = facts.config().consensus().tick().toNanos() / NANOS_PER_SECOND;
     rows(lag, view, peer -> peer.matched() < 0 ? Double.NaN : view.length() - peer.matched());
     rows(applyLag, view, peer -> Math.max(0, view.decided() - peer.applied()));
     rows(silence, view, peer -> peer.silentTicks() * tick);
+    pools.refresh(replica.journal().reader());
   }
 
   Readiness readiness() {
@@ -193,6 +196,11 @@ final class ReplicaMeters {
           "ordinal.refusals",
           "Transactions that failed validation after entering the log",
           () -> counts.refused(kind),
+          tag);
+      counter(
+          "ordinal.group.refusals",
+          "Refused groups, including those of transactions that committed",
+          () -> counts.refusedGroups(kind),
           tag);
       counter(
           "ordinal.door.refusals",

@@ -1,6 +1,7 @@
 package dev.ordinal.server.replica;
 
 import dev.ordinal.consensus.core.RequestAnswer;
+import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class CommitCounters {
   private final LongAdder retriesAnswered = new LongAdder();
   private final Map<RefusalKind, LongAdder> refused = adders(RefusalKind.class);
   private final Map<RefusalKind, LongAdder> refusedByPrecheck = adders(RefusalKind.class);
+  private final Map<RefusalKind, LongAdder> refusedGroups = adders(RefusalKind.class);
   private final Map<NotLogged, LongAdder> notLogged = adders(NotLogged.class);
   private final Map<Stage, LongAdder> nanos = adders(Stage.class);
 
@@ -93,10 +95,23 @@ public final class CommitCounters {
     Objects.requireNonNull(notLogged.get(reason)).add(commands);
   }
 
-  private static void refused(Outcome outcome, Map<RefusalKind, LongAdder> adders) {
+  private void refused(Outcome outcome, Map<RefusalKind, LongAdder> adders) {
     RefusalKind kind = RefusalKind.of(outcome);
     if (kind != null) {
       count(adders, kind);
+    }
+    if (outcome instanceof Outcome.Committed partly) {
+      countRefused(partly.groups());
+    } else if (outcome instanceof Outcome.Refused whole) {
+      countRefused(whole.groups());
+    }
+  }
+
+  private void countRefused(List<GroupOutcome> groups) {
+    for (int i = 0; i < groups.size(); i++) {
+      if (groups.get(i) instanceof GroupOutcome.Rejected(var refusal)) {
+        count(refusedGroups, RefusalKind.of(refusal));
+      }
     }
   }
 
@@ -137,6 +152,11 @@ public final class CommitCounters {
   /** The part of {@link #refusedByPrecheck()} of one kind. */
   public long refusedByPrecheck(RefusalKind kind) {
     return sum(refusedByPrecheck, kind);
+  }
+
+  /** Refused groups of one kind, whether or not the rest of their transaction committed. */
+  public long refusedGroups(RefusalKind kind) {
+    return sum(refusedGroups, kind);
   }
 
   /** Retries that got their recorded outcome without entering the log. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Why a transaction was refused, as a metric label. */
+/** Why a transaction or a group was refused, as a metric label. */
 public enum RefusalKind {
   WRITTEN,
   DELETED,
@@ -78,7 +78,7 @@ public enum RefusalKind {
     throw new IllegalStateException("a transaction without a refused group was refused");
   }
 
-  private static RefusalKind of(Refusal refusal) {
+  static RefusalKind of(Refusal refusal) {
     return switch (refusal) {
       case Refusal.Written _ -> WRITTEN;
       case Refusal.Deleted _ -> DELETED;

@@ -8,9 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.store.v1.Guard;
+import dev.ordinal.proto.store.v1.Policy;
 import dev.ordinal.proto.store.v1.Transaction;
 import dev.ordinal.server.net.HostPort;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
 import java.io.IOException;
 import java.net.Socket;
@@ -38,7 +41,7 @@ class MetricsEndpointTest {
 
   @BeforeAll
   void start(@TempDir Path folder) {
-    cluster = TestCluster.start(folder, 2);
+    cluster = TestCluster.start(folder, 2, config -> config.withPoolMetrics(List.of("node/")));
   }
 
   @AfterAll
@@ -72,6 +75,31 @@ class MetricsEndpointTest {
     await()
         .until(() -> figure(leader, "ordinal_member_lag_slots{member=\"" + follower + "\"}") == 0);
     assertThat(get(follower, "/metrics").body()).doesNotContain("ordinal_member_lag_slots{");
+  }
+
+  @Test
+  void eachRefusedPlacementOfABatchIsCountedAndThePoolsAreSummed() {
+    int leader = cluster.awaitLeader();
+    await().until(() -> figure(leader, "ordinal_feature_level") == FeatureLevel.NEWEST.number());
+    for (String pool : List.of("node/a", "node/b", "quota")) {
+      var _ = cluster.stub(leader).commit(commit(transaction(Requests.createPool(pool, "cpu=4"))));
+    }
+    Transaction.Builder batch = transaction().clearGroups().setPolicy(Policy.INCREMENTAL);
+    for (int i = 0; i < 50; i++) {
+      var placement = Requests.allocate("node/task" + i, "cpu=3", "node/gone").toBuilder();
+      placement.getAllocateBuilder().getDemandsBuilder(0).addPools(bytes("node/a"));
+      batch.addGroups(transaction(placement.build()).getGroups(0));
+    }
+
+    var _ = cluster.stub(leader).commit(commit(batch));
+
+    assertThat(figure(leader, "ordinal_group_refusals_total{kind=\"pool_exhausted\"}"))
+        .isEqualTo(49);
+    assertThat(figure(leader, "ordinal_refusals_total{kind=\"pool_exhausted\"}")).isZero();
+    String labels = "{dimension=\"cpu\",prefix=\"node/\"}";
+    assertThat(figure(leader, "ordinal_pool_used" + labels)).isEqualTo(3);
+    assertThat(figure(leader, "ordinal_pool_capacity" + labels)).isEqualTo(8);
+    assertThat(figure(leader, "ordinal_pool_sums_complete{prefix=\"node/\"}")).isEqualTo(1);
   }
 
   @Test

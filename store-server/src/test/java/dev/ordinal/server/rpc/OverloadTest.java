@@ -87,7 +87,8 @@ class OverloadTest {
         door,
         config.tls(),
         config.etcd(),
-        config.processors());
+        config.processors(),
+        config.poolMetrics());
   }
 
   @Test

@@ -58,7 +58,8 @@ class ReadsUnderWayIT {
         narrow,
         config.tls(),
         config.etcd(),
-        config.processors());
+        config.processors(),
+        config.poolMetrics());
   }
 
   @Test

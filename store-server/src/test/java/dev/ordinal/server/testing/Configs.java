@@ -24,6 +24,7 @@ public final class Configs {
         usual.clientLimits(),
         tls,
         usual.etcd(),
-        usual.processors());
+        usual.processors(),
+        usual.poolMetrics());
   }
 }

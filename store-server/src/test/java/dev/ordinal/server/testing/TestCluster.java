@@ -176,7 +176,8 @@ public final class TestCluster implements AutoCloseable {
             usual.clientLimits(),
             usual.tls(),
             usual.etcd(),
-            usual.processors());
+            usual.processors(),
+            usual.poolMetrics());
     replicas.start(joining, Stores.DIRECT);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.server.error.ErrorReason;
+import dev.ordinal.server.testing.Requests;
 import dev.ordinal.server.testing.TestCluster;
 import dev.ordinal.testbed.Http;
 import java.io.IOException;
@@ -74,7 +75,14 @@ class ReferenceTest {
 
   @Test
   void metricsAreThoseOfALeader(@TempDir Path folder) throws IOException {
-    try (TestCluster store = TestCluster.start(folder, 2, TestCluster.withEtcd())) {
+    var tuning = TestCluster.withEtcd().andThen(config -> config.withPoolMetrics(List.of("node")));
+    try (TestCluster store = TestCluster.start(folder, 2, tuning::apply)) {
+      var pool = Requests.commit(Requests.transaction(Requests.createPool("node", "cpu=1")));
+      // A new store refuses pools until it has raised its feature level.
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .ignoreExceptions()
+          .until(() -> store.stub(store.awaitLeader()).commit(pool) != null);
       String url =
           "http://%s/metrics".formatted(store.server(store.awaitLeader()).metricsAddress());
       System.gc(); // the JVM counts collections from the first one on
