@@ -245,7 +245,10 @@ class ConsoleWalkIT {
     browser.open("/key?name=pooled/task");
     check("Allocations", "pooled/node: cpu=500");
     browser.click("pooled/node");
-    check("Resource pool", "1 allocation, closed");
+    check("Resource pool", "1 allocation, closed", "pooled/task");
+    cloud.client().commit(Transaction.blind().setCapacity(pool, "cpu", 0).build()).orThrow();
+    browser.open("/pools?prefix=pooled/");
+    check("pooled/node", "500 of 0", "Overcommitted");
   }
 
   @Test

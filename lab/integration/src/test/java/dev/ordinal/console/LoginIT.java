@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AccessRule.Right;
+import dev.ordinal.client.AllocateGrant;
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -202,6 +205,35 @@ class LoginIT {
       await().until(() -> administrator.view("overview").path("clusters").size() == 1);
       assertThat(ann.view("overview").path("clusters")).isEmpty();
       assertThat(ann.view("pulse").path("clusters")).isEmpty();
+    }
+  }
+
+  @Test
+  void aViewerPagesThroughThePoolsAndHoldersThatTheyMayRead() {
+    Key pool = Key.of("node/a");
+    Amounts one = Amounts.of("cpu", 1);
+    Transaction.Builder rows =
+        Transaction.blind()
+            .createPool(pool, Amounts.of("cpu", 200))
+            .createPool(Key.of("quota"), one);
+    for (int i = 10; i < 70; i++) {
+      rows.allocate(Key.of("team/" + i), Value.of(""), Demand.of(one, pool));
+      rows.allocate(Key.of("others/" + i), Value.of(""), Demand.of(one, pool));
+    }
+    boss.commit(rows.build()).orThrow();
+    grant("team", "team/", Right.READ);
+    grant("team", "team/6", Right.READ);
+    boss.access()
+        .entries()
+        .apply(List.of(new AllocateGrant("team", Key.of("node/"))), List.of(), false);
+
+    try (Visitor team = loggedIn("team")) {
+      assertThat(team.view("pools").toString()).contains("node/a").doesNotContain("quota");
+      JsonNode first = team.view("holders?key=node/a");
+      assertThat(first.toString()).contains("team/10", "cpu=1").doesNotContain("others/");
+      assertThat(
+              team.view("holders?key=node/a&first=" + first.path("next").asString()).path("items"))
+          .hasSize(10);
     }
   }
 

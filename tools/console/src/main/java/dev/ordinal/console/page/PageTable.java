@@ -40,6 +40,9 @@ public final class PageTable {
     pages.put("data", data::listing);
     pages.put("data-difference", data::difference);
     pages.put("key", data::key);
+    PoolPages pools = new PoolPages(sources);
+    pages.put("pools", pools::pools);
+    pages.put("holders", pools::holders);
     pages.put("leases", new LeasePage(sources.client())::leases);
     JournalPages journal = new JournalPages(sources);
     pages.put("journal", journal::search);

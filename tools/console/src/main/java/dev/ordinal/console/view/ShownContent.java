@@ -7,7 +7,6 @@ import dev.ordinal.client.Pool;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -55,15 +54,18 @@ public record ShownContent(
   }
 
   /** A resource pool. */
-  public record ShownPool(List<Dimension> dimensions, long allocations, boolean closed) {
-    static ShownPool of(Pool pool) {
-      List<Dimension> all = new ArrayList<>();
-      pool.capacity()
-          .toMap()
-          .forEach((name, capacity) ->
-              all.add(
-                  new Dimension(name, Long.toString(pool.used().get(name)), capacity.toString())));
-      return new ShownPool(all, pool.allocations(), pool.isClosed());
+  public record ShownPool(
+      List<Dimension> dimensions, long allocations, boolean closed, boolean overcommitted) {
+    public static ShownPool of(Pool pool) {
+      List<Dimension> all =
+          pool.dimensions().stream()
+              .map(name ->
+                  new Dimension(
+                      name,
+                      Long.toString(pool.used().get(name)),
+                      Long.toString(pool.capacity().get(name))))
+              .toList();
+      return new ShownPool(all, pool.allocations(), pool.isClosed(), pool.isOvercommitted());
     }
   }
 
@@ -94,7 +96,7 @@ public record ShownContent(
       case Value value when value.pool().isPresent() ->
           new ShownContent(
               Form.POOL,
-              value.text(),
+              value.pool().orElseThrow().toString(),
               value.size(),
               false,
               null,

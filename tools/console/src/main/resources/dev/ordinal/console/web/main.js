@@ -14,6 +14,7 @@ import { KeyPage } from './pages/key.js';
 import { LeasesPage } from './pages/leases.js';
 import { LoginPage } from './pages/login.js';
 import { OverviewPage } from './pages/overview.js';
+import { PoolsPage } from './pages/pools.js';
 import { SchedulersPage } from './pages/schedulers.js';
 import { ServicePage } from './pages/service.js';
 import { ServicesPage } from './pages/services.js';
@@ -32,7 +33,7 @@ const SECTIONS = [
   { name: 'Jobs', applies: managed, pages: { '/jobs': JobsPage, '/job': JobPage } },
   { name: 'Shares', applies: managed, pages: { '/shares': SharesPage } },
   { name: 'Schedulers', applies: managed, pages: { '/schedulers': SchedulersPage } },
-  { name: 'Data', applies: always, pages: { '/data': DataPage, '/key': KeyPage, '/leases': LeasesPage } },
+  { name: 'Data', applies: always, pages: { '/data': DataPage, '/key': KeyPage, '/pools': PoolsPage, '/leases': LeasesPage } },
   { name: 'Journal', applies: always, pages: { '/journal': JournalPage, '/transaction': TransactionPage } },
 ];
 

@@ -185,7 +185,7 @@ class ViewsTest {
     assertThat(ShownContent.of(key, pool, ShownContent.BRIEF).pool())
         .isEqualTo(
             new ShownContent.ShownPool(
-                List.of(new ShownContent.Dimension("cpu", "1", "4")), 1, true));
+                List.of(new ShownContent.Dimension("cpu", "1", "4")), 1, true, false));
     assertThat(ShownContent.of(key, here, ShownContent.BRIEF).allocations())
         .containsExactly(new ShownContent.ShownAllocation("a", "cpu=1"));
     assertThat(Comparison.differ(here, there)).isTrue();

@@ -1,17 +1,17 @@
 // The keys of the store, browsed like folders.
 import { NONE } from '../core/format.js';
 import { h, tags } from '../core/html.js';
-import { change, link, linkHere } from '../core/route.js';
+import { change, link } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { briefContent, orderLink } from '../ui/content.js';
 import { Difference } from '../ui/difference.js';
 import { icon } from '../ui/icons.js';
 import { Heading, card, dataTabs, keyLink } from '../ui/parts.js';
 import { Empty, loaded } from '../ui/states.js';
-import { table } from '../ui/table.js';
+import { keyPager, table } from '../ui/table.js';
 import { TimeBar } from '../ui/time-bar.js';
 
-const { a, button, div, input, nav, span } = tags;
+const { a, input, nav, span } = tags;
 
 export const folderOf = (key) => key.slice(0, key.lastIndexOf('/') + 1);
 
@@ -42,26 +42,24 @@ function listing({ entries, next }, { prefix = '', first }) {
   }
   return [
     table('Keys', columns(prefix), entries, (entry) => entry.key),
-    (next || first) && div({ class: 'pager' },
-      first && a({ class: 'button', href: linkHere({ first: null }) }, 'First page'),
-      button({ disabled: !next, onClick: () => change({ first: next }) }, 'Next')),
+    keyPager(first, next),
   ];
 }
+
+export const prefixField = (prefix) =>
+  input({
+    type: 'search',
+    placeholder: 'Go to a prefix',
+    'aria-label': 'Prefix',
+    spellcheck: false,
+    value: prefix,
+    onInput: (event) => change({ prefix: event.target.value, first: null }),
+  });
 
 export function DataPage({ params, pulse }) {
   const { at, since, prefix = '', first } = params;
   const view = useView('data', { at, prefix, first }, 'commit');
-  const tools = [
-    crumbs(prefix),
-    input({
-      type: 'search',
-      placeholder: 'Go to a prefix',
-      'aria-label': 'Prefix',
-      spellcheck: false,
-      value: prefix,
-      onInput: (event) => change({ prefix: event.target.value, first: null }),
-    }),
-  ];
+  const tools = [crumbs(prefix), prefixField(prefix)];
   return [
     h(Heading, { title: 'Data', about: 'Keys, pools, counters and leases. Secrets are hidden.' }, dataTabs('/data')),
     h(TimeBar, { params, pulse, compares: true, ofKeys: true }),

@@ -5,6 +5,7 @@ import { link, linkHere } from '../core/route.js';
 import { useView } from '../core/view.js';
 import { folderOf } from './data.js';
 import { Claims } from './leases.js';
+import { Holders } from './pools.js';
 import { allocation, author, counter, dimensions, labels, orderLink, poolState } from '../ui/content.js';
 import { fieldChanges } from '../ui/difference.js';
 import { Heading, badge, card } from '../ui/parts.js';
@@ -51,6 +52,7 @@ export function KeyPage({ params, pulse }) {
         div({ class: 'stack' }, value(key.content),
           key.content.allocations.length > 0
             && card({ title: 'Allocations', about: 'Deleting this key frees them.' }, key.content.allocations.map(allocation)),
+          key.content.pool?.allocations > 0 && !at && h(Holders, { pool: name, first: params.first }),
           key.content.form === 'COUNTER' && !at && pulse.administrator && h(Claims, { counter: name, offset: params.offset })),
         history(key))
       : card({}, h(Empty, { title: 'This key does not exist at this moment' },

@@ -18,13 +18,13 @@ export function counter({ text, low, high }) {
     span({ class: 'note' }, `${bound(low)} to ${bound(high)}`));
 }
 
-export const poolState = ({ allocations, closed }) =>
-  `${exact(allocations)} ${Number(allocations) === 1 ? 'allocation' : 'allocations'}${closed ? ', closed' : ''}`;
+export const poolState = ({ allocations, closed, overcommitted }) =>
+  `${exact(allocations)} ${Number(allocations) === 1 ? 'allocation' : 'allocations'}${closed ? ', closed' : ''}${overcommitted ? ', overcommitted' : ''}`;
 
 export const dimensions = (pool) =>
   div({ class: 'dimensions' }, pool.dimensions.flatMap(({ name, used, capacity }) => [
     span({ class: 'mono' }, name),
-    bar([['busy', Number(used)]], Number(capacity)),
+    BigInt(used) > BigInt(capacity) ? bar([['bad', 1]], 1) : bar([['busy', Number(used)]], Number(capacity)),
     span({ class: 'note' }, `${exact(used)} of ${exact(capacity)}`)]));
 
 export const allocation = ({ pool, amounts }) => div(span({ class: 'mono' }, amounts || '0'), ' of ', keyLink(pool));

@@ -7,10 +7,10 @@ import { change, link } from '../core/route.js';
 const { a, button, dd, div, dl, dt, h1, h2, input, label, nav, option, p, section, select, span } = tags;
 
 const TONES = {
-  good: ['ACTIVE', 'RUNNING', 'STEADY', 'HEALTHY', 'COMPLETED', 'SUCCEEDED', 'ADDED'],
+  good: ['ACTIVE', 'RUNNING', 'STEADY', 'HEALTHY', 'COMPLETED', 'SUCCEEDED', 'ADDED', 'OPEN'],
   busy: ['PENDING', 'DEPLOYING', 'IN_PROGRESS', 'LEADER', 'CHANGED'],
-  warn: ['DRAINING', 'QUARANTINED', 'STOPPING', 'DEGRADED', 'BLOCKED', 'CANDIDATE', 'WAITING', 'LATE'],
-  bad: ['FAILED', 'CRASHING', 'DISCONNECTED', 'UNHEALTHY', 'DOWN', 'REMOVED'],
+  warn: ['DRAINING', 'QUARANTINED', 'STOPPING', 'DEGRADED', 'BLOCKED', 'CANDIDATE', 'WAITING', 'LATE', 'CLOSED'],
+  bad: ['FAILED', 'CRASHING', 'DISCONNECTED', 'UNHEALTHY', 'DOWN', 'REMOVED', 'OVERCOMMITTED'],
 };
 
 export const toneOf = (state) => Object.keys(TONES).find((tone) => TONES[tone].includes(state)) ?? 'plain';
@@ -80,7 +80,7 @@ export const search = (name, hint, params) =>
   });
 
 export const dataTabs = (current) =>
-  nav({ class: 'segments', 'aria-label': 'Data' }, [['/data', 'Keys'], ['/leases', 'Leases']].map(([path, name]) =>
+  nav({ class: 'segments', 'aria-label': 'Data' }, [['/data', 'Keys'], ['/pools', 'Pools'], ['/leases', 'Leases']].map(([path, name]) =>
     a({ href: link(path), 'aria-current': path === current ? 'page' : null }, name)));
 
 export const keyLink = (key, text = key) => a({ class: 'mono', href: link('/key', { name: key }) }, text);

@@ -1,8 +1,8 @@
 import { number } from '../core/format.js';
 import { tags } from '../core/html.js';
-import { change } from '../core/route.js';
+import { change, linkHere } from '../core/route.js';
 
-const { button, div, span, table: element, tbody, td, th, thead, tr } = tags;
+const { a, button, div, span, table: element, tbody, td, th, thead, tr } = tags;
 
 /**
  * A table. Each column is [heading, cell, classes], where the class `number` aligns to the right
@@ -14,6 +14,12 @@ export const table = (name, columns, rows, idOf = (_, index) => index) =>
       thead(tr(columns.map(([heading, , classes]) => th({ scope: 'col', class: classes }, heading)))),
       tbody(rows.map((row, index) =>
         tr({ key: idOf(row, index) }, columns.map(([, cell, classes]) => td({ class: classes }, cell(row))))))));
+
+/** The buttons under a list in key order. This page begins at the key `first`, and the following one at `next`. */
+export const keyPager = (first, next) =>
+  (next || first) && div({ class: 'pager' },
+    first && a({ class: 'button', href: linkHere({ first: null }) }, 'First page'),
+    button({ disabled: !next, onClick: () => change({ first: next }) }, 'Next'));
 
 /** The buttons under one page of a long list. `all` exceeds its total if the list was cut. */
 export function pager({ total, offset, size }, turn = (next) => change({ offset: next || null }), all = total) {

@@ -1,0 +1,110 @@
+package dev.ordinal.console.page;
+
+import dev.ordinal.client.AccessRule.Right;
+import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.Value;
+import dev.ordinal.console.source.Sources;
+import dev.ordinal.console.view.KeyNames;
+import dev.ordinal.console.view.ShownContent.ShownPool;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The resource pools under a prefix, and the rows that hold one pool. */
+record PoolPages(Sources sources) {
+  private static final int ITEMS_MAX = 50;
+
+  /** Pools may be rare among the keys, so a page ends after reading this much. */
+  private static final long SCANNED_BYTES_MAX = 4 << 20;
+
+  /** What reading a row costs beside its key and value. */
+  private static final int ROW_BYTES = 256;
+
+  /**
+   * One page.
+   *
+   * @param next the key at which the next page begins; null on the last page
+   */
+  record Page<T>(List<T> items, @Nullable String next) {}
+
+  record PoolLine(String key, ShownPool pool) {}
+
+  /** A row, with each of its allocations from the pool. */
+  record Holder(String key, List<String> amounts) {
+    static Holder of(Row row, Key pool) {
+      return new Holder(
+          KeyNames.of(row.key()),
+          row.allocations().stream()
+              .filter(each -> each.pool().equals(pool))
+              .map(each -> each.amounts().toString())
+              .toList());
+    }
+  }
+
+  Page<PoolLine> pools(PageRequest request) {
+    List<KeyRange> ranges = readable(request, request.key("prefix"));
+    Snapshot snapshot = sources.snapshot(request.at());
+    return page(ranges, snapshot::scan, PoolPages::poolLine);
+  }
+
+  private static Optional<PoolLine> poolLine(Row row) {
+    return row.isPool()
+        ? Optional.of(new PoolLine(KeyNames.of(row.key()), ShownPool.of(row.pool())))
+        : Optional.empty();
+  }
+
+  /** The store knows the holders only for the present. */
+  Page<Holder> holders(PageRequest request) {
+    Key pool = request.requiredKey("key");
+    request.viewer().require(Right.READ, pool);
+    return page(
+        readable(request, Optional.empty()),
+        range -> sources.client().holders(pool, range),
+        row -> Optional.of(Holder.of(row, pool)));
+  }
+
+  /** What the viewer may read from the page's first key on, as ascending, disjoint ranges. */
+  private static List<KeyRange> readable(PageRequest request, Optional<Key> prefix) {
+    List<KeyRange> ranges = new ArrayList<>();
+    for (Key part : request.viewer().partsOf(Right.READ, prefix)) {
+      if (ranges.isEmpty() || !ranges.getLast().contains(part)) {
+        ranges.add(KeyRange.prefix(part));
+      }
+    }
+    if (ranges.isEmpty()) {
+      ranges.add(KeyRange.all());
+    }
+    Key first = request.key("first").orElse(ranges.getFirst().start());
+    return ranges.stream()
+        .map(range -> range.contains(first) ? new KeyRange(first, range.end()) : range)
+        .filter(range -> range.start().compareTo(first) >= 0)
+        .toList();
+  }
+
+  private static <T> Page<T> page(
+      List<KeyRange> ranges,
+      Function<KeyRange, Stream<Row>> read,
+      Function<Row, Optional<T>> show) {
+    List<T> items = new ArrayList<>();
+    long bytes = 0;
+    for (KeyRange range : ranges) {
+      for (Iterator<Row> rows = read.apply(range).iterator(); rows.hasNext(); ) {
+        Row row = rows.next();
+        if (items.size() == ITEMS_MAX || bytes >= SCANNED_BYTES_MAX) {
+          return new Page<>(items, KeyNames.of(row.key()));
+        }
+        show.apply(row).ifPresent(items::add);
+        bytes += ROW_BYTES + row.key().toBytes().length;
+        bytes += row.content() instanceof Value value ? value.size() : 0;
+      }
+    }
+    return new Page<>(items, null);
+  }
+}
