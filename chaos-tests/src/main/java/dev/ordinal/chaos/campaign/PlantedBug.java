@@ -79,7 +79,10 @@ record PlantedBug(
         ofPools("M34 the allocations of an expired row are never freed", Kind.LEAKED),
         ofPools(
             "M35 allocations are lost in the snapshots of readers, mirrors and backups",
-            Kind.LEAKED));
+            Kind.LEAKED),
+        ofPools("M36 an overcommitted pool admits ordinary allocations", Kind.MISFIT),
+        ofPools("M37 a move takes a row off its lease", Kind.WRONG_END),
+        ofPools("M38 clearing a pool leaves one of several holders", Kind.WRONG_EFFECT));
   }
 
   private static PlantedBug ofPools(String name, Kind anomaly) {

@@ -81,13 +81,17 @@ final class Attempt {
       }
       case SeenChange.Allocate row -> {
         put(row.key(), row.text(), change);
-        check(rows.perform(row), change);
-        placements.put(
-            row.key(), rows.heldBy(row.key()).stream().map(SeenAllocation::pool).toList());
+        place(row);
       }
+      case SeenChange.Reallocate row -> place(row);
       case SeenChange.OnPools onPool -> check(rows.perform(onPool), change);
       case SeenChange.Gang _ -> throw new IllegalArgumentException("a gang in a gang: " + change);
     }
+  }
+
+  private void place(SeenChange.OnPools row) {
+    check(rows.perform(row), row);
+    placements.put(row.key(), rows.heldBy(row.key()).stream().map(SeenAllocation::pool).toList());
   }
 
   private void move(String key, long delta, SeenChange change) {

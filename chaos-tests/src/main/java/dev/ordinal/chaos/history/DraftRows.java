@@ -2,10 +2,12 @@ package dev.ordinal.chaos.history;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,50 +28,97 @@ final class DraftRows {
   boolean perform(SeenChange.OnPools change) {
     String key = change.key();
     SeenContent before = content(key);
+    String text = textOf(before);
     return switch (change) {
-      case SeenChange.Allocate row -> allocate(row);
-      case SeenChange.CreatePool(_, SeenAmounts capacity) ->
-          before == null && heldOf(key).isEmpty() && write(key, capacity, false);
+      case SeenChange.Allocate row -> allocate(key, row.text(), row.demands());
+      case SeenChange.Reallocate(_, List<SeenDemand> demands) ->
+          text != null && allocate(key, text, demands);
+      case SeenChange.Update update -> {
+        draft.put(key, SeenContent.of(update.text(), heldBy(key)));
+        yield text != null;
+      }
+      case SeenChange.DeleteHolders(_, Range rows) -> {
+        keysIn(rows).stream().filter(row -> holds(row, key)).forEach(row -> replace(row, null));
+        yield true;
+      }
+      case SeenChange.CreatePool(_, SeenAmounts capacity) -> {
+        write(key, capacity, false);
+        yield before == null && heldOf(key).isEmpty();
+      }
       case SeenChange.ResizePool(_, SeenAmounts capacity) ->
-          before instanceof SeenContent.Pool pool && write(key, capacity, pool.closed());
+          before instanceof SeenContent.Pool old
+              && capacity.covers(old.capacity().min(useOf(key)))
+              && ifPool(key, pool -> write(key, capacity, pool.closed()));
+      case SeenChange.SetCapacity(_, String dimension, long amount) ->
+          ifPool(key, pool -> write(key, pool.capacity().with(dimension, amount), pool.closed()));
       case SeenChange.ClosePool(_, boolean closed) ->
-          before instanceof SeenContent.Pool pool && write(key, pool.capacity(), closed);
+          ifPool(key, pool -> write(key, pool.capacity(), closed));
     };
   }
 
-  private boolean allocate(SeenChange.Allocate row) {
-    List<SeenAllocation> had = new ArrayList<>(heldBy(row.key()));
+  private static @Nullable String textOf(@Nullable SeenContent content) {
+    return switch (content) {
+      case null -> null;
+      case SeenContent.Text(String text) -> text;
+      case SeenContent.Allocated(String text, _) -> text;
+      case SeenContent.Pool _, SeenContent.Counter _ -> null;
+    };
+  }
+
+  /** Returns whether {@code key} is a pool. */
+  private boolean ifPool(String key, Consumer<SeenContent.Pool> change) {
+    if (content(key) instanceof SeenContent.Pool pool) {
+      change.accept(pool);
+      return true;
+    }
+    return false;
+  }
+
+  private boolean allocate(String key, String text, List<SeenDemand> demands) {
+    Map<String, SeenAmounts> earlierUse = new TreeMap<>();
+    heldBy(key).forEach(each -> earlierUse.put(each.pool(), useOf(each.pool())));
     List<SeenAllocation> made = new ArrayList<>();
-    replace(row.key(), new SeenContent.Text(row.text()));
-    for (SeenDemand demand : row.demands()) {
-      Optional<SeenAllocation> chosen =
+    replace(key, new SeenContent.Text(text));
+    for (SeenDemand demand : demands) {
+      Stream<String> fitting =
           demand.pools().stream()
-              .map(pool -> new SeenAllocation(pool, demand.amounts()))
-              .filter(wanted -> admits(wanted, had))
-              .findFirst();
-      if (chosen.isEmpty()) {
+              .filter(pool -> admits(pool, demand.amounts(), earlierUse.get(pool)));
+      Stream<String> forced =
+          demand.pools().stream()
+              .filter(pool -> demand.forced() && content(pool) instanceof SeenContent.Pool);
+      List<String> chosen =
+          Stream.concat(fitting, forced).distinct().limit(demand.distinct()).toList();
+      if (chosen.size() < demand.distinct()) {
         return false;
       }
-      covering(chosen.get(), had).ifPresent(had::remove);
-      made.add(chosen.get());
-      replace(row.key(), SeenContent.of(row.text(), made));
+      chosen.forEach(pool -> made.add(new SeenAllocation(pool, demand.amounts())));
+      replace(key, SeenContent.of(text, made));
     }
     return true;
   }
 
-  /** A closed pool admits only what the row {@code had} of it. */
-  private boolean admits(SeenAllocation wanted, List<SeenAllocation> had) {
-    return content(wanted.pool()) instanceof SeenContent.Pool pool
-        && pool.capacity().covers(SeenAmounts.sum(heldOf(wanted.pool())).plus(wanted.amounts()))
-        && (!pool.closed() || covering(wanted, had).isPresent());
+  /**
+   * A row may always take back what it had, even from a closed or overcommitted pool.
+   *
+   * @param earlierUse of the pool, before the row freed its part; null if the row had none
+   */
+  private boolean admits(String key, SeenAmounts wanted, @Nullable SeenAmounts earlierUse) {
+    if (!(content(key) instanceof SeenContent.Pool pool)) {
+      return false;
+    }
+    SeenAmounts needed = useOf(key).plus(wanted).inDimensionsOf(wanted);
+    if (earlierUse == null) {
+      return !pool.closed() && pool.capacity().covers(needed);
+    }
+    return (pool.closed() ? earlierUse : earlierUse.max(pool.capacity())).covers(needed);
   }
 
-  private static Optional<SeenAllocation> covering(
-      SeenAllocation wanted, List<SeenAllocation> had) {
-    return had.stream()
-        .filter(
-            each -> each.pool().equals(wanted.pool()) && each.amounts().covers(wanted.amounts()))
-        .findFirst();
+  private boolean holds(String row, String pool) {
+    return heldBy(row).stream().anyMatch(each -> each.pool().equals(pool));
+  }
+
+  private SeenAmounts useOf(String pool) {
+    return SeenAmounts.sum(heldOf(pool));
   }
 
   /** Writes or deletes any key, and the pools of its old and its new allocations. */
@@ -79,17 +128,15 @@ final class DraftRows {
     changed.addAll(heldBy(key));
     for (SeenAllocation each : changed) {
       if (content(each.pool()) instanceof SeenContent.Pool pool) {
-        boolean _ = write(each.pool(), pool.capacity(), pool.closed());
+        write(each.pool(), pool.capacity(), pool.closed());
       }
     }
   }
 
-  /** Returns whether {@code capacity} covers the use. */
-  private boolean write(String key, SeenAmounts capacity, boolean closed) {
+  private void write(String key, SeenAmounts capacity, boolean closed) {
     List<SeenAllocation> held = heldOf(key);
     SeenAmounts used = SeenAmounts.sum(held);
     draft.put(key, new SeenContent.Pool(capacity, used, held.size(), closed));
-    return capacity.covers(used);
   }
 
   /** Whether a row holds a part of a pool that is gone. */

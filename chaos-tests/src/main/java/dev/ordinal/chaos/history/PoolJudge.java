@@ -4,13 +4,17 @@ import dev.ordinal.chaos.history.Anomaly.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the use of each pool is the sum of its allocations, and within its capacity (I30). It
- * looks at every state of the journal, and at every read that has all pools and their rows. It does
- * not ask how a state came about: {@link JournalJudge} does that.
+ * Checks that the use of each pool is the sum of its allocations, and within its capacity unless a
+ * client asked to overcommit it (I30). It looks at every state of the journal, and at every read
+ * that has all pools and their rows. {@link JournalJudge} checks how a state came about, and so
+ * that no ordinary allocation was admitted beyond capacity.
  */
 public final class PoolJudge {
   /** Of all pools, and of all rows that allocate. */
@@ -23,15 +27,38 @@ public final class PoolJudge {
   /** One anomaly for each wrong pool in each state. */
   public static List<Anomaly> judge(History history) {
     List<Anomaly> anomalies = new ArrayList<>();
+    Set<String> exempt =
+        history.commits().stream()
+            .flatMap(commit -> overcommitted(commit.transaction().changes()))
+            .collect(Collectors.toSet());
     HistoryReplay replay = new HistoryReplay();
     for (JournalEntry entry : changes(history)) {
       replay.apply(entry);
-      check(replay.rows(List.of(KEYS)), "the journal at " + entry.order(), anomalies);
+      check(replay.rows(List.of(KEYS)), "the journal at " + entry.order(), exempt, anomalies);
     }
     for (SeenOperation.Read read : wholeReads(history)) {
-      check(read.rows(), "a read at " + read.reading().order(), anomalies);
+      check(read.rows(), "a read at " + read.reading().order(), exempt, anomalies);
     }
     return anomalies;
+  }
+
+  /** The pools whose use may exceed their capacity after {@code changes}. Gangs force nothing. */
+  private static Stream<String> overcommitted(List<SeenChange> changes) {
+    return changes.stream()
+        .flatMap(change -> {
+          if (change instanceof SeenChange.Allocate row) {
+            return forced(row.demands());
+          } else if (change instanceof SeenChange.Reallocate row) {
+            return forced(row.demands());
+          }
+          return change instanceof SeenChange.SetCapacity set
+              ? Stream.of(set.key())
+              : Stream.empty();
+        });
+  }
+
+  private static Stream<String> forced(List<SeenDemand> demands) {
+    return demands.stream().filter(SeenDemand::forced).flatMap(demand -> demand.pools().stream());
   }
 
   /** How many states it looks at. */
@@ -57,7 +84,8 @@ public final class PoolJudge {
     return range.contains(KEYS.from()) && range.until().compareTo(KEYS.until()) >= 0;
   }
 
-  private static void check(List<SeenRow> rows, String where, List<Anomaly> anomalies) {
+  private static void check(
+      List<SeenRow> rows, String where, Set<String> exempt, List<Anomaly> anomalies) {
     Map<String, SeenContent.Pool> pools = new TreeMap<>();
     Map<String, List<SeenAllocation>> byPool = new TreeMap<>();
     for (SeenRow row : rows) {
@@ -70,7 +98,7 @@ public final class PoolJudge {
       }
     }
     byPool.forEach((key, held) -> {
-      Kind kind = anomaly(pools.get(key), held);
+      Kind kind = anomaly(pools.get(key), held, exempt.contains(key));
       if (kind != null) {
         anomalies.add(
             new Anomaly(
@@ -81,10 +109,10 @@ public final class PoolJudge {
   }
 
   private static @Nullable Kind anomaly(
-      SeenContent.@Nullable Pool pool, List<SeenAllocation> held) {
+      SeenContent.@Nullable Pool pool, List<SeenAllocation> held, boolean mayOvercommit) {
     SeenAmounts sum = SeenAmounts.sum(held);
     if (pool == null
-        || !pool.capacity().covers(sum)
+        || (!mayOvercommit && !pool.capacity().covers(sum))
         || !pool.used().covers(sum)
         || pool.allocations() < held.size()) {
       return Kind.ALLOCATED_TWICE;

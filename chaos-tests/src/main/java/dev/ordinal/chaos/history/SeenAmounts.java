@@ -22,6 +22,23 @@ public record SeenAmounts(long cpu, long memory) {
     return new SeenAmounts(cpu + other.cpu, memory + other.memory);
   }
 
+  SeenAmounts max(SeenAmounts other) {
+    return new SeenAmounts(Math.max(cpu, other.cpu), Math.max(memory, other.memory));
+  }
+
+  SeenAmounts min(SeenAmounts other) {
+    return new SeenAmounts(Math.min(cpu, other.cpu), Math.min(memory, other.memory));
+  }
+
+  SeenAmounts with(String dimension, long amount) {
+    return dimension.equals(CPU) ? new SeenAmounts(amount, memory) : new SeenAmounts(cpu, amount);
+  }
+
+  /** These amounts, in only the dimensions that {@code other} has. */
+  SeenAmounts inDimensionsOf(SeenAmounts other) {
+    return new SeenAmounts(other.cpu == 0 ? 0 : cpu, other.memory == 0 ? 0 : memory);
+  }
+
   boolean covers(SeenAmounts other) {
     return cpu >= other.cpu && memory >= other.memory;
   }

@@ -42,7 +42,26 @@ public sealed interface SeenChange {
   /** Where nothing exists. */
   record CreatePool(String key, SeenAmounts capacity) implements OnPools {}
 
-  /** Not below the pool's use. */
+  /** Changes one part of an existing row, which keeps its tenure. */
+  sealed interface Partial extends OnPools {}
+
+  /** Replaces only the allocations. */
+  record Reallocate(String key, List<SeenDemand> demands) implements Partial {
+    public Reallocate {
+      demands = List.copyOf(demands);
+    }
+  }
+
+  /** Replaces only the text. */
+  record Update(String key, String text) implements Partial {}
+
+  /** Sets one dimension, even below its use. */
+  record SetCapacity(String key, String dimension, long amount) implements OnPools {}
+
+  /** Deletes those of {@code rows} that hold a part of the pool {@code key}. */
+  record DeleteHolders(String key, Range rows) implements OnPools {}
+
+  /** Lowers no dimension below its use. */
   record ResizePool(String key, SeenAmounts capacity) implements OnPools {}
 
   /** Closes a pool to new allocations, or opens it. */
@@ -70,6 +89,7 @@ public sealed interface SeenChange {
         if (change instanceof Attach
             || change instanceof Claim
             || change instanceof Gang
+            || change instanceof Partial
             || (change instanceof Allocate row && row.tenure() != null)) {
           throw new IllegalArgumentException("not in a gang: " + change);
         }

@@ -45,7 +45,9 @@ final class Tenures {
   /** What {@code entry} holds ends as {@code commit} wants, null if nobody sent it. */
   void apply(JournalEntry entry, SeenOperation.@Nullable Commit commit) {
     for (Effect effect : entry.effects()) {
-      byKey.remove(effect.key());
+      if (commit == null || !keepsTenure(commit, effect.key())) {
+        byKey.remove(effect.key());
+      }
       long owned = effect.content() == null ? 0 : StoreRows.lease(effect.key());
       if (owned != 0) {
         byKey.put(effect.key(), leased(owned));
@@ -54,6 +56,12 @@ final class Tenures {
     if (commit != null) {
       tenuresOf(commit).forEach((key, tenure) -> byKey.put(key, term(tenure, commit)));
     }
+  }
+
+  /** No transaction of a history writes a row both in part and as a whole. */
+  private static boolean keepsTenure(SeenOperation.Commit commit, String key) {
+    return commit.transaction().changes().stream()
+        .anyMatch(change -> change instanceof SeenChange.Partial row && row.key().equals(key));
   }
 
   private static Map<String, SeenTenure> tenuresOf(SeenOperation.Commit commit) {

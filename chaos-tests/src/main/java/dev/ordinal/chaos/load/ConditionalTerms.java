@@ -29,9 +29,17 @@ public final class ConditionalTerms {
     List<Range> found = seen.stream().map(row -> Range.of(row.key())).toList();
     Reading reading = transaction.reading();
     return transaction.gang() == null
-        && transaction.changes().stream().noneMatch(SeenChange.Allocate.class::isInstance)
-        && !transaction.changes().stream().allMatch(SeenChange.Delete.class::isInstance)
+        && transaction.changes().stream().noneMatch(ConditionalTerms::allocates)
+        && !transaction.changes().stream().allMatch(ConditionalTerms::deletes)
         && (reading == null || found.containsAll(reading.ranges()));
+  }
+
+  private static boolean allocates(SeenChange change) {
+    return change instanceof SeenChange.Allocate || change instanceof SeenChange.Reallocate;
+  }
+
+  private static boolean deletes(SeenChange change) {
+    return change instanceof SeenChange.Delete || change instanceof SeenChange.DeleteHolders;
   }
 
   /** The outer branch checks the reads, and the inner one the guards. */

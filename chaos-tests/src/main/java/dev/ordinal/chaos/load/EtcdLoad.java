@@ -8,6 +8,7 @@ import dev.ordinal.chaos.history.JournalEntry;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.workload.ClientPlan;
+import dev.ordinal.chaos.workload.PoolSupport;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
@@ -53,7 +54,7 @@ public final class EtcdLoad implements RecordedLoad {
     context =
         new LoadContext(
             addresses,
-            new Workload(chance.split(), () -> false),
+            new Workload(chance.split(), () -> PoolSupport.NONE),
             new Recorder(),
             new CountDownLatch(1));
     members = new EtcdMembers(endpoints);

@@ -9,20 +9,24 @@ import dev.ordinal.chaos.history.RegisterJudge;
 import dev.ordinal.chaos.history.SeenOperation;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.chaos.workload.ClientPlan;
+import dev.ordinal.chaos.workload.PoolSupport;
 import dev.ordinal.chaos.workload.Workload;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.ReplicaHealth;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.simulation.conditions.Chance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +35,6 @@ import org.jspecify.annotations.Nullable;
  * used by nobody else, and keeps its whole journal.
  */
 public final class Load implements RecordedLoad {
-  private static final List<String> LEVELS_WITH_POOLS =
-      Stream.of(FeatureLevel.values())
-          .filter(level -> level.isAtLeast(FeatureLevel.V0_7))
-          .map(FeatureLevel::version)
-          .toList();
-
   /** By prefix; each is followed by one who stays and one who moves. */
   private static final List<String> FOLLOWED =
       List.of(Subscriber.EVERYTHING, AppendJudge.LISTS, "note/");
@@ -79,14 +77,14 @@ public final class Load implements RecordedLoad {
    */
   public static Load start(List<String> addresses, int clients, long seed) {
     Chance chance = Chance.of(seed);
-    AtomicBoolean hasPools = new AtomicBoolean();
-    Workload workload = new Workload(chance.split(), hasPools::get);
+    AtomicReference<PoolSupport> pools = new AtomicReference<>(PoolSupport.NONE);
+    Workload workload = new Workload(chance.split(), () -> Objects.requireNonNull(pools.get()));
     Load load =
         new Load(
             new LoadContext(addresses, workload, new Recorder(), new CountDownLatch(1)), chance);
     load.begin(clients, chance);
     load.run(() -> {
-      hasPools.set(load.awaitPools(chance));
+      load.followLevel(pools, chance);
       return null;
     });
     return load;
@@ -156,27 +154,26 @@ public final class Load implements RecordedLoad {
     }
   }
 
-  /**
-   * A run may begin with replicas of a release without pools. Returns false if it ends with them.
-   */
-  private boolean awaitPools(Chance chance) throws InterruptedException {
-    while (context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
-      if (hasPools(chance.pick(context.addresses()))) {
-        return true;
-      }
+  /** A run may begin with replicas of an older release, and upgrade them. */
+  private void followLevel(AtomicReference<PoolSupport> pools, Chance chance)
+      throws InterruptedException {
+    while (pools.get() != PoolSupport.FULL && context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
+      levelAt(chance.pick(context.addresses()))
+          .filter(level -> level.isAtLeast(FeatureLevel.V0_7))
+          .map(level -> level.isAtLeast(FeatureLevel.V0_8) ? PoolSupport.FULL : PoolSupport.BASIC)
+          .ifPresent(pools::set);
     }
-    return false;
   }
 
-  private boolean hasPools(String address) {
+  private Optional<FeatureLevel> levelAt(String address) {
     try {
-      return lastReader
-          .client()
-          .health(address)
-          .filter(health -> LEVELS_WITH_POOLS.contains(health.featureLevel()))
-          .isPresent();
+      String version =
+          lastReader.client().health(address).map(ReplicaHealth::featureLevel).orElse("");
+      return Stream.of(FeatureLevel.values())
+          .filter(level -> level.version().equals(version))
+          .findAny();
     } catch (OrdinalException unanswered) {
-      return false;
+      return Optional.empty();
     }
   }
 

@@ -6,6 +6,7 @@ import dev.ordinal.chaos.history.SeenChange;
 import dev.ordinal.chaos.history.SeenContent;
 import dev.ordinal.chaos.history.SeenDemand;
 import dev.ordinal.chaos.history.SeenTenure;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
@@ -30,7 +31,15 @@ final class PoolTerms {
               key,
               ClientTerms.value(text),
               tenure == null ? Tenure.forever() : ClientTerms.tenure(tenure),
-              demands.stream().map(PoolTerms::demand).toArray(Demand[]::new));
+              demands.stream().map(PoolTerms::demand).toArray(AllocationRequest[]::new));
+      case SeenChange.Reallocate(_, List<SeenDemand> demands) ->
+          Operation.reallocate(
+              key, demands.stream().map(PoolTerms::demand).toArray(AllocationRequest[]::new));
+      case SeenChange.Update(_, String text) -> Operation.update(key, ClientTerms.value(text));
+      case SeenChange.SetCapacity(_, String dimension, long amount) ->
+          Operation.setCapacity(key, dimension, amount);
+      case SeenChange.DeleteHolders(_, var rows) ->
+          Operation.deleteHolders(key, ClientTerms.range(rows));
       case SeenChange.CreatePool(_, SeenAmounts capacity) ->
           Operation.createPool(key, amounts(capacity));
       case SeenChange.ResizePool(_, SeenAmounts capacity) ->
@@ -40,9 +49,11 @@ final class PoolTerms {
     };
   }
 
-  private static Demand demand(SeenDemand demand) {
-    return Demand.of(
-        amounts(demand.amounts()), demand.pools().stream().map(ClientTerms::key).toList());
+  private static AllocationRequest demand(SeenDemand demand) {
+    AllocationRequest plain =
+        Demand.of(amounts(demand.amounts()), demand.pools().stream().map(ClientTerms::key).toList())
+            .distinct(demand.distinct());
+    return demand.forced() ? plain.forced() : plain;
   }
 
   private static Amounts amounts(SeenAmounts amounts) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Follows the journal, and finds the {@link RareEvent}s of resource pools. */
 final class PoolSights {
@@ -19,6 +20,10 @@ final class PoolSights {
   List<RareEvent> in(JournalRecord record, boolean isExpiry) {
     List<RareEvent> events = new ArrayList<>();
     for (Effect effect : record.effects()) {
+      if (effect.state() instanceof KeyState.Pool(var pool)
+          && IntStream.range(0, pool.dimensions()).anyMatch(i -> pool.used(i) > pool.capacity(i))) {
+        events.add(RareEvent.OVERCOMMITTED);
+      }
       Effect before =
           effect.state().allocations().isEmpty()
               ? holders.remove(effect.key())

@@ -52,6 +52,8 @@ public enum RareEvent {
   FREED_BY_A_TIME_TO_LIVE,
   /** A pool was deleted together with its allocations. */
   POOL_DRAINED,
+  /** The use of a pool exceeded its capacity. */
+  OVERCOMMITTED,
   /** A replica took over the state of another one. */
   INSTALLED
 }

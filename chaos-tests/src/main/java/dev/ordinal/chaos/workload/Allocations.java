@@ -14,7 +14,9 @@ import dev.ordinal.chaos.workload.ClientPlan.Freshness;
 import dev.ordinal.simulation.conditions.Chance;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,8 +40,8 @@ final class Allocations {
   static ClientPlan draw(Chance chance, SeenTenure tenure) {
     String job = job(chance);
     return switch (chance.between(1, 16)) {
-      case 1, 2, 3 -> place(job, null, demands(chance));
-      case 4, 5, 6 -> place(job, tenure, demands(chance));
+      case 1, 2, 3 -> place(List.of(job), null, demands(chance));
+      case 4, 5, 6 -> place(List.of(job), tenure, demands(chance));
       case 7, 8 -> gang(chance);
       case 9 -> {
         List<SeenDemand> demands = chance.oneIn(4) ? List.of() : demands(chance);
@@ -55,9 +57,72 @@ final class Allocations {
     };
   }
 
-  /** Places or moves {@code job}, and first creates the pools that it has not seen. */
+  /** Needs {@link PoolSupport#FULL}. It overcommits nodes, but never the quota. */
+  static ClientPlan drawAdjustment(Chance chance, SeenTenure tenure) {
+    String job = job(chance);
+    String node = chance.pick(NODES);
+    return switch (chance.between(1, 18)) {
+      // Two jobs that expire together show whether a later change detaches one of them.
+      case 1, 2, 3, 4 -> place(List.of(job, job + "b"), tenure, forcedOrDistinct(chance));
+      case 5, 6, 7, 8 -> {
+        List<SeenDemand> demands = chance.oneIn(2) ? demands(chance) : forcedOrDistinct(chance);
+        yield onNewest(job, (row, _) -> new SeenChange.Reallocate(row, demands));
+      }
+      case 9 -> {
+        List<SeenDemand> demands = chance.oneIn(4) ? List.of() : forcedOrDistinct(chance);
+        yield ifUnchanged(job, _ -> new SeenChange.Reallocate(job, demands));
+      }
+      case 10 -> ifUnchanged(job, id -> new SeenChange.Update(job, id));
+      case 11 -> onNewest(job, SeenChange.Update::new);
+      case 12 -> blind(new SeenChange.SetCapacity(node, SeenAmounts.CPU, chance.between(0, 8)));
+      case 13 ->
+          blind(new SeenChange.SetCapacity(node, SeenAmounts.MEMORY, chance.pick(0, 40, 120)));
+      case 14, 15 -> {
+        Range rows = chance.oneIn(2) ? PoolJudge.KEYS : new Range(job(0), job);
+        yield blind(new SeenChange.DeleteHolders(chance.pick(POOLS), rows));
+      }
+      case 16, 17 -> blind(new SeenChange.ClosePool(chance.pick(POOLS), true));
+      default ->
+          ClientPlan.blind(_ ->
+              List.of(
+                  new SeenChange.DeleteHolders(node, PoolJudge.KEYS),
+                  new SeenChange.Delete(Range.of(node))));
+    };
+  }
+
+  /**
+   * Blindly changes the placed job that was written last, or else {@code fallback}.
+   *
+   * @param change gets the job, and the ID of the transaction
+   */
+  private static ClientPlan onNewest(
+      String fallback, BiFunction<String, String, SeenChange> change) {
+    return new ClientPlan(
+        Freshness.LOCAL,
+        List.of(PoolJudge.KEYS),
+        (id, _, seen) -> {
+          String job =
+              seen.stream()
+                  .filter(row -> !row.content().held().isEmpty())
+                  .max(Comparator.comparingLong(SeenRow::since))
+                  .map(SeenRow::key)
+                  .orElse(fallback);
+          return new SeenTransaction(id, null, List.of(), List.of(change.apply(job, id)));
+        });
+  }
+
+  /** Up to five allocations, of which two may share a node. */
+  private static List<SeenDemand> forcedOrDistinct(Chance chance) {
+    SeenDemand plain = demands(chance).getFirst();
+    int distinct = chance.between(1, plain.pools().size());
+    List<SeenDemand> all = new ArrayList<>(chance.oneIn(2) ? demands(chance) : List.of());
+    all.add(new SeenDemand(plain.amounts(), plain.pools(), distinct, !chance.oneIn(3)));
+    return all;
+  }
+
+  /** Places or moves {@code jobs}, and first creates the pools that it has not seen. */
   private static ClientPlan place(
-      String job, @Nullable SeenTenure tenure, List<SeenDemand> demands) {
+      List<String> jobs, @Nullable SeenTenure tenure, List<SeenDemand> demands) {
     return new ClientPlan(
         Freshness.LOCAL,
         List.of(PoolJudge.KEYS),
@@ -68,7 +133,7 @@ final class Allocations {
               changes.add(new SeenChange.CreatePool(pool, new SeenAmounts(6, 120)));
             }
           }
-          changes.add(new SeenChange.Allocate(job, id, tenure, demands));
+          jobs.forEach(job -> changes.add(new SeenChange.Allocate(job, id, tenure, demands)));
           return new SeenTransaction(id, null, List.of(), changes);
         });
   }

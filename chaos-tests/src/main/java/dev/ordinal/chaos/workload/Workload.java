@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,21 +57,24 @@ public final class Workload {
 
   private final KeyPool registers;
   private final KeyPool lists;
-  private final BooleanSupplier hasPools;
+  private final Supplier<PoolSupport> pools;
 
   /** Some that were granted; they may have ended. */
   private final Deque<Long> leases = new ArrayDeque<>();
 
-  /** It uses resource pools while {@code hasPools} says that the store has them. */
-  public Workload(Chance chance, BooleanSupplier hasPools) {
-    this.hasPools = hasPools;
+  /** It uses resource pools as far as {@code pools} says that the store supports them. */
+  public Workload(Chance chance, Supplier<PoolSupport> pools) {
+    this.pools = pools;
     this.registers = new KeyPool(RegisterJudge.REGISTERS, chance.between(1, 6), REGISTER_USES_MAX);
     this.lists = new KeyPool(AppendJudge.LISTS, chance.between(1, 4), APPENDS_MAX);
   }
 
   public synchronized ClientPlan draw(Chance chance) {
-    if (hasPools.getAsBoolean() && chance.oneIn(3)) {
-      return Allocations.draw(chance, tenure(chance));
+    PoolSupport support = pools.get();
+    if (support != PoolSupport.NONE && chance.oneIn(3)) {
+      return support == PoolSupport.FULL && chance.oneIn(2)
+          ? Allocations.drawAdjustment(chance, tenure(chance))
+          : Allocations.draw(chance, tenure(chance));
     }
     return switch (chance.between(1, 19)) {
       case 1, 2 -> write(chance);

@@ -73,13 +73,27 @@ def write(writes: store.Writes, option: Json) -> store.Writes:
     return writes
 
 
+def demand_of(demand: Json) -> store.Demand:
+    plain = store.Demand(demand["amounts"], demand["pools"])
+    counted = plain.distinct(demand["distinct"]) if demand["distinct"] > 1 else plain
+    return counted.forced() if demand["forced"] else counted
+
+
 def write_on_pools(writes: store.Writes, key: bytes, change: Json) -> None:
     match change:
         case {"type": "Allocate", "text": text, "demands": demands}:
             tenure = change["tenure"] or {}
             ttl = tenure["time"] / 1e9 if "time" in tenure else None
-            wanted = [store.Demand(**each) for each in demands]
+            wanted = [demand_of(each) for each in demands]
             writes.allocate(key, raw(text), *wanted, lease=tenure.get("lease"), ttl=ttl)
+        case {"type": "Reallocate", "demands": demands}:
+            writes.reallocate(key, *(demand_of(each) for each in demands))
+        case {"type": "Update", "text": text}:
+            writes.update(key, raw(text))
+        case {"type": "SetCapacity", "dimension": dimension, "amount": amount}:
+            writes.set_capacity(key, dimension, amount)
+        case {"type": "DeleteHolders", "rows": rows}:
+            writes.delete_holders(key, range_of(rows))
         case {"type": "CreatePool", "capacity": capacity}:
             writes.create_pool(key, capacity)
         case {"type": "ResizePool", "capacity": capacity}:

@@ -107,6 +107,30 @@ class PoolJudgeTest {
   }
 
   @Test
+  void onlyAForcedDemandMayExceedTheCapacity() {
+    String other = "pool/job2";
+    Told told = new Told.Committed(2, List.of(0), Map.of(other, List.of(NODE)));
+    JournalEntry beyond = entry(2, "b", new Effect(other, PLACED), node(2));
+    SeenChange forced =
+        new SeenChange.Allocate(
+            other, "", null, List.of(new SeenDemand(cpu(3), List.of(NODE), 1, true)));
+
+    assertThat(kinds(TOLD, then(forced, told), beyond)).isEmpty();
+    assertThat(kinds(TOLD, then(allocate(other, 3), told), beyond))
+        .containsExactly(Kind.ALLOCATED_TWICE, Kind.MISFIT);
+  }
+
+  @Test
+  void anUpdatedRowStillExpiresAndAnOverwrittenOneDoesNot() {
+    JournalEntry written = entry(2, "b", new Effect(JOB, PLACED));
+    JournalEntry ended = entry(3, JournalEntry.ENDED, effect(JOB, null), node(0));
+
+    assertThat(kinds(TOLD, then(new SeenChange.Update(JOB, ""), at(2)), written, ended)).isEmpty();
+    assertThat(kinds(TOLD, then(new SeenChange.Put(JOB, ""), at(2)), written, ended))
+        .containsExactly(Kind.WRONG_END);
+  }
+
+  @Test
   void theOutcomeMustNameThePool() {
     assertThat(kinds(at(1), List.of())).containsExactly(Kind.WRONG_OUTCOME);
   }
