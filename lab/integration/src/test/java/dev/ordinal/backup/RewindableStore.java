@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class RewindableStore implements AutoCloseable {
   static final String PREFIX = "k/";
 
-  /** Each other row holds one slot of it. */
+  /** Each other row holds one of its two slots, so it is often overcommitted. */
   private static final Key POOL = Key.of(PREFIX + "pool");
 
   /** The rows of an order ID, and a time before its commit. */
@@ -80,16 +80,22 @@ final class RewindableStore implements AutoCloseable {
     rows.put(PREFIX + key, value);
     rows.remove(deleted);
     rows.remove(POOL.text());
-    rows.put(POOL.text(), "slots=%d/8 allocations=%d".formatted(rows.size(), rows.size()));
+    String text =
+        rows.size() > 2
+            ? "slots=%1$d/%1$d allocations=%1$d capacity:slots:2"
+            : "slots=%1$d/2 allocations=%1$d";
+    rows.put(POOL.text(), text.formatted(rows.size()));
     Transaction.Builder start =
         order() == 0
-            ? Transaction.blind().createPool(POOL, Amounts.of("slots", 8))
+            ? Transaction.blind().createPool(POOL, Amounts.of("slots", 2))
             : Transaction.blind();
     past.add(new Commit(rows, Instant.now().minusMillis(1)));
     Transaction change =
         start
             .allocate(
-                Key.of(PREFIX + key), Value.of(value), Demand.of(Amounts.of("slots", 1), POOL))
+                Key.of(PREFIX + key),
+                Value.of(value),
+                Demand.of(Amounts.of("slots", 1), POOL).forced())
             .delete(Key.of(deleted))
             .build();
     assertThat(client.commit(change)).isInstanceOf(Outcome.Committed.class);

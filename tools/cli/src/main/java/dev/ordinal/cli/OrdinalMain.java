@@ -9,6 +9,7 @@ import dev.ordinal.cli.verb.GetVerb;
 import dev.ordinal.cli.verb.ImportVerb;
 import dev.ordinal.cli.verb.JournalVerb;
 import dev.ordinal.cli.verb.MemberVerb;
+import dev.ordinal.cli.verb.PoolsVerb;
 import dev.ordinal.cli.verb.PutVerb;
 import dev.ordinal.cli.verb.RevertVerb;
 import dev.ordinal.cli.verb.ScanVerb;
@@ -45,6 +46,7 @@ public final class OrdinalMain {
           Map.entry("put", PutVerb.class),
           Map.entry("delete", DeleteVerb.class),
           Map.entry("scan", ScanVerb.class),
+          Map.entry("pools", PoolsVerb.class),
           Map.entry("txn", TxnVerb.class),
           Map.entry("watch", WatchVerb.class),
           Map.entry("journal", JournalVerb.class),

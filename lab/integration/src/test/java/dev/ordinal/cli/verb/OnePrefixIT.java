@@ -139,6 +139,8 @@ class OnePrefixIT {
             "get app/v/a --latest",
             "scan --prefix=app/",
             "scan app/v/a app/v/z --json",
+            "pools app/",
+            "pools app/ --allocations --rows=app/",
             "txn " + file,
             "watch app/ --count=0",
             "watch app/ --count=3 --after=" + before.value(),

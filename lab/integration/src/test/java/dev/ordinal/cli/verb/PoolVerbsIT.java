@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,114 @@ class PoolVerbsIT {
   }
 
   @Test
+  void anOperatorShrinksInspectsAndClearsAMachine() throws IOException {
+    commit(place(TASK, 3, A));
+    run(txn("{'key':'p/node/a','setCapacity':{'dimension':'cpu','amount':2}}"));
+    String both = "{'amounts':{'cpu':4},'pools':['p/node/a','p/node/b'],'distinct':2,'forced':%s}";
+    String move = "{'key':'p/task/1','reallocate':[" + both + "]}";
+    assertThat(refused(txn(move.formatted(false)) + " --json"))
+        .contains(json("'unmet':{'row':{'text':'p/task/1'},'demand':0,"), json("'exhausted':1"));
+    run(txn(move.formatted(true) + ",{'key':'p/task/1','update':'db'}"));
+
+    assertThat(run("get p/task/1")).contains("db  (holds");
+    assertThat(run("pools p/").lines())
+        .containsExactly(
+            "POOL      STATE               ALLOCATIONS  DIMENSION  USED  CAPACITY",
+            "p/node/a  open,overcommitted            1  cpu           4         2",
+            "p/node/b  open                          1  cpu           4         4");
+    assertThat(run("pools p/ --json")).contains(json("'capacity':{'cpu':2},'used':{'cpu':4}"));
+    assertThat(run("pools p/node/a --allocations").lines())
+        .containsExactly("POOL      ROW       AMOUNTS", "p/node/a  p/task/1  cpu=4");
+    assertThat(run("pools p/ --allocations --rows q/")).contains("no allocations");
+    assertThat(refused("delete p/node/a --json")).contains(json("'holders':[{'text':'p/task/1'}]"));
+    run(txn("{'key':'p/node/a','deleteHolders':'p/task/'},{'key':'p/node/a','delete':true}"));
+    assertThat(rows("p/")).containsOnlyKeys(B);
+  }
+
+  @Test
+  void theRightToAllocateIsGrantedShownAndRevoked() {
+    run("access grant team --allocate p/node/ --write p/task/ --to team");
+    assertThat(run("access show team")).containsPattern("team +allocate +p/node/");
+    try (OrdinalClient team = store.as("team").build()) {
+      team.commit(place(TASK, 1, A).build()).orThrow();
+      assertThat(team.commit(Transaction.blind().resizePool(A, cpu(400)).build()))
+          .isInstanceOf(Outcome.Invalid.class);
+      assertThat(store.run("team", "pools p/node/ --allocations --rows p/task/ --json").text())
+          .contains(json("'row':{'text':'p/task/1'},'amounts':{'cpu':1}"));
+      run("access revoke team --allocate p/node/");
+      assertThat(team.commit(place(OTHER, 1, A).build())).isInstanceOf(Outcome.Invalid.class);
+    }
+  }
+
+  @Test
+  void anImportNamesEveryInvalidLineBeforeItWrites() throws IOException {
+    Path invalid = afterManyKeys(poolOfBytes(2_049), "{'key':'q/b','pool':{'capacity':{'x':-1}}}");
+    for (String command : List.of("import --dry-run ", "import ")) {
+      assertThat(endingWith(2, command + invalid))
+          .contains("line 5001: q/", "2,049 bytes", "line 5002: ");
+    }
+    String orphan = "{'key':'q/t','value':'','allocations':[{'pool':'gone','amounts':{}}]}";
+    assertThat(refused("import " + afterManyKeys(orphan))).contains("q/t needs the pool gone");
+    assertThat(rows("q/")).isEmpty();
+
+    assertThat(run("import " + afterManyKeys(poolOfBytes(2_048)))).contains("5,001 added");
+  }
+
+  /** Eight GPUs that are named by their IDs, under a key that fills the remaining bytes. */
+  private static String poolOfBytes(int bytes) {
+    String gpus =
+        IntStream.range(0, 8)
+            .mapToObj(
+                "'example.com/GPU-0000000%s-1111-2222-3333-444455556666.milli':1000"::formatted)
+            .collect(Collectors.joining(","));
+    String key = "q/" + "n".repeat(bytes - 2 - gpus.replace("'", "").length());
+    return "{'key':'%s','pool':{'capacity':{%s}}}".formatted(key, gpus);
+  }
+
+  /** A file with more plain keys than one transaction writes, and then {@code last}. */
+  private static Path afterManyKeys(String... last) throws IOException {
+    Stream<String> plain =
+        IntStream.range(0, 5_000).mapToObj("{'key':'q/%s','value':''}"::formatted);
+    return Files.write(
+        folder.resolve("many"),
+        Stream.concat(plain, Stream.of(last)).map(PoolVerbsIT::json).toList());
+  }
+
+  @Test
+  void aForcedRowReturnsOnlyTogetherWithItsPool() throws IOException {
+    OrderId then = commit(Transaction.blind().allocate(TASK, WEB, Demand.of(cpu(9), A).forced()));
+    for (String undo : List.of("revert p/ --to " + then, "import " + export("p/"))) {
+      commit(Transaction.blind().delete(TASK));
+      assertThat(refused("revert p/task/ --to " + then)).contains("would use 9 of cpu");
+      run(undo);
+      assertThat(row(A).pool()).hasToString("cpu=9/4 allocations=1");
+    }
+  }
+
+  @Test
+  void rowsThatHoldManyLargePoolsAreDeletedAndRevertedInSteps() {
+    Amounts large =
+        Amounts.of(
+            IntStream.range(0, 30)
+                .boxed()
+                .collect(Collectors.toMap(i -> "d".repeat(60) + i, _ -> 1L)));
+    for (int task = 0; task < 80; task++) {
+      List<Key> pools =
+          IntStream.range(32 * task, 32 * task + 32).mapToObj(i -> Key.of("p/gpu/" + i)).toList();
+      Transaction.Builder each = Transaction.blind();
+      pools.forEach(pool -> each.createPool(pool, large));
+      commit(each.allocate(Key.of("p/task/" + task), WEB, Demand.of(cpu(0), pools).distinct(32)));
+    }
+    OrderId then = client.snapshot().order();
+    Map<Key, String> expected = rows("p/task/");
+
+    assertThat(run("delete --prefix p/task/ --timeout 120")).contains("in steps");
+    run("revert p/task/ --timeout 120 --to " + then);
+
+    assertThat(rows("p/task/")).isEqualTo(expected);
+  }
+
+  @Test
   void aTransactionChangesPools() throws IOException {
     run(txn("{'key':'c','createPool':{'gpu':1}},{'key':'c','closePool':true}"));
     assertThat(run("get c")).contains("gpu=0/1 allocations=0 closed");
@@ -110,7 +219,7 @@ class PoolVerbsIT {
   }
 
   @Test
-  void allocatingNeedsWriteOnEachCandidateAndFreeingNeedsNone() {
+  void allocatingNeedsARightOnEachCandidateAndFreeingNeedsNone() {
     store.grant("app", "p/task/", AccessRule.Right.WRITE);
     store.grant("app", A.text(), AccessRule.Right.WRITE);
     OrderId empty = client.snapshot().order();
@@ -139,7 +248,7 @@ class PoolVerbsIT {
   void anyStateIsRevertedToAnyOtherAndCopied() throws IOException {
     long seed = Long.getLong("ordinal.seed", 1);
     Random random = new Random(seed);
-    for (int round = 0; round < 12; round++) {
+    for (int round = 0; round < 20; round++) {
       OrderId then = commit(randomState(random));
       Map<Key, String> expected = rows("p/");
       Path file = export("p/");
@@ -154,7 +263,7 @@ class PoolVerbsIT {
     }
   }
 
-  /** Any key can be of any kind, and the pools are full or nearly so. */
+  /** Any key can be of any kind, and the pools are nearly full, full or overcommitted. */
   private static Transaction.Builder randomState(Random random) {
     List<Key> keys =
         new ArrayList<>(IntStream.range(0, 9).mapToObj(i -> Key.of("p/" + i)).toList());
@@ -164,7 +273,7 @@ class PoolVerbsIT {
     keys.subList(0, 3).forEach(pool -> state.createPool(pool, cpu(99)));
     state.createCounter(keys.get(3), new Counter(0, 0, 1));
     for (Key row : keys.subList(4, 8)) {
-      Demand[] demands = new Demand[random.nextInt(4)];
+      Demand[] demands = new Demand[random.nextInt(6)];
       for (int i = 0; i < demands.length; i++) {
         int pool = random.nextInt(3);
         int amount = random.nextInt(3);
@@ -174,7 +283,7 @@ class PoolVerbsIT {
       state.allocate(row, Value.of("v" + random.nextInt(2)), demands);
     }
     for (int i = 0; i < used.length; i++) {
-      state.resizePool(keys.get(i), cpu(used[i] + random.nextInt(3)));
+      state.setCapacity(keys.get(i), "cpu", Math.max(0, used[i] + random.nextInt(-2, 3)));
       state.operation(
           random.nextBoolean()
               ? Operation.closePool(keys.get(i))
@@ -258,7 +367,9 @@ class PoolVerbsIT {
 
   @Test
   void aBackupBringsPoolsBack() {
-    commit(place(TASK, 3, A).closePool(A));
+    Demand[] most = new Demand[Demand.PER_ROW_MAX];
+    Arrays.fill(most, Demand.of(cpu(0), B));
+    commit(place(TASK, 3, A).closePool(A).setCapacity(A, "cpu", 0).allocate(OTHER, WEB, most));
     Map<Key, String> expected = rows("p/");
     Path backup = folder.resolve("backup");
     assertThat(store.backUp("boss", backup).code()).isZero();

@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -45,13 +46,22 @@ public final class Shown {
     }
   }
 
-  /** A resource pool. {@code used} has every dimension of the capacity. */
+  /** A resource pool. Both maps have every dimension that has capacity or is in use. */
   public record PoolState(
-      Map<String, Long> capacity, Map<String, Long> used, long allocations, boolean closed) {
+      Map<String, Long> capacity,
+      Map<String, Long> used,
+      long allocations,
+      boolean closed,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean overcommitted) {
     static PoolState of(Pool pool) {
-      Map<String, Long> used = pool.capacity().toMap();
-      used.replaceAll((dimension, _) -> pool.used().get(dimension));
-      return new PoolState(pool.capacity().toMap(), used, pool.allocations(), pool.isClosed());
+      Map<String, Long> capacity = new TreeMap<>();
+      Map<String, Long> used = new TreeMap<>();
+      for (String dimension : pool.dimensions()) {
+        capacity.put(dimension, pool.capacity().get(dimension));
+        used.put(dimension, pool.used().get(dimension));
+      }
+      return new PoolState(
+          capacity, used, pool.allocations(), pool.isClosed(), pool.isOvercommitted());
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordinal.cli.txn;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
@@ -185,6 +186,7 @@ public record TransactionFile(
    *
    * @param delete true, or not there; so are {@code closePool} and {@code openPool}
    * @param allocate the demands of a put
+   * @param deleteHolders the prefix of the rows to delete, if they hold the pool {@code key}
    */
   public record OperationJson(
       @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String key,
@@ -199,6 +201,10 @@ public record TransactionFile(
       @Nullable Map<String, Long> resizePool,
       @Nullable Boolean closePool,
       @Nullable Boolean openPool,
+      @Nullable String update,
+      @Nullable List<DemandJson> reallocate,
+      @Nullable CapacityJson setCapacity,
+      @Nullable String deleteHolders,
       boolean blind) {
     Operation operation() {
       if (allocate != null && put == null) {
@@ -216,7 +222,11 @@ public record TransactionFile(
           createPool,
           resizePool,
           ifTrue(closePool),
-          ifTrue(openPool));
+          ifTrue(openPool),
+          update,
+          reallocate,
+          setCapacity,
+          deleteHolders);
       Operation operation = plain(Key.of(key));
       return blind ? operation.asBlind() : operation;
     }
@@ -229,10 +239,13 @@ public record TransactionFile(
       if (put != null) {
         return allocate == null
             ? Operation.put(on, Value.of(put))
-            : Operation.allocate(
-                on,
-                Value.of(put),
-                allocate.stream().map(DemandJson::demand).toArray(Demand[]::new));
+            : Operation.allocate(on, Value.of(put), demands(allocate));
+      }
+      if (update != null) {
+        return Operation.update(on, Value.of(update));
+      }
+      if (reallocate != null) {
+        return Operation.reallocate(on, demands(reallocate));
       }
       if (deleteUntil != null) {
         return Operation.deleteRange(KeyRange.between(on, Key.of(deleteUntil)));
@@ -246,27 +259,48 @@ public record TransactionFile(
       if (setBounds != null) {
         return Operation.setBounds(on, setBounds.low, setBounds.high);
       }
+      return Boolean.TRUE.equals(delete) ? Operation.delete(on) : onPool(on);
+    }
+
+    private static AllocationRequest[] demands(List<DemandJson> demands) {
+      return demands.stream().map(DemandJson::demand).toArray(AllocationRequest[]::new);
+    }
+
+    private Operation onPool(Key on) {
       if (createPool != null) {
         return Operation.createPool(on, Amounts.of(createPool));
       }
       if (resizePool != null) {
         return Operation.resizePool(on, Amounts.of(resizePool));
       }
-      if (Boolean.TRUE.equals(closePool)) {
-        return Operation.closePool(on);
+      if (setCapacity != null) {
+        return Operation.setCapacity(on, setCapacity.dimension, setCapacity.amount);
       }
-      return Boolean.TRUE.equals(openPool) ? Operation.openPool(on) : Operation.delete(on);
+      if (deleteHolders != null) {
+        return Operation.deleteHolders(
+            on, deleteHolders.isEmpty() ? KeyRange.all() : KeyRange.prefix(deleteHolders));
+      }
+      return Boolean.TRUE.equals(closePool) ? Operation.closePool(on) : Operation.openPool(on);
     }
   }
 
   /** See {@link Demand}. */
   public record DemandJson(
       @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) Map<String, Long> amounts,
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) List<String> pools) {
-    Demand demand() {
-      return Demand.of(Amounts.of(amounts), pools.stream().map(Key::of).toList());
+      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) List<String> pools,
+      @Nullable Integer distinct,
+      boolean forced) {
+    AllocationRequest demand() {
+      Demand plain = Demand.of(Amounts.of(amounts), pools.stream().map(Key::of).toList());
+      AllocationRequest counted = distinct == null ? plain : plain.distinct(distinct);
+      return forced ? counted.forced() : counted;
     }
   }
+
+  /** The new capacity of one dimension. */
+  public record CapacityJson(
+      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String dimension,
+      @JsonProperty(required = true) long amount) {}
 
   /** New bounds of a counter, both inclusive. */
   public record BoundsJson(long low, long high) {}

@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * the one exception. Guards, unlike read sets, do not expire during a long run.
  */
 public final class GuardedWriter {
-  /** The most that a pool counts against a transaction's limit on changed pools. */
-  private static final int POOL_BYTES = 1 << 10;
-
   /**
    * A change of a pool conflicts with other clients' allocations, which do not matter to it and may
    * never pause. So the last attempt compares its pools, and then changes them blindly.
@@ -108,18 +105,24 @@ public final class GuardedWriter {
   /** Queues a write after those that its key already has. */
   void addPart(KeyWrite write) {
     List<Operation> parts = write.operations();
-    Set<Key> changed = write.pools();
     long size = write.bytes();
-    long poolBytes = (long) POOL_BYTES * (pools.size() + changed.size());
     if (operations.size() + parts.size() > Transaction.OPERATIONS_MAX
-        || bytes + size + poolBytes > BYTES_MAX) {
+        || bytes + size + newPoolBytes(write) > BYTES_MAX) {
       flush();
     }
     expect(write.difference().key(), write.difference().before());
     write.closedPools().forEach(this::expect);
     operations.addAll(parts);
-    pools.addAll(changed);
-    bytes += size;
+    bytes += size + newPoolBytes(write);
+    pools.addAll(write.pools());
+  }
+
+  /** What the pools of {@code write} add to those that the queued operations change. */
+  private long newPoolBytes(KeyWrite write) {
+    return write.pools().stream()
+        .filter(pool -> !pools.contains(pool))
+        .mapToLong(pool -> write.planOf(pool).bytesMax())
+        .sum();
   }
 
   private void expect(Key key, @Nullable KeyContent content) {
@@ -177,6 +180,14 @@ public final class GuardedWriter {
     });
     for (Operation each : operations) {
       transaction.operation(isLastAttempt && changesPool(each) ? each.asBlind() : each);
+    }
+    if (!isLastAttempt) {
+      // Setting one dimension is blind by itself.
+      operations.stream()
+          .filter(this::changesPool)
+          .map(Operation::key)
+          .distinct()
+          .forEach(transaction::read);
     }
     return client.commit(transaction.build());
   }

@@ -1,7 +1,9 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Allocation;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Content;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Pool;
 import dev.ordinal.client.Value;
@@ -43,6 +45,14 @@ public record KeyContent(Content content, long lease) {
 
   static List<Allocation> allocations(@Nullable KeyContent side) {
     return side != null && side.content instanceof Value value ? value.allocations() : List.of();
+  }
+
+  /** What {@code side} holds of one pool. */
+  static List<Amounts> heldOf(Key pool, @Nullable KeyContent side) {
+    return allocations(side).stream()
+        .filter(each -> each.pool().equals(pool))
+        .map(Allocation::amounts)
+        .toList();
   }
 
   /** Two times to live are the same, because a row does not tell their length. */

@@ -1,6 +1,7 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Allocation;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
@@ -13,14 +14,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that apply one difference. They always share a transaction.
  *
- * @param closedPools the closed pools that it allocates from, and opens only meanwhile
+ * @param plans by pool
  */
-record KeyWrite(KeyDifference difference, Map<Key, KeyContent> closedPools) {
+record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
   /** Covers the tags, lengths and numbers of one key's guards and operations. */
   private static final int OVERHEAD_BYTES = 128;
 
@@ -28,7 +31,21 @@ record KeyWrite(KeyDifference difference, Map<Key, KeyContent> closedPools) {
     this(difference, Map.of());
   }
 
+  PoolPlan planOf(Key pool) {
+    return plans.getOrDefault(pool, PoolPlan.UNREAD);
+  }
+
+  /** The closed pools that it allocates from, and opens only meanwhile. */
+  Map<Key, KeyContent> closedPools() {
+    Map<Key, KeyContent> closed = new TreeMap<>();
+    for (Allocation each : KeyContent.allocations(difference.after())) {
+      closed.computeIfAbsent(each.pool(), pool -> keeps(pool) ? null : planOf(pool).closed());
+    }
+    return closed;
+  }
+
   List<Operation> operations() {
+    Map<Key, KeyContent> closedPools = closedPools();
     List<Operation> all = new ArrayList<>();
     closedPools.keySet().forEach(pool -> all.add(Operation.openPool(pool)));
     if (deletesFirst()) {
@@ -55,25 +72,46 @@ record KeyWrite(KeyDifference difference, Map<Key, KeyContent> closedPools) {
   private List<Operation> setPool(Pool pool) {
     Key key = difference.key();
     Pool old = KeyContent.pool(difference.before());
-    Operation sizing =
-        old == null
-            ? Operation.createPool(key, pool.capacity())
-            : Operation.resizePool(key, pool.capacity());
+    List<Operation> all = new ArrayList<>();
+    if (old == null) {
+      all.add(Operation.createPool(key, pool.capacity()));
+    } else if (!planOf(key).overcommitted().isEmpty()) {
+      // Unlike a resize, these may go below the use. Old dimensions go before new ones come.
+      Stream.concat(old.dimensions().stream(), pool.dimensions().stream())
+          .distinct()
+          .filter(name -> old.capacity().get(name) != pool.capacity().get(name))
+          .forEach(name -> all.add(Operation.setCapacity(key, name, pool.capacity().get(name))));
+    } else {
+      all.add(Operation.resizePool(key, pool.capacity()));
+    }
     boolean wasClosed = old != null && old.isClosed();
-    return wasClosed == pool.isClosed()
-        ? List.of(sizing)
-        : List.of(sizing, wasClosed ? Operation.openPool(key) : Operation.closePool(key));
+    if (wasClosed != pool.isClosed()) {
+      all.add(wasClosed ? Operation.openPool(key) : Operation.closePool(key));
+    }
+    return all;
   }
 
   private Operation put(Value value) {
     if (!difference.changesAllocations()) {
       return Operation.put(difference.key(), value);
     }
-    Demand[] demands =
-        value.allocations().stream()
-            .map(each -> Demand.of(each.amounts(), each.pool()))
-            .toArray(Demand[]::new);
+    AllocationRequest[] demands =
+        value.allocations().stream().map(this::demand).toArray(AllocationRequest[]::new);
     return Operation.allocate(difference.key(), value, demands);
+  }
+
+  private AllocationRequest demand(Allocation wanted) {
+    Key pool = wanted.pool();
+    Demand demand = Demand.of(wanted.amounts(), pool);
+    boolean exceeds =
+        planOf(pool).overcommitted().stream().anyMatch(name -> wanted.amounts().get(name) > 0);
+    return exceeds && !keeps(pool) ? demand.forced() : demand;
+  }
+
+  /** A row may keep its part without forcing or opening the pool, which need the right to write. */
+  private boolean keeps(Key pool) {
+    return KeyContent.heldOf(pool, difference.before())
+        .equals(KeyContent.heldOf(pool, difference.after()));
   }
 
   /** The pools that it may change. */

@@ -1,6 +1,5 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
@@ -8,11 +7,18 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a set of differences does to one pool. Its sums can exceed 64 bits. */
 final class PoolBalance {
+  /** The digits and signs of one dimension in the text of a pool, or of its other terms. */
+  private static final int TERM_BYTES_MAX = 72;
+
   private final Key key;
 
   /** The use after all differences. */
@@ -20,6 +26,12 @@ final class PoolBalance {
 
   /** What moving rows give back. The use may be higher by this much until they have moved. */
   private final Map<String, BigInteger> leaving = new TreeMap<>();
+
+  /** The use that is accepted even beyond the capacity, because it is not new. */
+  private final Map<String, Long> tolerated = new TreeMap<>();
+
+  /** Those that the pool has before or after the differences. */
+  private final Set<String> dimensions = new TreeSet<>();
 
   private long allocations;
   private boolean isWritten;
@@ -45,8 +57,8 @@ final class PoolBalance {
 
   /** Adds the difference of a row. */
   void add(KeyDifference row) {
-    List<Amounts> freed = heldBy(row.before());
-    List<Amounts> taken = heldBy(row.after());
+    List<Amounts> freed = KeyContent.heldOf(key, row.before());
+    List<Amounts> taken = KeyContent.heldOf(key, row.after());
     Map<String, BigInteger> gain = new TreeMap<>();
     freed.forEach(amounts -> sum(gain, amounts, -1));
     taken.forEach(amounts -> sum(gain, amounts, 1));
@@ -65,13 +77,6 @@ final class PoolBalance {
     }
   }
 
-  private List<Amounts> heldBy(@Nullable KeyContent row) {
-    return KeyContent.allocations(row).stream()
-        .filter(each -> each.pool().equals(key))
-        .map(Allocation::amounts)
-        .toList();
-  }
-
   private static void sum(Map<String, BigInteger> sums, Amounts amounts, int sign) {
     amounts
         .toMap()
@@ -84,15 +89,31 @@ final class PoolBalance {
     return !isWritten && taker == null;
   }
 
-  /** Adds what the key holds now. Call it once, after all differences. */
-  void startFrom(@Nullable KeyContent present) {
+  /**
+   * Adds what the key holds now. Call it once, after all differences.
+   *
+   * @param sourceUse its use in the state that is restored, if it was overcommitted there
+   */
+  void startFrom(@Nullable KeyContent present, Amounts sourceUse) {
     Pool pool = KeyContent.pool(present);
     if (pool != null) {
       sum(use, pool.used(), 1);
       allocations += pool.allocations();
+      dimensions.addAll(pool.dimensions());
     }
     if (!isWritten) {
       target = pool == null ? null : present;
+    }
+    tolerated.putAll(sourceUse.toMap());
+    Pool next = KeyContent.pool(target);
+    if (next != null) {
+      dimensions.addAll(next.dimensions());
+    }
+    dimensions.addAll(use.keySet());
+    if (pool != null && next != null) {
+      pool.dimensions().stream()
+          .filter(name -> next.capacity().get(name) >= pool.capacity().get(name))
+          .forEach(name -> tolerated.merge(name, pool.used().get(name), Math::max));
     }
   }
 
@@ -116,30 +137,36 @@ final class PoolBalance {
           "%s needs the closed pool %s; open it first, or include it".formatted(gainer, key));
     }
     return exceeded(pool, Map.of())
+        .filter(name -> exceeds(name, BigInteger.ZERO, tolerated.getOrDefault(name, 0L)))
+        .findFirst()
         .map(name ->
             "the pool %s would use %,d of %s, but have only %,d; free some of it first"
                 .formatted(key, use.get(name), name, pool.capacity().get(name)));
   }
 
-  /** Whether moving rows must leave the pool before it changes, or before others arrive. */
-  boolean isTight() {
+  PoolPlan plan() {
+    int bytes =
+        key.toBytes().length
+            + TERM_BYTES_MAX
+            + dimensions.stream().mapToInt(name -> 2 * name.length() + TERM_BYTES_MAX).sum();
     Pool pool = KeyContent.pool(target);
-    return pool == null || exceeded(pool, leaving).isPresent();
-  }
-
-  private Optional<String> exceeded(Pool pool, Map<String, BigInteger> extra) {
-    for (Map.Entry<String, BigInteger> each : use.entrySet()) {
-      BigInteger needed = each.getValue().add(extra.getOrDefault(each.getKey(), BigInteger.ZERO));
-      if (needed.compareTo(BigInteger.valueOf(pool.capacity().get(each.getKey()))) > 0) {
-        return Optional.of(each.getKey());
-      }
+    if (pool == null) {
+      return new PoolPlan(true, Set.of(), null, bytes);
     }
-    return Optional.empty();
+    Set<String> overcommitted = exceeded(pool, Map.of()).collect(Collectors.toSet());
+    boolean isTight = !exceeded(pool, leaving).allMatch(overcommitted::contains);
+    return new PoolPlan(isTight, overcommitted, pool.isClosed() ? target : null, bytes);
   }
 
-  /** The pool after all differences, if it is closed then. */
-  Optional<KeyContent> ifClosed() {
-    Pool pool = KeyContent.pool(target);
-    return pool != null && pool.isClosed() ? Optional.ofNullable(target) : Optional.empty();
+  /** The dimensions whose use, with {@code extra}, is beyond their capacity. */
+  private Stream<String> exceeded(Pool pool, Map<String, BigInteger> extra) {
+    return use.keySet().stream()
+        .filter(name ->
+            exceeds(name, extra.getOrDefault(name, BigInteger.ZERO), pool.capacity().get(name)));
+  }
+
+  private boolean exceeds(String dimension, BigInteger extra, long limit) {
+    BigInteger needed = use.getOrDefault(dimension, BigInteger.ZERO).add(extra);
+    return needed.compareTo(BigInteger.valueOf(limit)) > 0;
   }
 }

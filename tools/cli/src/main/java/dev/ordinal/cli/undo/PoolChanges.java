@@ -1,19 +1,19 @@
 package dev.ordinal.cli.undo;
 
 import dev.ordinal.client.Allocation;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Pool;
 import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -30,8 +30,10 @@ public final class PoolChanges implements AutoCloseable {
 
   private final OrdinalClient client;
   private final Predicate<Key> isIncluded;
-  private final Set<Key> tight = new HashSet<>();
-  private final Map<Key, KeyContent> closed = new HashMap<>();
+  private final Map<Key, PoolPlan> plans = new HashMap<>();
+
+  /** The use of each pool that is overcommitted in the state that is restored. */
+  private final Map<Key, Amounts> sourceUse = new HashMap<>();
 
   /** Null until a difference is held back. */
   private @Nullable DifferenceFile held;
@@ -69,6 +71,19 @@ public final class PoolChanges implements AutoCloseable {
     }
   }
 
+  /**
+   * Notes what {@code key} holds in the state that is restored, even if it needs no write. A pool
+   * may become as overcommitted as it is there.
+   */
+  public void noteSource(Key key, @Nullable KeyContent source) {
+    Pool pool = KeyContent.pool(source);
+    if (pool != null && pool.isOvercommitted()) {
+      sourceUse.put(key, pool.used());
+    } else {
+      sourceUse.remove(key);
+    }
+  }
+
   /** Drops the difference of {@code key}, if one is held back. */
   void forget(Key key) {
     if (held != null) {
@@ -102,15 +117,16 @@ public final class PoolChanges implements AutoCloseable {
   }
 
   private void settle(Key pool, PoolBalance balance, @Nullable LeasedRow present) {
-    balance.startFrom(KeyContent.of(present));
+    balance.startFrom(KeyContent.of(present), sourceUse.getOrDefault(pool, Amounts.NONE));
     Optional<String> problem = balance.problem(isIncluded.test(pool));
     if (problem.isPresent()) {
       throw new GuardedWriter.Stopped(problem.get());
     }
-    if (balance.isTight()) {
-      tight.add(pool);
-    }
-    balance.ifClosed().ifPresent(content -> closed.put(pool, content));
+    plans.put(pool, balance.plan());
+  }
+
+  private boolean isTight(Key pool) {
+    return plans.getOrDefault(pool, PoolPlan.UNREAD).isTight();
   }
 
   /** Checks the differences, and then queues them. Throws as {@link GuardedWriter#add} does. */
@@ -125,7 +141,7 @@ public final class PoolChanges implements AutoCloseable {
   private @Nullable KeyContent afterFreeing(KeyDifference difference) {
     List<Allocation> old = KeyContent.allocations(difference.before());
     if (old.isEmpty()
-        || (difference.isMove() && old.stream().map(Allocation::pool).noneMatch(tight::contains))) {
+        || (difference.isMove() && old.stream().map(Allocation::pool).noneMatch(this::isTight))) {
       return difference.before();
     }
     return withoutAllocations(difference.after());
@@ -152,11 +168,7 @@ public final class PoolChanges implements AutoCloseable {
     if (isSame(from, to)) {
       return;
     }
-    Map<Key, KeyContent> toOpen = new TreeMap<>();
-    for (Allocation each : KeyContent.allocations(to)) {
-      toOpen.computeIfAbsent(each.pool(), closed::get);
-    }
-    KeyWrite write = new KeyWrite(new KeyDifference(whole.key(), from, to), toOpen);
+    KeyWrite write = new KeyWrite(new KeyDifference(whole.key(), from, to), plans);
     if (isSame(to, whole.after())) {
       writer.addLast(write, whole);
     } else {

@@ -54,6 +54,7 @@ public final class RowImport {
       KeyContent before = KeyContent.of(present.get(key));
       KeyContent after = KeyContent.permanent(content);
       pools.forget(key);
+      pools.noteSource(key, after);
       if (!after.isWrittenAs(before)) {
         each.accept(new KeyDifference(key, before, after));
       }

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class RowLines {
   /** The largest value, with every byte escaped as six characters of UTF-16, and its key. */
   private static final int LINE_BYTES_MAX = 13 << 20;
 
+  /** Reading stops after this many, so that endless wrong input is refused. */
+  private static final int INVALID_LINES_MAX = 100;
+
   private static final String EXAMPLE = "{\"key\": \"a\", \"value\": \"1\"}";
 
   private static final JsonMapper JSON =
@@ -47,6 +51,12 @@ public final class RowLines {
 
   /** What one line says. */
   public record Line(Key key, Content content) {
+    /** Whether it is a pool, or has allocations. */
+    public boolean usesPools() {
+      return content instanceof Value value
+          && (value.pool().isPresent() || !value.allocations().isEmpty());
+    }
+
     /** The same line, with other names for the pools of its allocations. */
     public Line withPools(UnaryOperator<Key> rename) {
       if (!(content instanceof Value value) || value.allocations().isEmpty()) {
@@ -60,40 +70,68 @@ public final class RowLines {
     }
   }
 
+  /** The message describes the first invalid line. */
+  public static final class InvalidLines extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient List<String> problems;
+
+    private InvalidLines(List<String> problems) {
+      super(problems.getFirst());
+      this.problems = List.copyOf(problems);
+    }
+
+    /** One text for each invalid line, with its number. */
+    public List<String> problems() {
+      return problems;
+    }
+  }
+
   /**
-   * Passes each line of {@code in} that is not empty to {@code each}.
+   * Passes each valid line of {@code in} to {@code each}.
    *
    * @param name what to call the input in messages
-   * @param rename maps the bytes of each key, or throws {@link IllegalArgumentException}
-   * @throws IOException also for an invalid line, with its number
+   * @param rename maps the bytes of each key. Like {@code each}, it can reject a line with an
+   *     {@link IllegalArgumentException}
+   * @throws InvalidLines at the end, or when the rest cannot be read
    */
   public static void read(
       String name, InputStream in, UnaryOperator<byte[]> rename, Consumer<Line> each)
       throws IOException {
     TextLines lines = new TextLines(in, LINE_BYTES_MAX);
-    while (true) {
-      Line line;
+    List<String> problems = new ArrayList<>();
+    Consumer<String> report =
+        problem ->
+            problems.add("%s line %d: %s".formatted(Printable.of(name), lines.number(), problem));
+    for (String text = next(lines, report); text != null; text = next(lines, report)) {
+      if (problems.size() == INVALID_LINES_MAX) {
+        report.accept("the rest was not checked, because too many lines are invalid");
+        break;
+      }
       try {
-        line = next(lines, rename);
+        each.accept(line(parse(text), rename));
       } catch (IllegalArgumentException e) {
-        throw new IOException(
-            "%s line %d: %s".formatted(Printable.of(name), lines.number(), e.getMessage()), e);
+        report.accept(String.valueOf(e.getMessage()));
       }
-      if (line == null) {
-        return;
-      }
-      each.accept(line);
+    }
+    if (!problems.isEmpty()) {
+      throw new InvalidLines(problems);
     }
   }
 
-  private static @Nullable Line next(TextLines lines, UnaryOperator<byte[]> rename)
+  /** The next line that is not blank; null at the end, or if the input is not lines of text. */
+  private static @Nullable String next(TextLines lines, Consumer<String> report)
       throws IOException {
-    for (String text = lines.next(); text != null; text = lines.next()) {
-      if (!text.isBlank()) {
-        return line(parse(text), rename);
+    try {
+      String text = lines.next();
+      while (text != null && text.isBlank()) {
+        text = lines.next();
       }
+      return text;
+    } catch (IllegalArgumentException e) {
+      report.accept(e.getMessage() + "; the rest was not checked");
+      return null;
     }
-    return null;
   }
 
   private static JsonNode parse(String text) {
@@ -155,17 +193,24 @@ public final class RowLines {
     return new Allocation(Key.of(bytes(node.path("pool"), "the pool")), amounts(node, "amounts"));
   }
 
-  /** Only a dry run shows the use. The store computes it from the rows. */
+  /** The store computes the use from the rows. The stated use only bounds an overcommitment. */
   private static Value pool(JsonNode pool) {
-    requireOnly(pool, "a pool", List.of("capacity", "used", "allocations", "closed"));
-    if (pool.has("closed") && !pool.get("closed").isBoolean()) {
-      throw new IllegalArgumentException("a pool needs 'closed' as true or false");
+    requireOnly(
+        pool, "a pool", List.of("capacity", "used", "allocations", "closed", "overcommitted"));
+    Amounts capacity = amounts(pool, "capacity");
+    Map<String, Long> used = (pool.has("used") ? amounts(pool, "used") : Amounts.NONE).toMap();
+    if (!flag(pool, "overcommitted")) {
+      used.replaceAll((dimension, amount) -> Math.min(amount, capacity.get(dimension)));
     }
-    return StoredValues.pool(
-        amounts(pool, "capacity"),
-        pool.has("used") ? amounts(pool, "used") : Amounts.NONE,
-        pool.has("allocations") ? number(pool, "a pool", "allocations") : 0,
-        pool.has("closed") && pool.get("closed").booleanValue());
+    long allocations = pool.has("allocations") ? number(pool, "a pool", "allocations") : 0;
+    return StoredValues.pool(capacity, Amounts.of(used), allocations, flag(pool, "closed"));
+  }
+
+  private static boolean flag(JsonNode pool, String field) {
+    if (pool.has(field) && !pool.get(field).isBoolean()) {
+      throw new IllegalArgumentException("a pool needs '%s' as true or false".formatted(field));
+    }
+    return pool.has(field) && pool.get(field).booleanValue();
   }
 
   private static Amounts amounts(JsonNode parent, String field) {

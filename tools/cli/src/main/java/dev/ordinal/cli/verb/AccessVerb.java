@@ -1,10 +1,11 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
-import dev.ordinal.client.AccessChange;
 import dev.ordinal.client.AccessControl;
+import dev.ordinal.client.AccessEntries;
+import dev.ordinal.client.AccessEntry;
 import dev.ordinal.client.AccessRule;
-import dev.ordinal.client.AccessRules;
+import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.Key;
 import dev.ordinal.manager.program.StoredRights;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class AccessVerb {
       description = "Shows all rules. A non-administrator sees only the rules about itself.")
   int list(@Mixin Store store) {
     return store.run((client, out) -> {
-      AccessRules rules = client.access().rules();
+      AccessEntries.Listing rules = client.access().entries().list();
       AccessView view = AccessView.of(rules.identity(), rules.rules());
       out.print(view, view::text);
       return ExitCode.OK;
@@ -51,7 +52,7 @@ public final class AccessVerb {
               description = "The identity to show. Default: yours.")
           @Nullable String identity) {
     return store.run((client, out) -> {
-      AccessRules all = client.access().rules();
+      AccessEntries.Listing all = client.access().entries().list();
       String who = identity == null ? all.identity() : identity;
       AccessView view = AccessView.of(who, all.rules()).about(who);
       out.print(view, view::text);
@@ -60,10 +61,10 @@ public final class AccessVerb {
   }
 
   private static int change(Store store, List<AccessRule> add, List<AccessRule> remove) {
-    return change(store, access -> access.apply(add, remove));
+    return change(store, access -> access.entries().apply(add, remove, false));
   }
 
-  private static int change(Store store, Function<AccessControl, AccessChange> change) {
+  private static int change(Store store, Function<AccessControl, AccessEntries.Change> change) {
     return store.run((client, out) -> {
       AccessChangeView view = AccessChangeView.of(change.apply(client.access()));
       out.print(view, view::text);
@@ -78,13 +79,11 @@ public final class AccessVerb {
         description = "Succeed even if a rule to remove never existed.")
     private boolean ignoresMissing;
 
-    private int remove(Store store, List<AccessRule> rules, boolean force) {
+    private int remove(Store store, List<? extends AccessEntry> rules, boolean force) {
       if (!ignoresMissing) {
-        return change(store, access -> access.revoke(rules, force));
+        return change(store, access -> access.entries().revoke(rules, force));
       }
-      return force
-          ? change(store, access -> access.force(List.of(), rules))
-          : change(store, List.of(), rules);
+      return change(store, access -> access.entries().apply(List.of(), rules, force));
     }
   }
 
@@ -100,6 +99,13 @@ public final class AccessVerb {
         paramLabel = "PREFIX",
         description = "May read the keys under PREFIX.")
     private List<String> read = List.of();
+
+    @Option(
+        names = "--allocate",
+        paramLabel = "PREFIX",
+        description =
+            "May read the keys under PREFIX and allocate from its pools, but not change them.")
+    private List<String> allocate = List.of();
 
     @Option(
         names = "--write",
@@ -122,9 +128,10 @@ public final class AccessVerb {
     @Mixin private ClusterRightOptions clusters = new ClusterRightOptions();
 
     /** The rules that were named; {@code identities} have the role. */
-    private List<AccessRule> rules(@Nullable List<String> identities) {
-      List<AccessRule> rules = new ArrayList<>(clusters.grantsTo(role));
+    private List<AccessEntry> rules(@Nullable List<String> identities) {
+      List<AccessEntry> rules = new ArrayList<>(clusters.grantsTo(role));
       read.forEach(prefix -> rules.add(grant(AccessRule.Right.READ, prefix)));
+      allocate.forEach(prefix -> rules.add(new AllocateGrant(role, keyOf(prefix))));
       write.forEach(prefix -> rules.add(grant(AccessRule.Right.WRITE, prefix)));
       subscribe.forEach(prefix -> rules.add(grant(AccessRule.Right.SUBSCRIBE, prefix)));
       admin.forEach(prefix -> rules.add(grant(AccessRule.Right.ADMIN, prefix)));
@@ -145,6 +152,11 @@ public final class AccessVerb {
     }
 
     private AccessRule grant(AccessRule.Right right, String prefix) {
+      return new AccessRule.Grant(role, right, keyOf(prefix));
+    }
+
+    /** Null stands for all keys. */
+    private @Nullable Key keyOf(String prefix) {
       if (prefix.endsWith("*")) {
         say(
             "note: '*' is no wildcard, so this rule is about keys that begin with '%s'; type '%s'"
@@ -152,7 +164,7 @@ public final class AccessVerb {
                 + " for the prefix that 'access list' shows as "
                 + prefix);
       }
-      return new AccessRule.Grant(role, right, prefix.isEmpty() ? null : Key.of(prefix));
+      return prefix.isEmpty() ? null : Key.of(prefix);
     }
   }
 
@@ -167,11 +179,11 @@ public final class AccessVerb {
                   "Identities of certificates, tokens or access keys; '*' is everybody."
                       + " Put one with a comma in double quotes.")
           @Nullable List<String> to) {
-    List<AccessRule> rules = role.rules(to);
+    List<AccessEntry> rules = role.rules(to);
     return change(
         role,
         access -> {
-          AccessChange done = access.apply(rules, List.of());
+          AccessEntries.Change done = access.entries().apply(rules, List.of(), false);
           if (role.clusters.namesTeam()) {
             StoredRights.voiding(access).ofRole(role.role).forEach(role::say);
           }

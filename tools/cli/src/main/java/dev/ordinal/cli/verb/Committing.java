@@ -8,9 +8,10 @@ import dev.ordinal.client.GroupOutcome;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Outcome;
-import dev.ordinal.client.PoolRefusal;
+import dev.ordinal.client.PoolDiagnosis;
 import dev.ordinal.client.Refusal;
 import dev.ordinal.client.RefusalReason;
+import dev.ordinal.client.UnmetDemand;
 import dev.ordinal.common.Printable;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +59,23 @@ final class Committing {
       long session,
       long shortfall,
       long present,
-      @Nullable String dimension) {}
+      @Nullable String dimension,
+      @Nullable ShownDemand unmet,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Bytes> holders) {}
+
+  /** See {@link UnmetDemand}. */
+  private record ShownDemand(
+      Bytes row, int demand, int alternative, int exhausted, int closed, int missing) {
+    static ShownDemand of(UnmetDemand unmet) {
+      return new ShownDemand(
+          bytes(unmet.row()),
+          unmet.demand(),
+          unmet.alternative(),
+          unmet.exhausted(),
+          unmet.closed(),
+          unmet.missing());
+    }
+  }
 
   static ExitCode print(Outcome outcome, Printer out) {
     out.print(shown(outcome), () -> Printable.line(text(outcome)));
@@ -119,20 +136,26 @@ final class Committing {
               case GroupOutcome.Accepted(int alternative) -> new ShownGroup(alternative, null);
               case GroupOutcome.NotJudged() -> new ShownGroup(null, null);
               case GroupOutcome.Refused(Refusal why) ->
-                  new ShownGroup(null, refusal(why, outcome.poolRefusal(i)));
+                  new ShownGroup(null, refusal(why, outcome.poolDiagnosis(i)));
             })
         .toList();
   }
 
-  private static ShownRefusal refusal(Refusal why, Optional<PoolRefusal> ofPool) {
+  private static ShownRefusal refusal(Refusal why, Optional<PoolDiagnosis> ofPool) {
     return new ShownRefusal(
-        ofPool.map(pool -> "pool-" + name(pool.problem())).orElseGet(() -> name(why.kind())),
+        ofPool.map(Committing::kind).orElseGet(() -> name(why.kind())),
         what(why),
         why.order().value(),
         why.session(),
         why.shortfall(),
         why.present(),
-        ofPool.map(PoolRefusal::dimension).filter(name -> !name.isEmpty()).orElse(null));
+        ofPool.map(pool -> pool.refusal().dimension()).filter(name -> !name.isEmpty()).orElse(null),
+        ofPool.flatMap(PoolDiagnosis::unmetDemand).map(ShownDemand::of).orElse(null),
+        ofPool.stream().flatMap(pool -> pool.holders().stream()).map(Committing::bytes).toList());
+  }
+
+  private static String kind(PoolDiagnosis pool) {
+    return pool.isPoolTooLarge() ? "pool-too-large" : "pool-" + name(pool.refusal().problem());
   }
 
   static String text(Outcome outcome) {
@@ -158,7 +181,7 @@ final class Committing {
     StringJoiner text = new StringJoiner("; ", "refused: ", "");
     for (int i = 0; i < refused.groups().size(); i++) {
       if (refused.groups().get(i) instanceof GroupOutcome.Refused(Refusal why)) {
-        text.add(explain(why, refused.poolRefusal(i)));
+        text.add(explain(why, refused.poolDiagnosis(i)));
       }
     }
     return text.toString();
@@ -190,13 +213,13 @@ final class Committing {
     return switch (committed.groups().get(group)) {
       case GroupOutcome.Accepted(int alternative) -> "alternative " + alternative;
       case GroupOutcome.Refused(Refusal why) ->
-          "refused (" + explain(why, committed.poolRefusal(group)) + ")";
+          "refused (" + explain(why, committed.poolDiagnosis(group)) + ")";
       case GroupOutcome.NotJudged() -> "not validated";
     };
   }
 
-  private static String explain(Refusal why, Optional<PoolRefusal> ofPool) {
-    return ofPool.map(PoolRefusal::toString).orElseGet(() -> explain(why));
+  private static String explain(Refusal why, Optional<PoolDiagnosis> ofPool) {
+    return ofPool.map(PoolDiagnosis::toString).orElseGet(() -> explain(why));
   }
 
   /** The reason for a refusal, as text. */

@@ -4,6 +4,7 @@ import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.PoolChanges;
+import dev.ordinal.cli.undo.PoolLimits;
 import dev.ordinal.cli.undo.RowImport;
 import dev.ordinal.cli.undo.RowLines;
 import dev.ordinal.cli.undo.RowProgress;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,42 +53,77 @@ public final class ImportVerb extends StoreVerb {
   @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
   private String file = "";
 
+  /** The new keys of the file's pools. */
+  private final Set<Key> poolsOfFile = new HashSet<>();
+
+  /** Null until a line uses pools. */
+  private @Nullable PoolLimits limits;
+
+  private long keys;
+
   @Override
   ExitCode run(OrdinalClient client, Printer out) throws IOException {
-    Set<Key> poolsOfFile = new HashSet<>();
     try (RereadInput input = RereadInput.open(file);
         PoolChanges pools = new PoolChanges(client, poolsOfFile::contains)) {
-      RowProgress checked = new RowProgress("keys checked", store::say);
-      RowLines.read(
-          input.name(),
-          input.first(),
-          this::renamed,
-          line -> {
-            if (line.content() instanceof Value value && value.pool().isPresent()) {
-              poolsOfFile.add(line.key());
-            }
-            checked.run();
-          });
-      Map<Key, Key> newNames =
-          poolsOfFile.stream().collect(Collectors.toMap(this::original, pool -> pool));
+      checkLines(client, input);
       GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"));
-      RowProgress compared = new RowProgress("of %,d keys".formatted(checked.count()), store::say);
       Applying.Differences differences =
           each -> {
+            if (limits != null && !dryRun) {
+              checkPools(client, input, writer);
+            }
             SparedRows spared = new SparedRows(added);
-            RowImport rows = new RowImport(client, writer, pools, spared.skipping(each));
-            Consumer<RowLines.Line> add =
-                line -> rows.add(line.withPools(pool -> newNames.getOrDefault(pool, pool)));
-            RowLines.read(
-                input.name(), input.second(), this::renamed, add.andThen(_ -> compared.run()));
-            rows.flush();
+            compare(input, new RowImport(client, writer, pools, spared.skipping(each)));
             spared.report(store::say);
           };
       Applying applying = new Applying(store, out, writer, pools);
       return dryRun
           ? applying.dryRun(differences)
           : applying.apply(differences, "run the same command again to import the rest");
+    } catch (RowLines.InvalidLines invalid) {
+      invalid.problems().forEach(store::say);
+      return ExitCode.USAGE;
     }
+  }
+
+  private void checkLines(OrdinalClient client, RereadInput input) throws IOException {
+    RowProgress checked = new RowProgress("keys checked", store::say);
+    Consumer<RowLines.Line> check = line -> checkLine(client, line);
+    RowLines.read(input.name(), input.first(), this::renamed, check.andThen(_ -> checked.run()));
+    keys = checked.count();
+  }
+
+  private void checkLine(OrdinalClient client, RowLines.Line line) {
+    if (!line.usesPools()) {
+      return;
+    }
+    if (limits == null) {
+      limits = PoolLimits.of(client);
+    }
+    limits.check(line);
+    if (line.content() instanceof Value value && value.pool().isPresent()) {
+      poolsOfFile.add(line.key());
+    }
+  }
+
+  /** Plain keys are written while they are compared, so the pools need a comparison before that. */
+  private void checkPools(OrdinalClient client, RereadInput input, GuardedWriter writer)
+      throws IOException {
+    try (PoolChanges trial = new PoolChanges(client, poolsOfFile::contains)) {
+      var keepingPools = new SparedRows(added).skipping(trial.holdingBack(_ -> {}));
+      compare(input, new RowImport(client, writer, trial, keepingPools));
+      trial.check();
+    }
+  }
+
+  private void compare(RereadInput input, RowImport rows) throws IOException {
+    Map<Key, Key> newNames =
+        poolsOfFile.stream().collect(Collectors.toMap(this::original, pool -> pool));
+    RowProgress compared = new RowProgress("of %,d keys".formatted(keys), store::say);
+    Consumer<RowLines.Line> add =
+        line -> rows.add(line.withPools(pool -> newNames.getOrDefault(pool, pool)));
+    RowLines.read(input.name(), input.again(), this::renamed, add.andThen(_ -> compared.run()));
+    rows.flush();
   }
 
   private byte[] renamed(byte[] key) {

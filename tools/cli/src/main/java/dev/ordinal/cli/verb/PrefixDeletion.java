@@ -22,7 +22,7 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
   /** Half of a transaction's limit, because others may add keys before a batch is applied. */
   private static final int KEYS_A_STEP = Transaction.OPERATIONS_MAX / 2;
 
-  /** Each may change four pools of 1 KiB, and a transaction may change 4 MiB of pools. */
+  /** Fewer are deleted at a time if their pools exceed what one transaction may change. */
   private static final int ALLOCATED_ROWS_A_STEP = 1_000;
 
   private static final int STEPS_A_WORD = 50;
@@ -33,9 +33,7 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
   /** The outcome of the last transaction: the first that did not commit, if there is one. */
   Outcome delete(KeyRange range) {
     Outcome whole = commit(range);
-    boolean changesTooManyPools =
-        poolProblem(whole).equals(Optional.of(PoolRefusal.Problem.TOO_MANY_CHANGES));
-    if (!isTooLarge(whole) && !changesTooManyPools) {
+    if (!isTooLarge(whole) && !changesTooManyPools(whole)) {
       return whole;
     }
     say.accept(
@@ -82,12 +80,26 @@ record PrefixDeletion(OrdinalClient client, SparedRows spared, Consumer<String> 
     Outcome last = null;
     List<Key> keys = firstAllocated(range);
     while (!keys.isEmpty() && (last == null || last.isCommitted())) {
-      Transaction.Builder transaction = Transaction.blind();
-      keys.forEach(transaction::delete);
-      last = client.commit(transaction.build());
+      last = deleteRows(keys);
       keys = firstAllocated(new KeyRange(keys.getLast(), range.end()));
     }
     return Optional.ofNullable(last);
+  }
+
+  private Outcome deleteRows(List<Key> keys) {
+    Transaction.Builder transaction = Transaction.blind();
+    keys.forEach(transaction::delete);
+    Outcome whole = client.commit(transaction.build());
+    if (keys.size() == 1 || !changesTooManyPools(whole)) {
+      return whole;
+    }
+    int half = keys.size() / 2;
+    Outcome first = deleteRows(keys.subList(0, half));
+    return first.isCommitted() ? deleteRows(keys.subList(half, keys.size())) : first;
+  }
+
+  private static boolean changesTooManyPools(Outcome outcome) {
+    return poolProblem(outcome).equals(Optional.of(PoolRefusal.Problem.TOO_MANY_CHANGES));
   }
 
   private List<Key> firstAllocated(KeyRange range) {

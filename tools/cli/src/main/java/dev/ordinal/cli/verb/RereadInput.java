@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file or a pipe of any size that is read twice. A pipe is copied to a temporary file while it is
+ * A file or a pipe of any size that is read again. A pipe is copied to a temporary file while it is
  * read for the first time, so endless wrong input is refused before it fills the disk.
  *
  * @param name what to call it in messages
@@ -56,8 +56,8 @@ record RereadInput(String name, InputStream first, FileChannel file) implements 
     return new RereadInput(name, first, file);
   }
 
-  /** The second reading, after the first has reached the end. */
-  InputStream second() throws IOException {
+  /** Another reading, after the first has reached the end. */
+  InputStream again() throws IOException {
     return Channels.newInputStream(file.position(0));
   }
 

@@ -154,15 +154,15 @@ public final class RevertVerb extends StoreVerb {
     store.say(
         "keys are written back without a lease or a time to live, and counters without claims;"
             + " --exclude leaves out prefixes that use them");
-    Applying.Differences differences =
-        each -> {
-          SparedRows spared = new SparedRows(prefix);
-          findWrites(target, present, expiring, spared.skipping(each));
-          spared.report(store::say);
-        };
     GuardedWriter writer =
         new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
     try (PoolChanges pools = new PoolChanges(client, included())) {
+      Applying.Differences differences =
+          each -> {
+            SparedRows spared = new SparedRows(prefix);
+            findWrites(target, present, expiring, pools, spared.skipping(each));
+            spared.report(store::say);
+          };
       Applying applying = new Applying(store, out, writer, pools);
       return dryRun
           ? applying.dryRun(differences)
@@ -183,7 +183,11 @@ public final class RevertVerb extends StoreVerb {
   }
 
   private void findWrites(
-      PastRows target, Snapshot present, ExpiringKeys expiring, Consumer<KeyDifference> each) {
+      PastRows target,
+      Snapshot present,
+      ExpiringKeys expiring,
+      PoolChanges pools,
+      Consumer<KeyDifference> each) {
     Predicate<Key> included = included();
     NamedKeys leased = new NamedKeys();
     NamedKeys irreversible = new NamedKeys();
@@ -195,7 +199,11 @@ public final class RevertVerb extends StoreVerb {
         compared,
         change -> {
           Key key = change.key();
-          if (!included.test(key) || change.isOnlyUse()) {
+          if (!included.test(key)) {
+            return;
+          }
+          pools.noteSource(key, change.before());
+          if (change.isOnlyUse()) {
             return;
           }
           if (change.needsOldLease()) {

@@ -58,7 +58,7 @@ class RowLinesTest {
         "{'key':'a','pool':{'capacity':{'cpu':0.5}}}|'cpu' as a whole number",
         "{'key':'a','pool':{'capacity':{},'closed':1}}|true or false",
         "{'key':'a','pool':{'capacity':{}},'allocations':[]}|only a line with a value",
-        "{'key':'a','value':'','allocations':{}}|a list of at most 4",
+        "{'key':'a','value':'','allocations':{}}|a list of at most 32",
         "{'key':'a','value':'','allocations':[{'amounts':{}}]}|the pool must be a string",
         "{'key':'a','value':'1','ttl':5}|no field 'ttl'",
         "{'key':'a','value':1}|the value must be a string",
@@ -76,6 +76,31 @@ class RowLinesTest {
     assertThatThrownBy(() -> read(file))
         .hasMessageStartingWith("f line 3: ")
         .hasMessageContaining(cause);
+  }
+
+  @Test
+  void onlyAHundredInvalidLinesAreListed() {
+    assertThatThrownBy(() -> read("x\n".repeat(500).getBytes(StandardCharsets.UTF_8)))
+        .isInstanceOfSatisfying(
+            RowLines.InvalidLines.class,
+            invalid ->
+                assertThat(invalid.problems())
+                    .hasSize(101)
+                    .last()
+                    .asString()
+                    .contains("not checked"));
+  }
+
+  @Test
+  void anOlderStoreTakesNoOvercommittedPool() throws IOException {
+    String text =
+        "{'key':'a','pool':{'capacity':{},'used':{'gpu':1},'overcommitted':true}}"
+            .replace('\'', '"');
+    RowLines.Line line = read(text.getBytes(StandardCharsets.UTF_8)).getFirst();
+
+    PoolLimits.NEWEST.check(line);
+    assertThatThrownBy(() -> PoolLimits.LEVEL_0_7.check(line)).hasMessageContaining("0.8");
+    assertThatThrownBy(() -> PoolLimits.BELOW_0_7.check(line)).hasMessageContaining("0.7");
   }
 
   @Test
