@@ -24,7 +24,9 @@ final class HolderReader {
     this.reader = reader;
   }
 
+  /** Validation may ask many times in one slot, so it pays for completing the index only once. */
   List<Key> keys(Key pool, KeyRange range, int max) {
+    writer.buildHolderIndex(Integer.MAX_VALUE);
     List<Key> keys = new ArrayList<>();
     try (Scan scan = open(pool, range)) {
       while (keys.size() < max && scan.next() instanceof Key key) {

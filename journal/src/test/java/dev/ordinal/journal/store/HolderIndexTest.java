@@ -69,17 +69,31 @@ class HolderIndexTest {
   }
 
   @Test
-  void aListingLooksUpOnlyTheHoldersOfItsPool() {
+  void validationLooksUpOnlyTheHoldersEvenBeforeTheIndexWasBuilt() {
     random.allowPools();
     RowStateStore store = formatted();
     Stream.generate(this::nextSlot).limit(20).forEach(store::write);
     store.checkpoint();
-    boolean _ = store.collect(0);
     int before = database.lookups();
 
     List<Key> holders = store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, TASKS);
 
     assertThat(holders).isNotEmpty().hasSize(database.lookups() - before);
+  }
+
+  @Test
+  void aRowThatIsWrittenOftenIsOneCandidate() {
+    ByteLog log = new ByteLog();
+    DirtyHolders holders = new DirtyHolders(log);
+    int task = log.append(0, Key.of("t").bytes());
+    for (int write = 0; write < 100; write++) {
+      holders.add(task, List.of(new Allocation(POOLS.getFirst(), Amounts.of("cpu=1"))));
+    }
+
+    SortedRuns.Cursor candidates = holders.of(POOLS.getFirst()).from(new byte[0]);
+
+    assertThat(candidates.next()).isEqualTo(task);
+    assertThat(candidates.next()).isZero();
   }
 
   @Test
