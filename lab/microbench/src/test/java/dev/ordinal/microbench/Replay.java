@@ -167,7 +167,6 @@ public final class Replay {
     spent(Stage.LOG);
     List<Command> commands = commands(packed);
     spent(Stage.DECODE);
-    // Commits may compress differently. Their digests must agree, so these omit the entry's hash.
     List<Outcome> outcomes = journal.apply(slot, Digest.START, commands, plain.length());
     spent(Stage.APPLY);
     answerClients(outcomes);
@@ -228,9 +227,9 @@ public final class Replay {
     return operations + " " + THREADS.getTotalThreadAllocatedBytes() + " " + stages;
   }
 
-  /** The digest of all outcomes and records, and a checksum of the past around a restart. */
+  /** The digest of all records, and a checksum of the past around a restart. */
   private String check() {
-    String digest = journal.head().slot().digest().toString();
+    String digest = journal.head().order().digest().toString();
     int before = readPast();
     journal.close();
     journal = openJournal();
