@@ -1,5 +1,6 @@
 package dev.ordinal.journal.transaction;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -16,6 +17,9 @@ final class Printable {
 
   /** Leaves out the middle of a long text, because keys often differ only at their end. */
   static String bothEndsOf(byte[] bytes) {
+    if (bytes.length <= 2 * END_CHARS && isPlain(bytes)) {
+      return new String(bytes, StandardCharsets.US_ASCII);
+    }
     int endBytes = Math.min(bytes.length, END_CHARS);
     String head = of(Arrays.copyOf(bytes, Math.min(bytes.length, 3 * END_CHARS)), bytes.length);
     if (head.length() <= 2 * END_CHARS) {
@@ -29,7 +33,7 @@ final class Printable {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < Math.min(bytes.length, shownMax); i++) {
       byte b = bytes[i];
-      if (b >= ' ' && b <= '~' && b != '\\') {
+      if (isPlain(b)) {
         text.append((char) b);
       } else {
         text.append("\\x").append(HexFormat.of().toHexDigits(b));
@@ -39,5 +43,18 @@ final class Printable {
       text.append("... (").append(bytes.length).append(" bytes)");
     }
     return text.toString();
+  }
+
+  private static boolean isPlain(byte[] bytes) {
+    for (byte b : bytes) {
+      if (!isPlain(b)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isPlain(byte b) {
+    return b >= ' ' && b <= '~' && b != '\\';
   }
 }

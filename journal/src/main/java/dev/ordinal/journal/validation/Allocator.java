@@ -40,6 +40,12 @@ final class Allocator {
   /** Its earlier allocations. Below feature level 0.8, each can renew one in a closed pool. */
   private List<Allocation> renewable = List.of();
 
+  /** The candidates of the present demand that have failed. A busy cluster refuses many demands. */
+  private int exhausted;
+
+  private int closed;
+  private int missing;
+
   Allocator(
       CurrentState present, WriteSet writes, PoolWrites pools, Key row, List<Demand> demands) {
     this.present = present;
@@ -100,6 +106,9 @@ final class Allocator {
   /** One pass over the candidates of {@code demand}, whose allocations begin at {@code from}. */
   private @Nullable Refusal choose(Demand demand, int from, boolean forces) {
     Refusal refusal = null;
+    exhausted = 0;
+    closed = 0;
+    missing = 0;
     int until = from + demand.distinct();
     for (int i = 0; refusal == null && madeCount < until && i < demand.pools().size(); i++) {
       Key key = demand.pools().get(i);
@@ -120,10 +129,13 @@ final class Allocator {
   private @Nullable Refusal tryCandidate(Key key, Amounts amounts, boolean forces) {
     Write last = writes.find(key);
     if (!(last.state() instanceof KeyState.Pool(ResourcePool pool))) {
+      missing++;
       return null;
     }
     boolean fits = !pool.isClosed() && pools.tryAllocate(last, pool, amounts);
     if (!fits && !forces && !renew(key, pool, amounts)) {
+      closed += pool.isClosed() ? 1 : 0;
+      exhausted += pool.isClosed() ? 0 : 1;
       return null;
     }
     made[madeCount++] = new Allocation(key, amounts);
@@ -163,15 +175,11 @@ final class Allocator {
     if (!present.level().isAtLeast(FeatureLevel.V0_8)) {
       return refusalOf(demand.pools().getFirst(), demand.amounts());
     }
-    List<Key> unchosen = new ArrayList<>(demand.pools());
-    unchosen.removeIf(key -> isChosen(key, from));
-    List<PoolProblem> problems = unchosen.stream().map(this::problemOf).toList();
-    UnmetDemand.Candidates failed =
-        new UnmetDemand.Candidates(
-            Collections.frequency(problems, PoolProblem.EXHAUSTED),
-            Collections.frequency(problems, PoolProblem.CLOSED),
-            Collections.frequency(problems, PoolProblem.MISSING));
-    Key example = unchosen.get(problems.indexOf(failed.mainProblem()));
+    UnmetDemand.Candidates failed = new UnmetDemand.Candidates(exhausted, closed, missing);
+    Key example = demand.pools().getFirst();
+    for (int i = 1; isChosen(example, from) || problemOf(example) != failed.mainProblem(); i++) {
+      example = demand.pools().get(i);
+    }
     Refusal.OnPool refusal = refusalOf(example, demand.amounts());
     return refusal.withUnmet(
         new UnmetDemand(row, index, 0, failed, taken(example, refusal.dimension())));
