@@ -93,10 +93,12 @@
     <pcollections.version>5.0.0</pcollections.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <dockerjava.version>3.7.1</dockerjava.version>
+    <!-- The versions that docker-java asks for have security advisories. -->
+    <jackson2.version>2.22.4</jackson2.version>
     <jline.version>3.30.6</jline.version>
     <!-- The newest whose parts are all published. -->
     <awssdk.version>2.59.7</awssdk.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <commonscompress.version>1.28.0</commonscompress.version>
     <zstd.version>1.5.7-28</zstd.version>
     <immutables.version>2.10.1</immutables.version>
@@ -391,6 +393,13 @@
         <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson2.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
