@@ -8,6 +8,8 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
@@ -31,6 +33,8 @@ public enum Times {
   private static final DateTimeFormatter ISO =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
+  private static final Map<Times, JsonMapper> MAPPERS = new ConcurrentHashMap<>();
+
   private void write(Moment moment, JsonGenerator out) {
     switch (this) {
       case MILLIS -> out.writeNumber(moment.millis());
@@ -47,8 +51,12 @@ public enum Times {
     };
   }
 
-  /** Returns a mapper with this form of times, which omits null values. */
+  /** Returns the shared mapper with this form of times, which omits null values. */
   public JsonMapper mapper() {
+    return MAPPERS.computeIfAbsent(this, Times::newMapper);
+  }
+
+  private JsonMapper newMapper() {
     SimpleModule moments = new SimpleModule();
     moments.addSerializer(
         Moment.class,
