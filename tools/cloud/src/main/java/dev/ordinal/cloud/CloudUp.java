@@ -190,8 +190,8 @@ final class CloudUp extends Verb {
       ./ordinal cluster logs hello%6$s
       ./ordinal cluster why hello%6$s
 
-    To run a task on every instance, use Blox, at %3$s (docs/containers/programs.md):
-      ./ordinal blox --help
+    To run a task on every instance, create a service with --scheduling-strategy DAEMON
+    instead of --desired-count (docs/containers/services.md). Clients of Blox connect to %3$s.
 
     Stop with Ctrl-C; the data is kept.
     """
