@@ -6,6 +6,9 @@
 # itself, because it must drop single flags in favour of the operator's.
 flags=()
 command_cache=verb
+cache_inputs=
+# Only a command that a user has started renews caches, and not the programs that it starts in turn.
+skips_renewal=${ORDINAL_BUILT:-}
 
 # add_flags NAME: adds the flags of jvm/NAME.args.
 add_flags() {
@@ -59,11 +62,21 @@ is_java_25() {
 add_aot_cache() {
   if [ -n "${ORDINAL_LEARN:-}" ] && rmdir "$ORDINAL_LEARN/$1.$2" 2>/dev/null; then
     flags+=(-XX:AOTMode=record "-XX:AOTConfiguration=$ORDINAL_LEARN/$1.conf")
-  elif is_current "$dist/$1.aot" && [[ $class_path == "$dist"/* ]]; then
+    print_cache_inputs >"$ORDINAL_LEARN/$1.inputs"
+  elif ! is_current "$dist/$1.aot"; then
+    if [ -f "$dist/$1.aot" ]; then renew_caches; fi
+  elif [[ $class_path == "$dist"/* ]]; then
     # Not with a patched class path: the cached classes would win over the patch.
     flags+=("-XX:AOTCache=$dist/$1.aot" -Xlog:aot=off)
   fi
 }
+
+# Starts `learn` in the background. It may fail every time, so this happens at most once an hour.
+renew_caches() {
+  [[ -z $skips_renewal && -O $dist && -z $(find "$dist/learn.started" -mmin -60) ]] || return 0
+  touch "$dist/learn.started" || return 0
+  if [ -d "$root/lib" ]; then "$scripts/learn" --detach || true; else learn_later; fi
+} </dev/null >/dev/null 2>&1
 
 map_at_fixed_address() {
   if is_java_25; then add_flags fixed-address.java25; fi
@@ -80,17 +93,24 @@ add_node_flags() {
   flags+=("-Dio.netty.allocator.num"{Direct,Heap}"Arenas=$(((processors + 1) / 2))")
 }
 
-# is_current CACHE: whether an AOT cache exists, and the jars are the same since. The JVM would run the old classes.
+# Prints what a cache depends on: the release, and the name, size and time of each jar and of the JDK's main files.
+print_cache_inputs() (
+  local format=(-c '%n %s %Y')
+  if [[ $OSTYPE == darwin* ]]; then format=(-f '%N %z %m'); fi
+  # The order of the names must not depend on the caller's locale.
+  export LC_ALL=C
+  shopt -s nullglob
+  if [ -f "$scripts/commit" ]; then echo "$(<"$scripts/commit")"; fi
+  # The names are relative, because an installation may be moved.
+  cd "$dist" && PATH=/usr/bin:/bin:$PATH exec stat -L "${format[@]}" lib/*.jar "${java_home#"$dist"/}"/{release*,lib/modules*,lib/server/libjvm.*}
+)
+
+# is_current CACHE: whether an AOT cache exists, and neither it nor its inputs have changed. The JVM would run the classes of a replaced
+# jar. It does refuse the cache of another JDK, but then shares no classes at all.
 is_current() {
-  local jar
-  [ -f "$1" ] || return 1
-  # An archive that is unpacked over another one brings the times of its build.
-  if [ -f "$scripts/commit" ]; then
-    [ -f "$1.commit" ] && [ "$(<"$1.commit")" = "$(<"$scripts/commit")" ] || return 1
-  fi
-  for jar in "$dist"/lib/ordinal-*.jar; do
-    if [ "$jar" -nt "$1" ]; then return 1; fi
-  done
+  [[ -f $1 && -r $1.inputs && ! $1 -nt $1.inputs ]] || return 1
+  if [ -z "$cache_inputs" ]; then cache_inputs=$(print_cache_inputs 2>/dev/null) || return 1; fi
+  [ "$(<"$1.inputs")" = "$cache_inputs" ]
 }
 
 # run_java MAIN ARGUMENT...: replaces this shell with the JVM.
@@ -190,6 +210,8 @@ contradicts() {
   subject_of "$2"
   case "$ours/$subject" in
     Unlock*) false ;;
+    AOTCache/-Xshare:* | AOTCache/SharedArchiveFile | AOTCache/SharedClassListFile | AOTCache/DumpLoadedClassList) true ;;
+    AOTCache/ArchiveClassesAtExit | AOTCache/AOTCacheOutput | AOTCache/AOTConfiguration | AOTCache/-javaagent:*) true ;;
     first-heap/largest-heap | GCTimeRatio/largest-heap) true ;;
     largest-heap/first-heap) bytes_of "$1" && limit=$bytes && bytes_of "$2" && [ "$bytes" -gt "$limit" ] ;;
     G1*/collector | InitiatingHeap*/collector | MaxGCPause*/collector | MaxTenuring*/collector | GCTimeRatio/collector) [ "$2" != -XX:+UseG1GC ] ;;

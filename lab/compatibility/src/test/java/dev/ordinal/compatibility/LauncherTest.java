@@ -9,7 +9,6 @@ import dev.ordinal.testbed.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,12 +24,18 @@ class LauncherTest {
   @TempDir Path folder;
 
   @BeforeEach
-  void install() throws IOException {
+  void install() throws Exception {
     Files.createDirectory(folder.resolve("lib"));
     Files.copy(Page.PROJECT.resolve("ordinal"), folder.resolve("ordinal"));
-    Files.createSymbolicLink(folder.resolve("config"), SCRIPTS);
+    shell("cp -R '%s' config; echo old >lib/library.jar".formatted(SCRIPTS));
+    Program.script(folder.resolve("config/learn"), "echo \"$@\" >>renewals");
     jdk("runtime", "25.0.1");
-    Files.createFile(folder.resolve("server.aot"));
+    shell("mkdir server.server; ORDINAL_LEARN=$PWD bash ordinal server");
+    createCache("server");
+  }
+
+  private void createCache(String name) throws Exception {
+    shell("touch %1$s.aot; cp server.inputs %1$s.aot.inputs".formatted(name));
   }
 
   /** The JVM takes a class from the cache, whatever stands first on the class path. */
@@ -41,20 +46,38 @@ class LauncherTest {
     assertThat(arguments("planted", verb)).contains("-cp planted:").doesNotContain("-XX:AOTCache=");
   }
 
-  @Test
-  void aCacheThatIsOlderThanAJarIsNotUsed() throws Exception {
-    Files.createFile(folder.resolve("lib/ordinal-journal.jar"));
-    Files.setLastModifiedTime(folder.resolve("server.aot"), FileTime.fromMillis(0));
-    assertThat(arguments("", "server")).doesNotContain("-XX:AOTCache=");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "echo new >lib/library.jar; touch -t 200101010000 lib/library.jar",
+        "echo longer >new; touch -r lib/library.jar new; mv new lib/library.jar",
+        "mv lib/library.jar lib/patched.jar",
+        "cp -p lib/library.jar lib/added.jar",
+        "rm lib/library.jar",
+        "echo another >config/commit",
+        "echo IMPLEMENTOR=another >>runtime/release",
+        "rm server.aot.inputs"
+      })
+  void aStaleCacheIsNotUsedAndIsRenewedOnce(String change) throws Exception {
+    shell(change);
+
+    assertThat(shell("bash ordinal server; bash ordinal server")).doesNotContain("-XX:AOTCache=");
+    assertThat(folder.resolve("renewals")).hasContent("--detach");
   }
 
   @Test
-  void aCacheOfAnotherReleaseIsNotUsed() throws Exception {
-    shell("mv config shared && cp -RL shared config");
-    shell("echo one | tee config/commit server.aot.commit");
-    assertThat(shell("bash ordinal server")).contains("-XX:AOTCache=");
-    Files.writeString(folder.resolve("config/commit"), "two");
-    assertThat(shell("bash ordinal server")).doesNotContain("-XX:AOTCache=");
+  void aMovedInstallationKeepsItsCaches() throws Exception {
+    shell("mkdir 'a b'; mv ordinal lib config runtime server.aot* 'a b'");
+
+    assertThat(shell("bash 'a b/ordinal' server")).contains("-XX:AOTCache=");
+    assertThat(folder.resolve("renewals")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=a.jsa", "-javaagent:a.jar=b"})
+  void theCacheYieldsToAnOptionThatConflictsWithIt(String option) throws Exception {
+    assertThat(shell("JAVA_TOOL_OPTIONS=" + option + " bash ordinal server"))
+        .doesNotContain("-XX:AOTCache=");
   }
 
   /** Tests start replicas with {@code java @FILE}, so both must read a file in the same way. */
@@ -82,12 +105,14 @@ class LauncherTest {
   @Test
   void aNodeMakesTheCachesOnlyIfTheyAreMissing() throws Exception {
     assertThat(shell("bash ordinal node init")).contains("-Dordinal.learn=");
-    assertThat(shell("touch verb.aot; bash ordinal node join")).doesNotContain("ordinal.learn");
+    createCache("verb");
+    assertThat(shell("bash ordinal node join")).doesNotContain("ordinal.learn");
   }
 
   @Test
   void aVerbThatAManagerRunsStartsAsACommand() throws Exception {
-    String profile = "touch verb.aot; ORDINAL_ENDPOINT_STORE=h:1 bash ordinal batch ";
+    createCache("verb");
+    String profile = "ORDINAL_ENDPOINT_STORE=h:1 bash ordinal batch ";
 
     assertThat(shell(profile + "clean")).contains("TieredStopAtLevel=1", "verb.aot");
     assertThat(shell(profile + "clean --addresses h:1")).doesNotContain("TieredStopAtLevel");
@@ -96,7 +121,9 @@ class LauncherTest {
 
   @Test
   void theThinClientHasItsOwnCacheUnlessTheWordsNeedTheParser() throws Exception {
-    String profile = "touch {verb,thin}.aot; ORDINAL_ENDPOINT_STORE=h:1 bash ordinal ";
+    createCache("verb");
+    createCache("thin");
+    String profile = "ORDINAL_ENDPOINT_STORE=h:1 bash ordinal ";
 
     assertThat(shell(profile + "batch submit a -- ls --help")).contains("thin.aot");
     assertThat(shell(profile + "cluster instances")).contains("thin.aot");
