@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  * @param machine the root of the file system
  */
 record Containerd(List<String> arguments, Path machine) {
+  static final String USUAL_ADDRESS = "/run/containerd/containerd.sock";
+
   private static final Pattern ROOT = Pattern.compile("(?m)^\\s*root\\s*=\\s*[\"']([^\"']+)");
   private static final Pattern ADDRESS =
       Pattern.compile("(?m)^\\s*\\[grpc][^\\[]*?^\\s*address\\s*=\\s*[\"']([^\"']+)");
@@ -23,16 +25,29 @@ record Containerd(List<String> arguments, Path machine) {
 
   /** The folder of the containerd that listens at {@code address}, or else of the usual one. */
   static Path root(String address, Path machine) {
+    return process(address, machine)
+        .map(found -> of(found, machine))
+        .orElseGet(() -> new Containerd(List.of(), machine))
+        .folder();
+  }
+
+  /** The folder in {@code /proc} of the containerd that listens at {@code address}. */
+  static Optional<Path> process(String address, Path machine) {
     File[] processes =
         machine.resolve("proc").toFile().listFiles((_, name) -> name.matches("\\d+"));
     return Stream.of(processes == null ? new File[0] : processes)
-        .map(process -> List.of(read(process.toPath().resolve("cmdline")).split("\0", -1)))
-        .filter(words -> ("/" + words.getFirst()).endsWith("/containerd"))
-        .map(words -> new Containerd(words, machine))
-        .filter(each -> plain(each.address()).equals(plain(address)))
-        .findFirst()
-        .orElseGet(() -> new Containerd(List.of(), machine))
-        .folder();
+        .map(File::toPath)
+        .filter(process -> of(process, machine).listensAt(address))
+        .findFirst();
+  }
+
+  private static Containerd of(Path process, Path machine) {
+    return new Containerd(List.of(read(process.resolve("cmdline")).split("\0", -1)), machine);
+  }
+
+  private boolean listensAt(String address) {
+    return ("/" + arguments.getFirst()).endsWith("/containerd")
+        && plain(address()).equals(plain(address));
   }
 
   /** The file with an absolute path on {@code machine}. */
@@ -50,9 +65,7 @@ record Containerd(List<String> arguments, Path machine) {
   }
 
   private String address() {
-    return option("--address", "-a")
-        .or(() -> find(ADDRESS, configuration()))
-        .orElse("/run/containerd/containerd.sock");
+    return option("--address", "-a").or(() -> find(ADDRESS, configuration())).orElse(USUAL_ADDRESS);
   }
 
   private String configuration() {
@@ -72,7 +85,8 @@ record Containerd(List<String> arguments, Path machine) {
     return setting.matcher(text).results().map(found -> found.group(1)).findFirst();
   }
 
-  private static String read(Path file) {
+  /** The text of a file, which is empty if it cannot be read. */
+  static String read(Path file) {
     try {
       return Files.readString(file);
     } catch (IOException goneOrHidden) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -43,7 +44,7 @@ final class DockerContainer implements RunningContainer {
   private final boolean hasPause;
   private volatile boolean isStopped;
   private volatile boolean hasEnded;
-  private boolean hasLostNamespaces;
+  private volatile boolean hasLostNamespaces;
 
   /**
    * @param described by the engine, after the start
@@ -76,13 +77,19 @@ final class DockerContainer implements RunningContainer {
             new DockerFacts(settings, described, network).bindings(),
             new Observed(
                 id,
-                runtime
-                    .images()
-                    .digest(
-                        described.path("Image").asString(),
-                        described.at("/Config/Image").asString("")),
+                digest(described, runtime.images()),
                 DockerFacts.health(settings, first),
                 isShared ? addresses(network) : List.of()));
+  }
+
+  private static @Nullable String digest(JsonNode described, DockerImages images)
+      throws InterruptedException {
+    try {
+      return images.digest(
+          described.path("Image").asString(), described.at("/Config/Image").asString(""));
+    } catch (Engine.Unanswered hung) {
+      return null; // The container runs, so its start must not fail.
+    }
   }
 
   /** The engine forgets the address of an exited container, but not the one that it asked for. */
@@ -110,18 +117,31 @@ final class DockerContainer implements RunningContainer {
   @Override
   public ContainerExit awaitExit(Consumer<HealthStatus> health) throws InterruptedException {
     Thread copying = copier.get();
-    while (true) {
-      try {
-        ContainerExit exit =
-            hasExited()
-                ? exit(first)
-                : engine.send(events(), response -> follow(Engine.lines(response), health));
-        hasEnded = true;
-        DockerOutput.awaitEnd(copying);
-        return exit;
-      } catch (Engine.Refused refused) {
+    Optional<JsonNode> state = Optional.of(first);
+    while (state.filter(DockerContainer::isRunning).isPresent()) {
+      state = watch(health);
+    }
+    ContainerExit exit =
+        state.isPresent()
+            ? exit(state.get())
+            : ContainerExit.vanished(KILLED, "it was removed from Docker", 0);
+    hasEnded = true;
+    DockerOutput.awaitEnd(copying);
+    return exit;
+  }
+
+  /** Returns the state at the exit, or after a while: events that hang look like no events. */
+  private Optional<JsonNode> watch(Consumer<HealthStatus> health) throws InterruptedException {
+    try {
+      return engine.send(
+          events(),
+          engine.callMax().multipliedBy(2),
+          response -> follow(Engine.lines(response), health));
+    } catch (Engine.Refused refused) {
+      if (!refused.isUnanswered()) {
         Engine.pause(refused);
       }
+      return look(health);
     }
   }
 
@@ -137,7 +157,7 @@ final class DockerContainer implements RunningContainer {
       return cgroup.get().isPresent()
           ? cgroup.get().flatMap(CgroupCounters::tryRead)
           : engine
-              .inspect("/containers/" + id + "/stats?stream=false&one-shot=true")
+              .tryFind("/containers/" + id + "/stats?stream=false&one-shot=true")
               .flatMap(UseCounters::ofDocker);
     });
   }
@@ -156,20 +176,12 @@ final class DockerContainer implements RunningContainer {
         .build();
   }
 
-  private ContainerExit follow(BufferedReader events, Consumer<HealthStatus> health)
+  private Optional<JsonNode> follow(BufferedReader events, Consumer<HealthStatus> health)
       throws IOException, InterruptedException {
     while (true) {
-      Optional<JsonNode> state = state();
-      if (state.isEmpty()) {
-        return ContainerExit.vanished(KILLED, "it was removed from Docker", 0);
-      }
-      if (!isRunning(state.get())) {
-        return exit(state.get());
-      }
-      health.accept(DockerFacts.health(settings, state.get()));
-      if (lacksPause()) {
-        hasLostNamespaces = true;
-        stop(Duration.ZERO);
+      Optional<JsonNode> state = look(health);
+      if (state.filter(DockerContainer::isRunning).isEmpty()) {
+        return state;
       }
       String event = events.readLine();
       if (event == null) {
@@ -177,6 +189,19 @@ final class DockerContainer implements RunningContainer {
       }
       ending.read(event);
     }
+  }
+
+  /** Returns the state, after it has acted on that of a running container. */
+  private Optional<JsonNode> look(Consumer<HealthStatus> health) throws InterruptedException {
+    Optional<JsonNode> state = state();
+    if (state.isPresent() && isRunning(state.get())) {
+      health.accept(DockerFacts.health(settings, state.get()));
+      if (lacksPause()) {
+        hasLostNamespaces = true;
+        stop(Duration.ZERO);
+      }
+    }
+    return state;
   }
 
   private Optional<JsonNode> state() throws InterruptedException {
@@ -240,11 +265,15 @@ final class DockerContainer implements RunningContainer {
       return; // It has ended before any signal.
     }
     isStopped = true;
+    Request request =
+        Request.builder()
+            .method(Request.Method.POST)
+            .path("/containers/" + id + "/stop?t=" + timeout.toSeconds())
+            .build();
+    // One process that cannot be killed does not impair the instance.
     while (true) {
       try {
-        JsonNode _ =
-            engine.call(
-                Request.Method.POST, "/containers/" + id + "/stop?t=" + timeout.toSeconds());
+        boolean _ = engine.send(request, timeout.plus(engine.callMax()), _ -> true);
         return;
       } catch (Engine.Refused refused) {
         if (refused.is(Engine.NOT_FOUND)) {

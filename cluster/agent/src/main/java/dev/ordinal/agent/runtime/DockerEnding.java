@@ -2,7 +2,6 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import dev.ordinal.agent.life.ExitFacts;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -120,27 +119,23 @@ final class DockerEnding {
 
   /** Reads the kept events that pass these filters, and returns their number. */
   private int readPast(Map<String, List<String>> filters) throws InterruptedException {
-    while (true) {
-      Instant now = runtime.now();
-      String path =
-          String.format(
-              Locale.ROOT,
-              "/events?since=1&until=%d.%09d&%s",
-              now.getEpochSecond(),
-              now.getNano(),
-              Engine.filters(filters));
-      try {
-        List<String> events =
-            runtime
-                .engine()
-                .sendOnce(
-                    Request.builder().method(Request.Method.GET).path(path).build(),
-                    response -> Engine.lines(response).readAllLines());
-        events.forEach(this::read);
-        return events.size();
-      } catch (IOException | Engine.Refused | RuntimeException unanswered) {
-        Engine.pause(unanswered);
-      }
-    }
+    Engine engine = runtime.engine();
+    List<String> events =
+        engine.insist(() ->
+            engine.sendOnce(untilNow(filters), response -> Engine.lines(response).readAllLines()));
+    events.forEach(this::read);
+    return events.size();
+  }
+
+  private Request untilNow(Map<String, List<String>> filters) throws InterruptedException {
+    Instant now = runtime.now();
+    String path =
+        String.format(
+            Locale.ROOT,
+            "/events?since=1&until=%d.%09d&%s",
+            now.getEpochSecond(),
+            now.getNano(),
+            Engine.filters(filters));
+    return Request.builder().method(Request.Method.GET).path(path).build();
   }
 }

@@ -14,7 +14,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -77,12 +76,21 @@ final class DockerImages {
   Optional<String> provide(
       String task, PayloadMessage.OfContainer container, Optional<String> digest)
       throws StartFailed, InterruptedException {
-    String image = container.image();
-    if (digest.isEmpty()) {
-      return provide(task, container);
-    }
     try {
-      return provide(task, ImageNames.pinned(image, digest.get()), container);
+      return digest.isEmpty()
+          ? provide(task, container)
+          : providePinned(task, container, digest.get());
+    } catch (Engine.Unanswered hung) {
+      throw new StartFailed(FAILURE + hung.getMessage(), MachineFault.INSTANCE);
+    }
+  }
+
+  private Optional<String> providePinned(
+      String task, PayloadMessage.OfContainer container, String digest)
+      throws StartFailed, InterruptedException {
+    String image = container.image();
+    try {
+      return provide(task, ImageNames.pinned(image, digest), container);
     } catch (StartFailed missing) {
       pulled.hold(task, ImageNames.tagged(image));
       // With the image store of containerd, an image that was built here has a digest too.
@@ -98,7 +106,7 @@ final class DockerImages {
         throw missing;
       }
       return Optional.of(
-          Container.CACHED_IMAGE + "the deployment's digest cannot be pulled: " + digest.get());
+          Container.CACHED_IMAGE + "the deployment's digest cannot be pulled: " + digest);
     }
   }
 
@@ -147,7 +155,7 @@ final class DockerImages {
       remark = " (no login: %s)".formatted(unreadable.getMessage());
     }
     try {
-      Set<String> before = pulled.present();
+      Optional<String> before = engine.imageId(image);
       create(
           Request.builder()
               .path("/images/create?fromImage=" + Engine.escape(image))
@@ -232,7 +240,7 @@ final class DockerImages {
   /** The digest of an image in the repository of this name; null: it did not come from there. */
   @Nullable String digest(String imageId, String name) throws InterruptedException {
     List<String> known =
-        engine.inspect("/images/" + Engine.escape(imageId) + "/json").stream()
+        engine.image(imageId).stream()
             .flatMap(image -> image.path("RepoDigests").valueStream())
             .map(JsonNode::asString)
             .toList();
@@ -250,7 +258,7 @@ final class DockerImages {
     AtomicLong heardNanos = new AtomicLong(System.nanoTime());
     FutureTask<Boolean> call =
         new FutureTask<>(() ->
-            engine.send(request, response -> readProgress(Engine.lines(response), heardNanos)));
+            engine.stream(request, response -> readProgress(Engine.lines(response), heardNanos)));
     Thread.startVirtualThread(call);
     try {
       while (!awaitEnd(call, silenceMax.minus(silence(heardNanos.get())))) {

@@ -99,7 +99,7 @@ final class DockerOutput {
   private Optional<String> fetch(ContainerLog log) throws Engine.Refused, InterruptedException {
     Optional<Instant> last = log.lastTime();
     try {
-      return engine.send(request(last), answer -> read(answer.getBody(), last, log));
+      return engine.stream(request(last), answer -> read(answer.getBody(), last, log));
     } catch (Engine.Refused refused) {
       if (refused.is(Engine.NOT_FOUND)
           || refused.is(Engine.CONFLICT)

@@ -16,11 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Runs containers in the Docker engine of {@code DOCKER_HOST}, or of this machine. They outlive
@@ -32,7 +35,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
   private static final Logger LOG = LoggerFactory.getLogger(DockerRuntime.class);
 
-  private final Engine engine = new Engine();
+  private final Engine engine;
   private final DockerNetworks networks;
   private final DirectoryFollower follower;
   private final Duration patience;
@@ -41,12 +44,13 @@ public final class DockerRuntime implements ContainerRuntime {
   private final Path folder;
   private final boolean hasGpus;
   private final HostCheck check = new HostCheck(this);
+  private final OpenFiles openFiles = new OpenFiles(this);
 
   /** The names of the containers of trials that are under way. */
   private final Set<String> trials = ConcurrentHashMap.newKeySet();
 
-  private final Supplier<String> cgroupParent =
-      Suppliers.memoize(() -> EngineSettings.read().all("cgroup-parent").findFirst().orElse(""));
+  private final Supplier<CgroupParent> cgroupParent =
+      Suppliers.memoize(() -> CgroupParent.of(EngineSettings.read(), Path.of("/")));
   private volatile int offeredCpu = Integer.MAX_VALUE;
   private boolean hasCommonCgroup;
 
@@ -87,20 +91,37 @@ public final class DockerRuntime implements ContainerRuntime {
       Path folder,
       OutputStore output,
       boolean hasGpus) {
-    this.hasGpus = hasGpus;
+    this(
+        new Engine(),
+        new Options(network, patience, pull, hasGpus, DockerImages.SILENCE_MAX),
+        folder,
+        output);
+  }
+
+  DockerRuntime(Engine engine, Options options, Path folder, OutputStore output) {
+    this.engine = engine;
+    this.hasGpus = options.hasGpus();
     this.output = output;
     this.folder = folder;
-    this.networks = new DockerNetworks(engine, network);
-    this.patience = patience;
+    this.networks = new DockerNetworks(engine, options.network());
+    this.patience = options.patience();
     this.images =
         new DockerImages(
             engine,
             DockerLogins.ofThisUser(),
-            pull,
+            options.pull(),
             folder.resolve("images"),
-            DockerImages.SILENCE_MAX);
+            options.pullSilenceMax());
     this.follower = new DirectoryFollower(this, folder);
   }
+
+  /** How it runs containers. */
+  record Options(
+      Optional<String> network,
+      Duration patience,
+      ImagePull pull,
+      boolean hasGpus,
+      Duration pullSilenceMax) {}
 
   @Override
   public Optional<DirectoryFollower> directory() {
@@ -215,7 +236,8 @@ public final class DockerRuntime implements ContainerRuntime {
       engine.delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
     }
     String filters = Engine.filters(Map.of("name", List.of(ContainerSettings.id(task))));
-    for (JsonNode volume : engine.list("/volumes?" + filters).path("Volumes")) {
+    JsonNode listed = engine.tryFind("/volumes?" + filters).orElse(MissingNode.getInstance());
+    for (JsonNode volume : listed.path("Volumes")) {
       String name = volume.path("Name").asString();
       if (ContainerShape.isOf(task, name)) {
         engine.delete("/volumes/" + Engine.escape(name));
@@ -226,7 +248,7 @@ public final class DockerRuntime implements ContainerRuntime {
   @Override
   public void evict(String task) throws InterruptedException {
     forget(task);
-    for (TaskCgroups each : cgroups().stream().flatMap(TaskCgroups::withEarlier).toList()) {
+    for (TaskCgroups each : cgroupsOfAllReleases()) {
       removeCgroup(task, Optional.of(each));
     }
   }
@@ -266,6 +288,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
   @Override
   public void sweep(Instant now) throws InterruptedException {
+    openFiles.forget();
     new DockerTrial(this).sweep(now);
     images.sweep(now);
   }
@@ -282,6 +305,10 @@ public final class DockerRuntime implements ContainerRuntime {
 
   Engine engine() {
     return engine;
+  }
+
+  OpenFiles openFiles() {
+    return openFiles;
   }
 
   DockerImages images() {
@@ -302,10 +329,28 @@ public final class DockerRuntime implements ContainerRuntime {
 
   /** Empty: the agent cannot limit a task as a whole. */
   Optional<TaskCgroups> cgroups() throws InterruptedException {
-    boolean isHere = isHere();
+    return cgroupsBelow(CgroupParent::resolved);
+  }
+
+  /** Where the cgroup of a task may be. Release 0.7.0 took a relative parent as absolute. */
+  List<TaskCgroups> cgroupsOfAllReleases() throws InterruptedException {
+    return Stream.concat(cgroups().stream(), cgroupsBelow(CgroupParent::configured).stream())
+        .flatMap(TaskCgroups::withEarlier)
+        .distinct()
+        .toList();
+  }
+
+  private Optional<TaskCgroups> cgroupsBelow(Function<CgroupParent, String> path)
+      throws InterruptedException {
+    if (!isHere()) {
+      return Optional.empty();
+    }
+    String driver = info().path("CgroupDriver").asString("");
+    CgroupParent parent = cgroupParent.get();
     return TaskCgroups.of(
-            info().path("CgroupDriver").asString(""), cgroupParent.get(), CgroupCounters.ROOT)
-        .filter(_ -> isHere);
+        driver,
+        driver.equals("systemd") ? parent.configured() : path.apply(parent),
+        CgroupCounters.ROOT);
   }
 
   /** Makes the cgroup of all tasks, once. */

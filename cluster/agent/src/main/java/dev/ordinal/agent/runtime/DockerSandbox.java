@@ -2,6 +2,7 @@ package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import dev.ordinal.agent.runtime.ContainerRuntime.StartFailed;
+import dev.ordinal.manager.model.MachineFault;
 import dev.ordinal.manager.model.TaskStatus;
 import dev.ordinal.manager.protocol.PayloadMessage;
 import java.io.IOException;
@@ -82,8 +83,7 @@ final class DockerSandbox implements TaskSandbox {
       hasPause = true;
     }
     String parent = found.get().at("/HostConfig/CgroupParent").asString("");
-    runtime.cgroups().stream()
-        .flatMap(TaskCgroups::withEarlier)
+    runtime.cgroupsOfAllReleases().stream()
         .filter(each -> each.parent(id).equals(parent))
         .findFirst()
         .ifPresentOrElse(
@@ -138,9 +138,12 @@ final class DockerSandbox implements TaskSandbox {
       ObjectNode request = shape.of(container, volumes.provide(container, engine));
       request.put("Image", runtime.images().choose(container.image(), digest(container)));
       new GpuVariables(task.gpuIds(container.name()), runtime.hasGpus()).setIn(request);
+      runtime.openFiles().setIn(request);
       run(container.name(), DockerLogLimits.apply(request, runtime.info()));
     } catch (Engine.Refused refused) {
-      throw new StartFailed("CannotCreateVolumeError: " + refused.getMessage());
+      throw new StartFailed(
+          "CannotCreateVolumeError: " + refused.getMessage(),
+          refused.isUnanswered() ? MachineFault.MISMATCH : null);
     }
     hasStarted = true;
     return started(container).orElseThrow(() -> StartFailed.here("it was removed as it started"));
@@ -299,7 +302,7 @@ final class DockerSandbox implements TaskSandbox {
   public Optional<JsonNode> stats(PayloadMessage.OfContainer container)
       throws InterruptedException {
     return engine
-        .inspect(path(task, container.name()) + "/stats?stream=false")
+        .tryFind(path(task, container.name()) + "/stats?stream=false")
         .filter(stats -> !stats.path("memory_stats").isEmpty());
   }
 

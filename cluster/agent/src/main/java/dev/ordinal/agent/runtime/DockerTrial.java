@@ -58,6 +58,8 @@ record DockerTrial(DockerRuntime runtime) {
       return Optional.empty();
     } catch (Engine.Refused refused) {
       return Optional.of(String.valueOf(refused.getMessage())).filter(_ -> !refused.isOfPolicy());
+    } catch (Engine.Unanswered hung) {
+      return Optional.of(String.valueOf(hung.getMessage()));
     } finally {
       remove(name);
     }

@@ -162,7 +162,7 @@ record DockerVolumes(PayloadMessage.OfTask task) {
 
   private static void create(String name, DockerVolume settings, Engine engine)
       throws StartFailed, Engine.Refused, InterruptedException {
-    Optional<JsonNode> present = engine.inspect("/volumes/" + Engine.escape(name));
+    Optional<JsonNode> present = engine.find("/volumes/" + Engine.escape(name));
     if (present.isPresent()) {
       requireSame(present.get(), settings);
       return;

@@ -14,9 +14,13 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,8 +34,10 @@ import tools.jackson.databind.json.JsonMapper;
  * The API of the Docker engine of {@code DOCKER_HOST}, or of this machine. It exchanges plain JSON,
  * so the settings in a payload reach the engine whole, also those that no client library knows.
  *
- * <p>Calls are repeated until the engine answers: containers may run on while it restarts, and must
- * not be taken for gone. So every request must be safe to repeat.
+ * <p>A call is repeated until the engine answers or its time is over, so every request must be safe
+ * to repeat. Some questions cannot be given up: containers may run on while the engine restarts,
+ * and must not be taken for gone. These are {@linkplain #insist asked again}, and impair the
+ * instance if they stay open.
  */
 final class Engine implements AutoCloseable {
   static final int NOT_FOUND = 404;
@@ -42,10 +48,20 @@ final class Engine implements AutoCloseable {
   private static final int BAD_REQUEST = 400;
   private static final int UNAUTHORIZED = 401;
   private static final int FORBIDDEN = 403;
+  private static final int UNANSWERED = -1;
+  private static final Duration CALL_MAX = Duration.ofMinutes(1);
+
+  /** A change gets so many times as long, which outlasts the limit of a container's start. */
+  private static final int CHANGE_FACTOR = 4;
+
   private static final Duration ATTEMPT_MAX = Duration.ofSeconds(10);
 
   private final DefaultDockerClientConfig config;
   private final DockerHttpClient http;
+  private final Duration callMax;
+
+  /** The failure of each question that has been open for too long, by a key of its own. */
+  private final Map<Object, String> overdue = new ConcurrentHashMap<>();
 
   /** Names the version of the API in each path; null: the engine was not asked yet. */
   private volatile @Nullable String prefix;
@@ -55,6 +71,11 @@ final class Engine implements AutoCloseable {
   }
 
   Engine(DefaultDockerClientConfig config) {
+    this(config, CALL_MAX);
+  }
+
+  Engine(DefaultDockerClientConfig config, Duration callMax) {
+    this.callMax = callMax;
     this.config = config;
     this.http =
         new ZerodepDockerHttpClient.Builder()
@@ -63,7 +84,7 @@ final class Engine implements AutoCloseable {
             .build();
   }
 
-  /** The engine has answered with an error. */
+  /** The engine has answered with an error, or not in time. */
   static final class Refused extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -78,6 +99,10 @@ final class Engine implements AutoCloseable {
       return status == other;
     }
 
+    boolean isUnanswered() {
+      return is(UNANSWERED);
+    }
+
     /** Whether the engine does not allow or offer such a call at all. */
     boolean isOfPolicy() {
       return is(UNAUTHORIZED) || is(FORBIDDEN) || is(NOT_IMPLEMENTED);
@@ -87,6 +112,20 @@ final class Engine implements AutoCloseable {
     boolean isOfName() {
       return is(BAD_REQUEST) || is(NOT_FOUND);
     }
+  }
+
+  /** The engine has not said in time whether it has an image. */
+  static final class Unanswered extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private Unanswered(Refused cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
+
+  /** One or more calls that change nothing. */
+  interface Question<T> {
+    T ask() throws Refused, InterruptedException;
   }
 
   /** Reads the answer to a request. */
@@ -109,28 +148,77 @@ final class Engine implements AutoCloseable {
     return "unix".equals(config.getDockerHost().getScheme());
   }
 
+  /** The time limit of a call that reads or deletes. */
+  Duration callMax() {
+    return callMax;
+  }
+
   /** Describes an object; empty: there is none at {@code path}. */
-  Optional<JsonNode> inspect(String path) throws InterruptedException {
-    while (true) {
-      try {
-        return Optional.of(call(Method.GET, path));
-      } catch (Refused refused) {
-        if (refused.is(NOT_FOUND)) {
-          return Optional.empty();
-        }
-        pause(refused);
+  Optional<JsonNode> find(String path) throws Refused, InterruptedException {
+    try {
+      return Optional.of(call(Method.GET, path));
+    } catch (Refused refused) {
+      if (refused.is(NOT_FOUND)) {
+        return Optional.empty();
       }
+      throw refused;
     }
   }
 
-  /** The ID of the image with this name or ID; empty: the engine lacks it. */
-  Optional<String> imageId(String image) throws InterruptedException {
+  /** The same for what the agent can do without; empty also if the call fails. */
+  Optional<JsonNode> tryFind(String path) throws InterruptedException {
     try {
-      return Optional.of(
-          call(Method.GET, "/images/" + escape(image) + "/json").path("Id").asString());
-    } catch (Refused missingOrInvalid) {
+      return find(path);
+    } catch (Refused refused) {
+      LOG.atWarn().addKeyValue("path", path).log("Docker fails a call: " + refused.getMessage());
       return Optional.empty();
     }
+  }
+
+  /** The same for what the agent must know. */
+  Optional<JsonNode> inspect(String path) throws InterruptedException {
+    return insist(() -> find(path));
+  }
+
+  /** Asks until it has the answer. After the time of two calls, {@link #check} fails meanwhile. */
+  <T> T insist(Question<T> question) throws InterruptedException {
+    Object key = new Object();
+    long dueNanos = System.nanoTime() + 2 * callMax.toNanos();
+    try {
+      while (true) {
+        try {
+          return question.ask();
+        } catch (Refused refused) {
+          if (System.nanoTime() - dueNanos >= 0) {
+            overdue.putIfAbsent(key, failure(refused));
+          }
+          pause(refused);
+        }
+      }
+    } finally {
+      overdue.remove(key);
+    }
+  }
+
+  /**
+   * Describes the image with this name or ID; empty: it is missing or damaged.
+   *
+   * @throws Unanswered if that stays unknown
+   */
+  Optional<JsonNode> image(String image) throws InterruptedException {
+    try {
+      return find("/images/" + escape(image) + "/json");
+    } catch (Refused refused) {
+      if (refused.isUnanswered()) {
+        throw new Unanswered(refused);
+      }
+      return Optional.empty();
+    }
+  }
+
+  /** The ID of an {@link #image}. */
+  Optional<String> imageId(String image) throws InterruptedException {
+    return image(image).map(found -> found.path("Id").asString());
   }
 
   /** Reads a path that every engine has. */
@@ -155,7 +243,16 @@ final class Engine implements AutoCloseable {
 
   /** Sends a request once, and takes over its connection. */
   EngineStream upgrade(String path, JsonNode body) throws IOException, InterruptedException {
-    return EngineStream.open(config.getDockerHost(), config.getSSLConfig(), prefix() + path, body);
+    try {
+      return within(
+          callMax,
+          "POST " + path,
+          () ->
+              EngineStream.open(
+                  config.getDockerHost(), config.getSSLConfig(), prefix() + path, body));
+    } catch (Refused refused) {
+      throw new IOException(refused.getMessage(), refused);
+    }
   }
 
   /** Deletes an object, if it exists and is not in use. */
@@ -191,9 +288,43 @@ final class Engine implements AutoCloseable {
   }
 
   <T> T send(Request request, Answer<T> answer) throws Refused, InterruptedException {
+    boolean isChange = List.of("POST", "PUT").contains(request.method());
+    return send(request, isChange ? callMax.multipliedBy(CHANGE_FACTOR) : callMax, answer);
+  }
+
+  <T> T send(Request request, Duration limit, Answer<T> answer)
+      throws Refused, InterruptedException {
+    return within(limit, name(request), () -> stream(request, answer));
+  }
+
+  /** Sends a request that would be outdated if it were repeated. */
+  <T> T sendOnce(Request request, Answer<T> answer) throws Refused, InterruptedException {
+    return within(callMax, name(request), () -> transmit(request, answer));
+  }
+
+  private static String name(Request request) {
+    return request.method() + " " + request.path().split("[?]", 2)[0];
+  }
+
+  private static <T> T within(Duration limit, String name, Callable<T> call)
+      throws Refused, InterruptedException {
+    try {
+      return TimeLimit.call(Host.system(), limit, call);
+    } catch (TimeoutException hung) {
+      throw new Refused(UNANSWERED, name + " got " + hung.getMessage());
+    } catch (ExecutionException failed) {
+      Throwable cause = Objects.requireNonNull(failed.getCause());
+      Throwables.throwIfInstanceOf(cause, Error.class);
+      Throwables.throwIfInstanceOf(cause, Refused.class);
+      throw new Refused(UNANSWERED, String.valueOf(cause.getMessage()));
+    }
+  }
+
+  /** Sends a request whose answer lasts as long as a pull or a container. It has no time limit. */
+  <T> T stream(Request request, Answer<T> answer) throws Refused, InterruptedException {
     while (true) {
       try {
-        return sendOnce(request, answer);
+        return transmit(request, answer);
       } catch (IOException | RuntimeException unanswered) {
         pause(unanswered);
       }
@@ -202,7 +333,8 @@ final class Engine implements AutoCloseable {
 
   /** Why the engine cannot work; empty: it can. One that is deadlocked still answers a ping. */
   Optional<String> check() throws InterruptedException {
-    return attempt(Method.GET, "/containers/json?limit=1");
+    return attempt(Method.GET, "/containers/json?limit=1")
+        .or(() -> overdue.values().stream().min(Comparator.naturalOrder()));
   }
 
   /** Calls once and with a time limit, and returns why that failed; empty: it did not. */
@@ -210,16 +342,19 @@ final class Engine implements AutoCloseable {
     Request request = Request.builder().method(method).path(path).build();
     try {
       JsonNode _ =
-          TimeLimit.call(Host.system(), ATTEMPT_MAX, () -> sendOnce(request, Engine::json));
+          TimeLimit.call(Host.system(), ATTEMPT_MAX, () -> transmit(request, Engine::json));
       return Optional.empty();
     } catch (ExecutionException | TimeoutException failed) {
-      return Optional.of(
-          "Docker at %s fails: %s"
-              .formatted(config.getDockerHost(), Throwables.getRootCause(failed).getMessage()));
+      return Optional.of(failure(failed));
     }
   }
 
-  <T> T sendOnce(Request request, Answer<T> answer)
+  private String failure(Exception cause) {
+    return "Docker at %s fails: %s"
+        .formatted(config.getDockerHost(), Throwables.getRootCause(cause).getMessage());
+  }
+
+  private <T> T transmit(Request request, Answer<T> answer)
       throws IOException, Refused, InterruptedException {
     String used = prefix();
     try {

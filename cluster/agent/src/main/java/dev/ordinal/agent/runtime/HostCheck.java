@@ -88,7 +88,12 @@ public final class HostCheck {
   private List<String> find(Metadata metadata) throws InterruptedException {
     List<String> defects = new ArrayList<>(ofControllers(runtime.engine().list("/info")));
     new DockerTrial(runtime)
-        .start(TrialNeeds::publishPort, path -> defects.addAll(seenFrom(path, metadata)))
+        .start(
+            TrialNeeds::publishPort,
+            path -> {
+              runtime.openFiles().measure(path);
+              defects.addAll(seenFrom(path, metadata));
+            })
         .ifPresent(cause ->
             defects.add(
                 ("Docker cannot start a container with a published port (%s);"

@@ -79,19 +79,15 @@ final class PulledImages {
     held.removeAll(task);
   }
 
-  /** The IDs of all images in the engine. */
-  Set<String> present() throws InterruptedException {
-    return ids("/images/json?all=true", "Id");
-  }
-
   /**
-   * Records a pull, unless somebody else had brought the image.
+   * Records a pull, unless somebody else had brought the image under this name. A list of all
+   * images would be slow, and fails if one of them is damaged.
    *
-   * @param before what was {@link #present} before the pull
+   * @param before the ID that the name had before the pull
    */
-  synchronized void add(String name, Set<String> before) throws InterruptedException {
+  synchronized void add(String name, Optional<String> before) throws InterruptedException {
     Optional<String> own =
-        engine.imageId(name).filter(id -> names.containsKey(id) || !before.contains(id));
+        engine.imageId(name).filter(id -> names.containsKey(id) || !before.equals(Optional.of(id)));
     if (own.isPresent() && names.put(own.get(), name)) {
       save();
     }
@@ -123,7 +119,7 @@ final class PulledImages {
   }
 
   private List<String> unused() throws InterruptedException {
-    Set<String> used = ids("/containers/json?all=true", "ImageID");
+    Set<String> used = imagesOfContainers();
     for (String name : held.values().toArray(String[]::new)) {
       engine.imageId(name).ifPresent(used::add);
     }
@@ -165,17 +161,17 @@ final class PulledImages {
   /** The image store of containerd lists digests among the tags. */
   private boolean isUntagged(String id) throws InterruptedException {
     return engine
-        .inspect("/images/" + Engine.escape(id) + "/json")
+        .image(id)
         .filter(image ->
             image.path("RepoTags").valueStream().allMatch(tag -> tag.asString().contains("@")))
         .isPresent();
   }
 
-  private Set<String> ids(String path, String field) throws InterruptedException {
+  private Set<String> imagesOfContainers() throws InterruptedException {
     return engine
-        .list(path)
+        .list("/containers/json?all=true")
         .valueStream()
-        .map(each -> each.path(field).asString(""))
+        .map(each -> each.path("ImageID").asString(""))
         .collect(Collectors.toCollection(HashSet::new));
   }
 

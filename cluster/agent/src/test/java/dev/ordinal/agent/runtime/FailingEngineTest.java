@@ -49,7 +49,8 @@ class FailingEngineTest {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/v1.41/containers/json", call -> answer(call, 200, "[{'ImageID': 'used'}]"));
-    server.createContext("/v1.41/images/json", call -> answer(call, 200, "[]"));
+    server.createContext(
+        "/v1.41/images/json", call -> answer(call, 500, "{'message': 'a damaged image'}"));
     server.createContext(
         "/v1.41/images/create", call -> answer(call, 500, "{'message': 'denied'}"));
     server.createContext(

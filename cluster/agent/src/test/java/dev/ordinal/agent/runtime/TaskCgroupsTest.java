@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.MissingNode;
 
 /** The formats of all kinds of cgroups. {@code DockerTaskIT} tries the kind of this machine. */
 class TaskCgroupsTest {
@@ -64,6 +66,23 @@ class TaskCgroupsTest {
   void theCgroupsOfTheLastReleaseAreFound(TaskCgroups.Kind kind, String sized, String other) {
     assertThat(new TaskCgroups(kind, root, "any").withEarlier().map(each -> each.parent("a-b")))
         .contains(sized, other);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/site, 0::/system/containerd, /site",
+    "site, 0::/system/containerd, /system/site",
+    "site, 0::/, /site",
+    "site, 4:memory:/system/containerd, /system/containerd/site"
+  })
+  void aRelativeParentStartsAtContainerd(String configured, String own, String resolved)
+      throws Exception {
+    Path process = Files.createDirectories(root.resolve("proc/7"));
+    Files.writeString(process.resolve("cmdline"), "/usr/bin/containerd\0");
+    Files.writeString(process.resolve("cgroup"), own + "\n");
+    EngineSettings settings =
+        new EngineSettings(List.of("--cgroup-parent", configured), MissingNode.getInstance());
+    assertThat(CgroupParent.of(settings, root).resolved()).isEqualTo(resolved);
   }
 
   @Test
