@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.life.ShutdownTimes;
 import dev.ordinal.agent.link.ManagerSocket;
 import dev.ordinal.agent.metadata.MetadataEndpoint;
 import dev.ordinal.agent.metadata.ResourceTags;
@@ -42,10 +43,11 @@ public final class Agent implements AutoCloseable {
 
   private static final Duration RECONNECT_PAUSE = Duration.ofMillis(500);
   private static final Duration READY_PAUSE = Duration.ofMillis(50);
-  private static final Duration MENDING_PAUSE = Duration.ofSeconds(5);
+  private static final Duration RECONNECT_PAUSE_MAX = Duration.ofSeconds(5);
 
   private final Host host;
   private final ManagerClient manager;
+  private final InsistentClient insistent;
   private final Machine machine;
   private final ContainerRuntime runtime;
   private final Identity identity;
@@ -94,9 +96,19 @@ public final class Agent implements AutoCloseable {
   /** Creates an agent that is the same instance as the earlier ones with this identity. */
   public Agent(
       ManagerClient manager, Machine machine, ContainerRuntime runtime, Identity identity) {
+    this(manager, machine, runtime, identity, ShutdownTimes.LONGEST);
+  }
+
+  Agent(
+      ManagerClient manager,
+      Machine machine,
+      ContainerRuntime runtime,
+      Identity identity,
+      ShutdownTimes times) {
     this.host = manager.host();
     this.threads = new Workers(host, "agent");
     this.manager = manager;
+    this.insistent = new InsistentClient(manager, readiness);
     this.machine = machine;
     this.runtime = runtime;
     this.identity = identity;
@@ -104,11 +116,11 @@ public final class Agent implements AutoCloseable {
     this.ended = new EndedTasks(host);
     this.usage = new UsageReports(host, tasks);
     this.reports =
-        new ReportSender(host, machine.cluster(), this::insist, this::spawn, usage::totals);
+        new ReportSender(host, machine.cluster(), insistent::call, this::spawn, usage::totals);
     this.leftovers = new Leftovers(runtime, this::knows);
     this.status = new StatusReports(host, runtime, tasks, leftovers);
     this.unsent = new UnsentEnds(identity, tasks);
-    this.orderlyStop = new OrderlyStop(host, runtime, tasks, status, leftovers);
+    this.orderlyStop = new OrderlyStop(host, runtime, tasks, status, leftovers, times);
     services.put(LogQuery.KIND, new OutputService(runtime.output()));
     services.put(ExecRequest.KIND, commands);
     services.put(TaskUsage.KIND, usage);
@@ -208,7 +220,7 @@ public final class Agent implements AutoCloseable {
    */
   public boolean awaitReady(Duration time) throws InterruptedException {
     long begun = host.nanoTime();
-    while (connection == null || !isDescribedAsConnected(manager.within(time))) {
+    while (connection == null || !registration.isDescribedAsConnected(manager.within(time))) {
       if (refusal.isDone()) {
         throw EcsException.client("%s", refusal.join());
       }
@@ -218,32 +230,6 @@ public final class Agent implements AutoCloseable {
       host.sleep(READY_PAUSE);
     }
     return true;
-  }
-
-  /** The manager stores a connection only after it has accepted it. */
-  private boolean isDescribedAsConnected(ManagerClient limited) throws InterruptedException {
-    try {
-      return registration.isConnected(limited);
-    } catch (EcsException unanswered) {
-      // A key may have the rights of an agent alone.
-      return unanswered.isOfTheCaller();
-    }
-  }
-
-  /** Repeats a call while its author is refused, as a clock, key or right may be corrected. */
-  private JsonNode insist(String operation, Object body) throws InterruptedException {
-    while (true) {
-      try {
-        return manager.call(operation, body);
-      } catch (EcsException refused) {
-        if (!refused.isOfTheCaller()) {
-          throw refused;
-        }
-        LOG.atWarn().setCause(refused).log("the manager refuses this agent; asks again");
-        readiness.refused(String.valueOf(refused.getMessage()));
-        host.sleep(MENDING_PAUSE);
-      }
-    }
   }
 
   private void live() throws InterruptedException {
@@ -258,7 +244,7 @@ public final class Agent implements AutoCloseable {
     spawn(new Housekeeping(manager, machine.cluster(), runtime, this::lookForLeftovers)::run);
     String incarnation = host.randomUuid().toString();
     // Jitter spreads the agents of a lost manager.
-    Backoff backoff = new Backoff(RECONNECT_PAUSE, MENDING_PAUSE, host.random());
+    Backoff backoff = new Backoff(RECONNECT_PAUSE, RECONNECT_PAUSE_MAX, host.random());
     while (true) {
       Admission.Standing standing = connect(instance, incarnation, backoff::reset);
       readiness.disconnected(standing);
@@ -280,7 +266,8 @@ public final class Agent implements AutoCloseable {
       if (standing != Admission.Standing.ADMITTED || registration.isOverbooked()) {
         hasFreedRoom = false;
         instance =
-            registration.known(insist(InstanceRegistration.OPERATION, registration.request()));
+            registration.known(
+                insistent.call(InstanceRegistration.OPERATION, registration.request()));
       }
     }
   }
@@ -294,7 +281,7 @@ public final class Agent implements AutoCloseable {
   private Admission.Standing connect(String instance, String incarnation, Runnable onOpen)
       throws InterruptedException {
     JsonNode endpoints =
-        insist(
+        insistent.call(
             "DiscoverPollEndpoint",
             Map.of("cluster", machine.cluster(), "containerInstance", instance));
     URI asked = manager.current();
@@ -306,7 +293,10 @@ public final class Agent implements AutoCloseable {
             this::take,
             this::disown,
             this::confirm,
-            readiness::heard,
+            heartbeat -> {
+              readiness.heard(heartbeat);
+              orderlyStop.heard(heartbeat);
+            },
             update -> runtime.directory().ifPresent(directory -> directory.take(update)));
     try (ManagerSocket socket = new ManagerSocket(manager, uri, handlers, services)) {
       onOpen.run();

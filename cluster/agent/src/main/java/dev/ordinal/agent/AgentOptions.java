@@ -1,5 +1,6 @@
 package dev.ordinal.agent;
 
+import dev.ordinal.agent.life.ShutdownTimes;
 import dev.ordinal.agent.network.DirectoryFile;
 import dev.ordinal.agent.output.OutputLimits;
 import dev.ordinal.agent.output.OutputStore;
@@ -112,6 +113,14 @@ public final class AgentOptions {
       description = "The stopTimeout of containers that have none (default: ${DEFAULT-VALUE}).")
   private int stopTimeoutSeconds = 30;
 
+  @Within(min = 5, max = ShutdownTimes.SECONDS_MAX)
+  @Option(
+      names = "--shutdown-timeout",
+      paramLabel = "SECONDS",
+      converter = Grammar.Seconds.class,
+      description = "The time to stop all tasks in a shutdown (default: ${DEFAULT-VALUE}).")
+  private int shutdownSeconds = ShutdownTimes.SECONDS_MAX;
+
   private List<String> doubts = List.of();
 
   private static long machineBytes() {
@@ -168,7 +177,12 @@ public final class AgentOptions {
       ManagerClient manager, String cluster, Path folder, Map<String, String> defaults)
       throws InterruptedException {
     Agent.Machine machine = machine(cluster, folder, defaults);
-    return new Agent(manager, machine, runtime(folder), identity(folder));
+    return new Agent(
+        manager,
+        machine,
+        runtime(folder),
+        identity(folder),
+        new ShutdownTimes(Duration.ofSeconds(shutdownSeconds)));
   }
 
   private ContainerRuntime runtime(Path folder) {

@@ -56,8 +56,18 @@ final class InstanceRegistration {
     return isOverbooked;
   }
 
+  /** The manager stores a connection only after it has accepted it. */
+  boolean isDescribedAsConnected(ManagerClient limited) throws InterruptedException {
+    try {
+      return isConnected(limited);
+    } catch (EcsException unanswered) {
+      // A key may have the rights of an agent alone.
+      return unanswered.isOfTheCaller();
+    }
+  }
+
   /** Asks {@code client} whether an agent is connected as this instance. */
-  boolean isConnected(ManagerClient client) throws InterruptedException {
+  private boolean isConnected(ManagerClient client) throws InterruptedException {
     return describe(client).path("agentConnected").asBoolean(false);
   }
 

@@ -64,6 +64,7 @@ final class TaskRun {
   private final Mailbox<LifeEvent> events;
   private final Workers threads;
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> drained = new CompletableFuture<>();
 
   /** The latest stage. An adopted task needs it for its first decision, or it would not drain. */
   private volatile Optional<LifeEvent.Shutdown> shutdown = Optional.empty();
@@ -112,14 +113,33 @@ final class TaskRun {
     return outbox.unsentEnd();
   }
 
+  boolean isDaemon() {
+    return task.ordinalLaunch() != null && Boolean.TRUE.equals(task.ordinalLaunch().daemon());
+  }
+
+  /** Completes when a shutdown need not wait for the task's requests any more. */
+  CompletableFuture<?> drained() {
+    return CompletableFuture.anyOf(drained, ended);
+  }
+
   /** Takes a stage of a shutdown. Only the task of a service has names to leave. */
   void shutDown(LifeEvent.Shutdown stage) {
-    boolean isOfService =
-        task.ordinalLaunch() != null && task.ordinalLaunch().serviceName() != null;
-    LifeEvent.Shutdown own =
-        stage == LifeEvent.Shutdown.DRAINING && !isOfService ? LifeEvent.Shutdown.STOPPING : stage;
-    shutdown = Optional.of(own);
-    events.offer(own);
+    enter(stage);
+    if (task.ordinalLaunch() == null || task.ordinalLaunch().serviceName() == null) {
+      endDraining();
+    }
+  }
+
+  /** Stops the task for a shutdown, unless it is a daemon, which waits for the other tasks. */
+  void endDraining() {
+    if (drained.complete(true) && !isDaemon()) {
+      enter(LifeEvent.Shutdown.STOPPING);
+    }
+  }
+
+  private void enter(LifeEvent.Shutdown stage) {
+    shutdown = Optional.of(stage);
+    events.offer(stage);
   }
 
   /** Takes a further payload, and returns the report of the task's end if the store lacks it. */

@@ -8,14 +8,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReadinessTest {
-  private static final Heartbeat UNCONFIRMED = new Heartbeat(true, null, null);
+  private static final Heartbeat UNCONFIRMED = new Heartbeat(true, null, null, null);
 
   private final Readiness readiness = new Readiness();
 
   @Test
   void aManagerThatHasLostItsStoreMakesNoAgentReady() {
     readiness.connected();
-    readiness.heard(new Heartbeat(true, 1L, null));
+    readiness.heard(new Heartbeat(true, 1L, null, null));
     assertThat(readiness.problem(Optional.empty())).isEmpty();
     readiness.disconnected(Admission.Standing.ADMITTED);
     readiness.connected();

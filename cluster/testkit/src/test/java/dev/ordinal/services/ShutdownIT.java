@@ -82,6 +82,37 @@ class ShutdownIT {
   }
 
   @Test
+  void aDaemonStopsAfterTheOtherTasks() {
+    cluster.taskBehavior(_ -> TaskBehavior.endless().stopsWith(0).stopsIn(Duration.ofSeconds(8)));
+    cluster.define("logs", 1, 10);
+    web.call(
+        "CreateService",
+        "{'serviceName': 'logs', 'taskDefinition': 'logs', 'schedulingStrategy': 'DAEMON'}");
+    SimulatedInstance machine = firstHost();
+    String daemon = machine.runningTasks().getFirst();
+    web.create("'desiredCount': 2" + WatchedService.APART);
+    machine.shutDown();
+    cluster.advance(Duration.ofSeconds(44));
+    assertThat(machine.runningTasks()).containsExactly(daemon);
+    cluster.advance(Duration.ofSeconds(5));
+    assertThat(machine.isOn()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "2, false"})
+  void aServiceDrainsOnlyIfItsReplacementFits(int services, boolean drains) {
+    for (int i = 0; i < services; i++) {
+      web.call(
+          "CreateService",
+          "{'serviceName': 's%s', 'taskDefinition': 'work', 'desiredCount': 1}".formatted(i));
+    }
+    SimulatedInstance machine = firstHost();
+    machine.shutDown();
+    cluster.advance(Duration.ofSeconds(15));
+    assertThat(machine.isOn()).isEqualTo(drains);
+  }
+
+  @Test
   void aJobGoesOnElsewhereAndADrainedMachineStaysDrained() {
     cluster.jobs().submit("job", JobSpec.of("work", 1));
     SimulatedInstance machine = firstHost();

@@ -308,10 +308,12 @@ public final class AgentSession {
     long ageMillis = Duration.ofNanos(host.nanoTime() - openedNanos).toMillis();
     Catalog seen = store.latest();
     hasConfirmed = isConfirmed(seen);
+    List<String> found = shutdown.unreplaced(seen);
+    List<String> unreplaced = found.isEmpty() ? null : found;
     Heartbeat sign =
         hasConfirmed
-            ? new Heartbeat(true, ageMillis, records.exclusion(seen).orElse(null))
-            : new Heartbeat(true, null, null);
+            ? new Heartbeat(true, ageMillis, records.exclusion(seen).orElse(null), unreplaced)
+            : new Heartbeat(true, null, null, unreplaced);
     link.send(Payloads.frame(Heartbeat.TYPE, sign));
   }
 

@@ -48,7 +48,8 @@ final class Payloads {
       Task task,
       TaskDefinition definition,
       Function<ContainerDefinition, ContainerValues> values,
-      Provisions provisions) {
+      Provisions provisions,
+      boolean isDaemon) {
     return new PayloadMessage.OfTask(
         task.taskArn(),
         definition.family(),
@@ -66,10 +67,11 @@ final class Payloads {
         definition.ipcMode(),
         task.progress().containers().stream().flatMap(Payloads::gpus).toList(),
         task.progress().lastStatus(),
-        launch(task, provisions));
+        launch(task, provisions, isDaemon));
   }
 
-  private static PayloadMessage.OfLaunch launch(Task task, Provisions provisions) {
+  private static PayloadMessage.OfLaunch launch(
+      Task task, Provisions provisions, boolean isDaemon) {
     return new PayloadMessage.OfLaunch(
         task.clusterName(),
         task.group().startsWith(SERVICE) ? task.group().substring(SERVICE.length()) : null,
@@ -77,7 +79,8 @@ final class Payloads {
         task.setup().availabilityZone(),
         task.setup().enableExecuteCommand(),
         task.limits().lostAfterSeconds(),
-        provisions.equals(Provisions.NONE) ? null : provisions);
+        provisions.equals(Provisions.NONE) ? null : provisions,
+        isDaemon ? true : null);
   }
 
   private static Stream<Association> gpus(Container container) {

@@ -1,13 +1,17 @@
 package dev.ordinal.manager.agents;
 
+import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.TaskUpdates;
 import dev.ordinal.manager.catalog.Versioned;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import dev.ordinal.manager.model.ReportReading;
+import dev.ordinal.manager.model.Task;
 import dev.ordinal.manager.protocol.AgentStatus;
 import dev.ordinal.manager.usage.TaskTotals;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
@@ -23,13 +27,20 @@ import org.slf4j.LoggerFactory;
 final class ShutdownSession {
   private static final Logger LOG = LoggerFactory.getLogger(ShutdownSession.class);
 
+  /** The time for schedulers to place replacements. */
+  private static final Duration PLACING = Duration.ofSeconds(5);
+
   private final ClusterStore store;
   private final AgentSession.Name name;
   private boolean hasBegun;
 
+  /** When tasks were last told to stop, or else when the session began. */
+  private long stoppedNanos;
+
   ShutdownSession(ClusterStore store, AgentSession.Name name) {
     this.store = store;
     this.name = name;
+    this.stoppedNanos = store.host().nanoTime();
   }
 
   /** Takes a new status, if there is one. It also stops the tasks that were placed too late. */
@@ -56,6 +67,23 @@ final class ShutdownSession {
     } catch (CompletionException refused) {
       warn(refused);
     }
+    if (!stops.isEmpty()) {
+      stoppedNanos = store.host().nanoTime();
+    }
+  }
+
+  /** Returns the ARNs of the tasks whose group has got no task on another instance in time. */
+  List<String> unreplaced(Catalog seen) {
+    if (!hasBegun || store.host().nanoTime() - stoppedNanos < PLACING.toNanos()) {
+      return List.of();
+    }
+    return seen.tasksOn(name.cluster(), name.instance()).stream()
+        .map(Versioned::value)
+        .filter(task ->
+            seen.liveTasksFrom(name.cluster(), task.group(), "")
+                .allMatch(each -> each.progress().isToStop()))
+        .map(Task::taskArn)
+        .toList();
   }
 
   /** A machine that is off is disconnected, and not impaired. */

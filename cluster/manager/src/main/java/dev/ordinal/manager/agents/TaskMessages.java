@@ -26,6 +26,7 @@ import dev.ordinal.manager.protocol.PayloadMessage;
 import dev.ordinal.manager.secrets.SecretReader;
 import dev.ordinal.manager.secrets.UnusableSecretException;
 import dev.ordinal.workload.JobConfinement;
+import dev.ordinal.workload.Workloads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,11 @@ record TaskMessages(
     }
     return Optional.of(
         Payloads.of(
-            task, definition, each -> Objects.requireNonNull(values.get(each)), provisions));
+            task,
+            definition,
+            each -> Objects.requireNonNull(values.get(each)),
+            provisions,
+            isDaemon(task)));
   }
 
   /** Such a task cannot start. To stop it, the agent needs only the names of its containers. */
@@ -177,13 +182,20 @@ record TaskMessages(
         && definition.containerDefinitions().stream().anyMatch(each -> each.gpus() > 0);
   }
 
-  private static PayloadMessage.OfTask withoutSecrets(
+  private PayloadMessage.OfTask withoutSecrets(
       Task task, TaskDefinition definition, Provisions provisions) {
     return Payloads.of(
         task,
         definition,
         each -> ContainerValues.plain(each, Payloads.overrides(task, each)),
-        provisions);
+        provisions,
+        isDaemon(task));
+  }
+
+  private boolean isDaemon(Task task) {
+    // This spares the tasks of jobs a look at their job.
+    return !Workloads.hasFixedKind(task)
+        && new Workloads(catalog, task.clusterName()).kind(task) == Workloads.Kind.DAEMON;
   }
 
   /** The agent ends the task, because an earlier connection may have delivered it. */

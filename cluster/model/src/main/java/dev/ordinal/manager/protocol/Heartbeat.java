@@ -1,5 +1,6 @@
 package dev.ordinal.manager.protocol;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +11,13 @@ import org.jspecify.annotations.Nullable;
  *     agent gets it
  * @param ordinalExclusion why schedulers pass over the instance although it works: {@code draining}
  *     or {@code in quarantine}; null: they do not. It comes only with a confirmation
+ * @param ordinalUnreplaced in a shutdown, the ARNs of the tasks whose requests no other instance
+ *     can take; null: there are none
  */
 public record Heartbeat(
-    boolean healthy, @Nullable Long ordinalConfirmedMillis, @Nullable String ordinalExclusion) {
+    boolean healthy,
+    @Nullable Long ordinalConfirmedMillis,
+    @Nullable String ordinalExclusion,
+    @Nullable List<String> ordinalUnreplaced) {
   public static final String TYPE = "HeartbeatMessage";
 }

@@ -79,6 +79,7 @@ public record PayloadMessage(
    * @param serviceName null: the task belongs to no service
    * @param lostAfterSeconds see {@code TaskLimits}; null: the task runs on while its agent is cut
    *     off
+   * @param daemon true: a shutdown stops it after the other tasks; null otherwise
    */
   public record OfLaunch(
       String cluster,
@@ -87,7 +88,8 @@ public record PayloadMessage(
       @Nullable String availabilityZone,
       boolean enableExecuteCommand,
       @Nullable Long lostAfterSeconds,
-      @Nullable Provisions provisions) {}
+      @Nullable Provisions provisions,
+      @Nullable Boolean daemon) {}
 
   /** A device, by its ID, and the containers that use it. */
   public record Association(String name, String type, List<String> containers) {

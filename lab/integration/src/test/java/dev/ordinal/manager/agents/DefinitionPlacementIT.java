@@ -477,7 +477,8 @@ class DefinitionPlacementIT {
                         task,
                         definition,
                         each -> ContainerValues.plain(each, none),
-                        Provisions.NONE)))
+                        Provisions.NONE,
+                        false)))
             .path("message");
     assertThat(sent.path("cpu").asDouble()).isEqualTo(0.5);
     assertThat(sent.path("memory").asInt()).isEqualTo(256);
