@@ -82,9 +82,7 @@ final class Shop {
                 + " '%1$s/lab/terraform/common.tf' >shop/source.tf")
             .formatted(Page.PROJECT));
     String page =
-        Page.read(Page.PROJECT.resolve("examples/shop/README.md"))
-            .text()
-            .replace("/mnt/", "/run/");
+        Page.read(Page.PROJECT.resolve("examples/shop/README.md")).text().replace("/mnt/", "/run/");
     for (Tutorial.Step step : Tutorial.of(page).steps()) {
       if (step instanceof Tutorial.Type(String command, Transcript shown)) {
         String typed = command.startsWith("ordinal") ? "twice " + command : command;

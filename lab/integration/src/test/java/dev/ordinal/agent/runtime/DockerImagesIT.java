@@ -54,9 +54,9 @@ class DockerImagesIT {
     }
   }
 
-  private String pull(DockerImages images, String task, TestRegistry registry) throws Exception {
-    images.provide(task, container(registry.image()));
-    return engine.imageId(registry.image()).orElseThrow();
+  private String pull(DockerImages images, String task, String image) throws Exception {
+    images.provide(task, container(image));
+    return engine.imageId(image).orElseThrow();
   }
 
   private static void sweepForHours(DockerImages images) throws InterruptedException {
@@ -68,27 +68,30 @@ class DockerImagesIT {
   void onlyItsOwnUnusedImagesAreRemovedAlsoByTheNextAgent() throws Exception {
     try (TestRegistry registry = new TestRegistry()) {
       DockerImages first = images("images", DockerImages.SILENCE_MAX);
+      String name = registry.image();
       registry.push(11);
-      String foreign = pull(images("other", DockerImages.SILENCE_MAX), "task", registry);
-      pull(first, "task", registry);
+      String foreign = pull(images("other", DockerImages.SILENCE_MAX), "task", name + "1");
+      pull(first, "task", name + "1");
       registry.push(12);
-      String used = pull(first, "task", registry);
+      String used = pull(first, "task", name + "2");
       docker("create", "--name", share.name(), used);
       registry.push(13);
-      String tagged = pull(first, "task", registry);
+      String tagged = pull(first, "task", name);
       docker("tag", tagged, share.name());
       registry.push(14);
-      String replaced = pull(first, "task", registry);
+      String replaced = pull(first, "task", name);
       registry.push(15);
+      String unused = pull(first, "task", name + "3");
+      registry.push(16);
       DockerImages next = images("images", DockerImages.SILENCE_MAX);
-      String awaited = pull(next, "waiting", registry);
+      String awaited = pull(next, "waiting", name);
 
       next.sweep(Instant.EPOCH);
-      assertThat(engine.imageId(replaced)).as("not unused for long").isPresent();
+      assertThat(engine.imageId(unused)).as("not unused for long").isPresent();
       sweepForHours(next);
       assertThat(docker("images", "--quiet", "--no-trunc"))
           .contains(foreign, used, tagged, awaited)
-          .doesNotContain(replaced);
+          .doesNotContain(replaced, unused);
 
       next.release("waiting");
       docker("rm", share.name());

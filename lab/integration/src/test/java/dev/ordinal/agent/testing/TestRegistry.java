@@ -115,8 +115,10 @@ public final class TestRegistry implements AutoCloseable {
         exchange.getResponseHeaders().add("Content-Type", "application/json");
         exchange.sendResponseHeaders(401, 0);
         exchange.getResponseBody().write(UNAUTHORIZED.getBytes(UTF_8));
-      } else if (file == null || exchange.getRequestMethod().equals("HEAD")) {
-        exchange.sendResponseHeaders(404, -1); // Docker then asks with GET.
+      } else if (file == null) {
+        exchange.sendResponseHeaders(404, -1);
+      } else if (exchange.getRequestMethod().equals("HEAD")) {
+        exchange.sendResponseHeaders(405, -1); // Both image stores then ask with GET.
       } else {
         exchange.getResponseHeaders().add("Content-Type", MANIFEST);
         exchange.sendResponseHeaders(200, file.length);
