@@ -112,7 +112,10 @@ public final class CommandLines {
       Numbers.checkRanges(verb);
     }
     try {
-      return new RunLast().execute(parsed);
+      int code = new RunLast().execute(parsed);
+      CommandLine last = parsed.asCommandLineList().getLast();
+      return StandardOutput.exitCode(
+          last.getCommandSpec().qualifiedName(), code, last.getOut(), last.getErr());
     } catch (Error error) {
       return failures.fault(error, parsed.commandSpec().commandLine());
     }

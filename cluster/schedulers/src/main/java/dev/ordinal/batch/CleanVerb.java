@@ -34,7 +34,7 @@ final class CleanVerb extends JobVerb {
             JOBS_AT_ONCE);
     Jobs.Progress progress = progress("deleted");
     int done = 0;
-    while (ended.hasNext() && context.hasCaller()) {
+    while (ended.hasNext()) {
       List<JobState> some = ended.next();
       jobs.forget(some, Jobs.Progress.NONE);
       done += some.size();

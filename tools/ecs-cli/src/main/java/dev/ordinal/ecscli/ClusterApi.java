@@ -2,6 +2,7 @@ package dev.ordinal.ecscli;
 
 import com.google.common.collect.Lists;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.logs.LogQuery;
 import dev.ordinal.manager.logs.LogReader;
@@ -33,23 +34,35 @@ final class ClusterApi implements AutoCloseable {
    * @throws EcsException if nothing listens at {@code endpoint}
    */
   ClusterApi(URI endpoint, String cluster, AwsEnvironment aws) {
-    if (!answers(endpoint)) {
-      throw new EcsException(
-          EcsException.Kind.SERVER,
-          "no answer from %s; './ordinal cloud up' starts a cluster manager",
-          endpoint);
-    }
+    ManagerAddresses all = addresses(endpoint);
+    URI live =
+        all.urls().stream()
+            .filter(ClusterApi::listens)
+            .findFirst()
+            .orElseThrow(() ->
+                new EcsException(
+                    EcsException.Kind.SERVER,
+                    "no answer from %s; './ordinal cloud up' starts a cluster manager",
+                    endpoint));
     this.cluster = cluster;
     this.aws = aws;
-    this.http = aws.http(List.of(endpoint));
-    this.calls = new ManagerClient(http, List.of(endpoint), aws.signer()).within(PATIENCE);
+    this.http = all.http(aws);
+    this.calls = new ManagerClient(http, List.of(live), aws.signer()).within(PATIENCE);
   }
 
   static boolean answers(URI endpoint) {
+    return addresses(endpoint).urls().stream().anyMatch(ClusterApi::listens);
+  }
+
+  private static ManagerAddresses addresses(URI endpoint) {
     if (endpoint.getHost() == null || endpoint.getPort() < 0) {
       throw new IllegalArgumentException(
           "--endpoint-url must be like http://127.0.0.1:7500, was " + endpoint);
     }
+    return new ManagerAddresses(List.of(endpoint));
+  }
+
+  private static boolean listens(URI endpoint) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), CONNECT_MILLIS);
       return true;

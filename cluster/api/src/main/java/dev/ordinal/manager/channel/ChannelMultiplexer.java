@@ -163,6 +163,6 @@ public final class ChannelMultiplexer {
       loss = reason;
       open = List.copyOf(channels.values());
     }
-    open.forEach(channel -> channel.end(reason, false));
+    open.forEach(channel -> channel.lose(reason));
   }
 }

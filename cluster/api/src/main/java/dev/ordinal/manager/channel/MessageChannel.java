@@ -56,6 +56,7 @@ public final class MessageChannel implements AutoCloseable {
 
   private boolean hasFinished;
   private boolean hasPeerFinished;
+  private boolean isLost;
 
   /** Null: open. Empty: closed normally. */
   private @Nullable String failure;
@@ -170,6 +171,18 @@ public final class MessageChannel implements AutoCloseable {
 
   public synchronized boolean isOpen() {
     return failure == null;
+  }
+
+  /** Returns whether the connection broke before either end closed the channel. */
+  public synchronized boolean isLost() {
+    return isLost;
+  }
+
+  void lose(String reason) {
+    synchronized (this) {
+      isLost |= failure == null;
+    }
+    end(reason, false);
   }
 
   /** Runs {@code listener} once the channel is closed, for whatever reason. It must not block. */

@@ -4,10 +4,12 @@ import dev.ordinal.client.tls.SocketTls;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.program.Signer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +21,15 @@ public final class ThinConnection {
 
   private final Socket tcp = new Socket(Proxy.NO_PROXY);
   private final URI uri;
+  private final InetAddress address;
 
-  private ThinConnection(URI uri) {
+  private ThinConnection(URI uri, InetAddress address) {
+    this.address = address;
     this.uri = uri;
   }
 
   /**
-   * Opens a channel. The connection ends with it.
+   * Opens a channel at the first address of the manager that answers. The connection ends with it.
    *
    * @param request a {@link ChannelRequest}
    * @throws ChannelException if the manager refuses
@@ -34,13 +38,21 @@ public final class ThinConnection {
   public static MessageChannel open(
       URI manager, Optional<TlsSettings> tls, Optional<Signer> signer, byte[] request)
       throws IOException {
-    ThinConnection connection = new ThinConnection(manager.resolve(ChannelRequest.path(request)));
-    try {
-      return connection.carry(connection.connect(tls, signer), request);
-    } catch (IOException | RuntimeException failure) {
-      connection.close();
-      throw failure;
+    URI uri = manager.resolve(ChannelRequest.path(request));
+    IOException last = new UnknownHostException(uri.getHost());
+    for (InetAddress address : InetAddress.getAllByName(uri.getHost())) {
+      ThinConnection connection = new ThinConnection(uri, address);
+      try {
+        return connection.carry(connection.connect(tls, signer), request);
+      } catch (ChannelException | RuntimeException refused) {
+        connection.close();
+        throw refused;
+      } catch (IOException unanswered) {
+        connection.close();
+        last = unanswered;
+      }
     }
+    throw last;
   }
 
   private BlockingWebSocket connect(Optional<TlsSettings> tls, Optional<Signer> signer)
@@ -49,7 +61,7 @@ public final class ThinConnection {
     int usualPort = isEncrypted ? 443 : 80;
     int port = uri.getPort() < 0 ? usualPort : uri.getPort();
     tcp.setTcpNoDelay(true);
-    tcp.connect(new InetSocketAddress(uri.getHost(), port), CONNECT_MILLIS);
+    tcp.connect(new InetSocketAddress(address, port), CONNECT_MILLIS);
     tcp.setSoTimeout(ChannelSocket.CONNECT_SECONDS * 1_000);
     Socket stream = isEncrypted ? SocketTls.over(tcp, uri.getHost(), tls) : tcp;
     Map<String, String> headers = new LinkedHashMap<>();

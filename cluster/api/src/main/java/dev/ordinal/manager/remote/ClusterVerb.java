@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -60,7 +62,7 @@ public abstract class ClusterVerb extends Verb {
   @Override
   public final Integer call() throws IOException, InterruptedException {
     try {
-      return ofManager == null ? callHere() : runAttributed(ofManager);
+      return ofManager == null ? callHere() : runAttributed(ofManager, ofManager::hasCaller);
     } finally {
       out().flush();
       err().flush();
@@ -84,7 +86,9 @@ public abstract class ClusterVerb extends Verb {
   }
 
   private int runOnStore(InputStream input) throws IOException {
-    try (OrdinalClient client = OrdinalClient.builder(route.addresses()).name("ordinal").build()) {
+    AtomicBoolean hasCaller = new AtomicBoolean(true);
+    try (var _ = new InterruptHook(spec().qualifiedName(), err(), () -> hasCaller.set(false));
+        OrdinalClient client = OrdinalClient.builder(route.addresses()).name("ordinal").build()) {
       // The client closes its mirrors.
       return runAttributed(
           new VerbContext(
@@ -92,12 +96,13 @@ public abstract class ClusterVerb extends Verb {
               Suppliers.memoize(() -> new ClusterStore(client)),
               Rights.ALL,
               input,
-              Optional.empty()));
+              Optional.empty()),
+          hasCaller::get);
     }
   }
 
-  private int runAttributed(VerbContext context) throws IOException {
-    return VerbAttribution.serve(spec(), context, () -> run(context));
+  private int runAttributed(VerbContext context, BooleanSupplier hasCaller) throws IOException {
+    return VerbAttribution.serve(spec(), context, hasCaller, () -> run(context));
   }
 
   /** Returns the arguments without the local ones. */

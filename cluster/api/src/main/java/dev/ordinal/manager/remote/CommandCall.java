@@ -35,6 +35,23 @@ public record CommandCall(String verb, List<String> words, int columns) {
     words = List.copyOf(words);
   }
 
+  /** Returns false if the verb with this whole name only reads, whatever its arguments are. */
+  static boolean mayWrite(String verb) {
+    return switch (verb) {
+      case "ordinal batch explain",
+          "ordinal batch list",
+          "ordinal batch schedules",
+          "ordinal batch wait",
+          "ordinal cluster changes",
+          "ordinal cluster dry-run",
+          "ordinal cluster explain",
+          "ordinal cluster schedulers",
+          "ordinal cluster secret list" ->
+          false;
+      default -> Place.of(verb) != Place.MANAGER;
+    };
+  }
+
   /** Where a verb can run. */
   public enum Place {
     CALLER,

@@ -5,6 +5,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.catalog.ManagerRow;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.terminal.FromFile;
 import java.net.URI;
@@ -64,7 +65,9 @@ final class ManagerAccess {
 
   private RemoteCluster connect(List<URI> urls, String cluster) {
     AwsEnvironment aws = AwsEnvironment.ofProcess();
-    return new RemoteCluster(aws.http(urls), urls, aws.signer(accessKey, region), cluster);
+    urls.forEach(RemoteCluster::requireUrl);
+    ManagerAddresses all = new ManagerAddresses(urls);
+    return new RemoteCluster(all.http(aws), all.urls(), aws.signer(accessKey, region), cluster);
   }
 
   private List<URI> managers(AwsEnvironment aws) {

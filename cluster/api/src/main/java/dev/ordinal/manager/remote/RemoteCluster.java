@@ -17,7 +17,6 @@ public final class RemoteCluster implements AutoCloseable {
 
   /** Takes over {@code http}, and closes it. */
   RemoteCluster(HttpClient http, List<URI> managers, Optional<Signer> signer, String name) {
-    managers.forEach(RemoteCluster::requireUrl);
     this.http = http;
     this.client = new ManagerClient(http, managers, signer);
     this.name = name;

@@ -8,8 +8,10 @@ import dev.ordinal.manager.channel.ThinConnection;
 import dev.ordinal.manager.client.AwsEnvironment;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
+import dev.ordinal.manager.program.UnknownEffectException;
 import dev.ordinal.terminal.Complaint;
 import dev.ordinal.terminal.Screen;
+import dev.ordinal.terminal.StandardOutput;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,7 +81,10 @@ final class ThinClient {
   private OptionalInt run() {
     try {
       return forward();
-    } catch (IOException | IllegalArgumentException | EcsException failure) {
+    } catch (IOException
+        | IllegalArgumentException
+        | EcsException
+        | UnknownEffectException failure) {
       err.println(Printable.line(call.verb() + ": " + Complaint.words(failure)));
       return new PlainErrors().exitCode(failure);
     } catch (InterruptedException e) {
@@ -115,8 +120,9 @@ final class ThinClient {
   }
 
   private OptionalInt forward() throws IOException, InterruptedException {
-    boolean mayHaveRun = false;
-    for (int reconnects = 0; ; reconnects--) {
+    VerbExchange exchange = new VerbExchange(call.verb(), out, err);
+    boolean hasReadInput = false;
+    while (true) {
       try (MessageChannel channel = open()) {
         Optional<CommandCall.Offer> offer = offer(channel);
         if (offer.isEmpty()) {
@@ -128,16 +134,14 @@ final class ThinClient {
           System.setIn(new ByteArrayInputStream(input));
           return OptionalInt.empty();
         }
-        mayHaveRun = CommandCall.Place.of(call.verb()) != CommandCall.Place.MANAGER;
-        VerbClient.begin(channel, input);
-        mayHaveRun = true;
-        reconnects = offer.get().isRepeatable() ? VerbClient.RECONNECTS_MAX : 0;
-        return OptionalInt.of(VerbClient.print(channel, out, err));
+        hasReadInput = !offer.get().file().isEmpty();
+        int code = exchange.run(channel, input, offer.get().isRepeatable());
+        return OptionalInt.of(StandardOutput.exitCode(call.verb(), code, out, err));
       } catch (ChannelException failure) {
-        if (!mayHaveRun) {
+        if (!hasReadInput && !exchange.wasAccepted()) {
           return OptionalInt.empty();
         }
-        VerbClient.pauseOrFail(reconnects, failure);
+        exchange.pauseOrFail(failure);
       }
     }
   }

@@ -2,11 +2,15 @@ package dev.ordinal.manager.remote;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
+import dev.ordinal.client.StoreException;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.history.ChangedResources;
+import dev.ordinal.manager.model.EcsException;
+import dev.ordinal.manager.program.UnknownEffectException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -17,7 +21,10 @@ final class VerbAttribution {
   private VerbAttribution() {}
 
   static int serve(
-      CommandSpec verb, VerbContext context, ScopedValue.CallableOp<Integer, IOException> body)
+      CommandSpec verb,
+      VerbContext context,
+      BooleanSupplier hasCaller,
+      ScopedValue.CallableOp<Integer, IOException> body)
       throws IOException {
     OrdinalClient client = context.store().client();
     Optional<VerbContext.InManager> manager = context.manager();
@@ -28,10 +35,18 @@ final class VerbAttribution {
                 () -> manager.isPresent() ? context.rights().identity() : identity(client),
                 verb.qualifiedName().replaceFirst("^ordinal ", ""),
                 ChangedResources::of)
+            .onlyWhile(hasCaller)
             .about(() -> subject(verb.commandLine().getParseResult()));
-    return manager.isPresent()
-        ? manager.get().refusals().serve(request, body)
-        : request.serve(body);
+    try {
+      return manager.isPresent()
+          ? manager.get().refusals().serve(request, body)
+          : request.serve(body);
+    } catch (EcsException | StoreException failure) {
+      boolean isRefusal = failure instanceof EcsException error && !error.isOfTheService();
+      throw request.mayHaveCommitted() && !isRefusal
+          ? new UnknownEffectException(failure)
+          : failure;
+    }
   }
 
   private static String identity(OrdinalClient client) {

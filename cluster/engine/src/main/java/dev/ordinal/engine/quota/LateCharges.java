@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.Policy;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.Charges;
 import dev.ordinal.manager.catalog.ClusterStore;
@@ -61,7 +62,7 @@ public record LateCharges(ClusterStore store, String cluster) {
       Transaction.Builder transaction =
           Transaction.reading(seen.view()).policy(Policy.incremental());
       due.forEach(task -> transaction.group(group(seen, task, isLimited)));
-      if (store.isDone(store.client().commit(transaction.build()))) {
+      if (store.isDone(Attribution.commitAsIs(store.client(), transaction.build()))) {
         return Optional.empty();
       }
     }

@@ -8,6 +8,7 @@ import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.common.Printable;
+import dev.ordinal.manager.catalog.Attribution;
 import dev.ordinal.manager.catalog.Catalog;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.Documents;
@@ -135,7 +136,7 @@ public record CounterRepair(ClusterStore store, String cluster) {
       correction.alternatives().getFirst().operations().forEach(group::operation);
       transaction.group(group.build());
     }
-    Outcome outcome = store.client().commit(transaction.build());
+    Outcome outcome = Attribution.commitAsIs(store.client(), transaction.build());
     boolean _ = store.isDone(outcome);
     return outcome instanceof Outcome.Committed done
         ? IntStream.range(0, due.size())

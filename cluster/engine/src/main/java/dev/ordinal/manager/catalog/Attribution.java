@@ -12,12 +12,14 @@ import dev.ordinal.client.Transaction;
 import dev.ordinal.client.TransactionView;
 import dev.ordinal.common.Internal;
 import dev.ordinal.manager.diagnosis.Phrases;
+import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.model.Moment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,9 @@ public final class Attribution {
   private @Nullable String cluster;
   private boolean keepsRecords = true;
   private int records;
+  private BooleanSupplier hasCaller = () -> true;
+  private boolean hasAttemptWritten;
+  private boolean mayHaveCommitted;
 
   /** What a request names. Its records have these names if the written keys give none. */
   @Internal
@@ -85,6 +90,27 @@ public final class Attribution {
   public Attribution withoutRecords() {
     keepsRecords = false;
     return this;
+  }
+
+  /** Lets the request begin commits only while its caller waits for it. */
+  public Attribution onlyWhile(BooleanSupplier callerWaits) {
+    hasCaller = callerWaits;
+    return this;
+  }
+
+  /** Returns whether a change has committed, or has an unknown outcome. */
+  public boolean mayHaveCommitted() {
+    return mayHaveCommitted;
+  }
+
+  private void requireCaller() {
+    if (!hasCaller.getAsBoolean()) {
+      throw new EcsException(EcsException.Kind.SERVER, "The caller has left.");
+    }
+  }
+
+  private void note(Outcome outcome) {
+    mayHaveCommitted |= outcome.isCommitted() || outcome instanceof Outcome.Unknown;
   }
 
   /** Serves the request on this thread. */
@@ -194,18 +220,24 @@ public final class Attribution {
       return method.apply(body);
     }
     Transacted<T> done = method.apply(view -> request.write(view, body, true));
-    return mayBeForRecord(done.outcome())
-        ? method.apply(view -> request.write(view, body, false))
-        : done;
+    if (mayBeForRecord(done.outcome())) {
+      done = method.apply(view -> request.write(view, body, false));
+    }
+    if (request.hasAttemptWritten) {
+      request.note(done.outcome());
+    }
+    return done;
   }
 
   private <T> T write(TransactionView view, Function<TransactionView, T> body, boolean isRecorded) {
     GroupView writes = new GroupView(view);
     T result = body.apply(writes);
     writes.writeTo(view);
-    if (writes.operations() > 0) {
+    hasAttemptWritten = writes.operations() > 0;
+    if (hasAttemptWritten) {
       labels().forEach(view::label);
       recordOf(List.of(writes.group())).filter(_ -> isRecorded).ifPresent(view::operation);
+      requireCaller();
     }
     return result;
   }
@@ -217,9 +249,18 @@ public final class Attribution {
     Transaction plain = transaction.build();
     return request
         .flatMap(each -> each.recordOf(plain.groups()))
-        .map(record -> client.commit(transaction.operation(record).build()))
+        .map(record -> commitAsIs(client, transaction.operation(record).build()))
         .filter(outcome -> !mayBeForRecord(outcome))
-        .orElseGet(() -> client.commit(plain));
+        .orElseGet(() -> commitAsIs(client, plain));
+  }
+
+  /** Commits as a part of the current request, but adds no labels and no record. */
+  public static Outcome commitAsIs(OrdinalClient client, Transaction transaction) {
+    Optional<Attribution> request = of(client);
+    request.ifPresent(Attribution::requireCaller);
+    Outcome outcome = client.commit(transaction);
+    request.ifPresent(each -> each.note(outcome));
+    return outcome;
   }
 
   /**

@@ -10,16 +10,18 @@ import picocli.CommandLine;
 
 /**
  * The exit codes of the programs around a cluster manager: 2 for wrong arguments, 3 if the store
- * does not answer, 1 for any other error.
+ * does not answer, 5 if a failed command may have taken effect, 1 for any other error.
  */
 public final class PlainErrors implements Failures {
   private static final int REFUSED = 1;
   private static final int WRONG_ARGUMENTS = 2;
   private static final int NO_STORE = 3;
+  private static final int UNKNOWN_EFFECT = 5;
 
   @Override
   public OptionalInt exitCode(Exception failure) {
     return switch (failure) {
+      case UnknownEffectException _ -> OptionalInt.of(UNKNOWN_EFFECT);
       case IllegalArgumentException _ -> OptionalInt.of(WRONG_ARGUMENTS);
       case OrdinalException _ -> OptionalInt.of(NO_STORE);
       case EcsException refusal -> OptionalInt.of(refusal.isOfTheService() ? NO_STORE : REFUSED);

@@ -196,8 +196,9 @@ class ThinClientIT {
     StringWriter out = new StringWriter();
     try (MessageChannel channel = open("ordinal cluster instances", "--full-ids")) {
       assertThat(channel.receive()).isPresent();
-      VerbClient.begin(channel, new byte[0]);
-      assertThat(VerbClient.print(channel, new PrintWriter(out), new PrintWriter(out))).isZero();
+      PrintWriter both = new PrintWriter(out);
+      VerbExchange exchange = new VerbExchange("ordinal cluster instances", both, both);
+      assertThat(exchange.run(channel, new byte[0], false)).isZero();
     }
     assertThat(out.toString()).contains("…");
   }

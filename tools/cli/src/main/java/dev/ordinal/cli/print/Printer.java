@@ -1,9 +1,7 @@
 package dev.ordinal.cli.print;
 
-import java.io.IOException;
+import dev.ordinal.terminal.StandardOutput;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.function.Supplier;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -12,11 +10,6 @@ import tools.jackson.databind.json.JsonMapper;
  * when the pipe is closed.
  */
 public final class Printer {
-  private static final Path STANDARD_OUTPUT = Path.of("/dev/fd/1");
-  private static final int KIND_OF_FILE = 0170000;
-  private static final int PIPE = 0010000;
-  private static final int SOCKET = 0140000;
-
   /** Characters between two checks for write errors. Each check flushes. */
   private static final int UNSEEN_MAX = 1 << 16;
 
@@ -28,7 +21,7 @@ public final class Printer {
   /** Standard output could not be written. */
   public static final class OutputLost extends RuntimeException {
     private OutputLost() {
-      super("the result could not be written to standard output; its disk may be full");
+      super(StandardOutput.LOST);
     }
   }
 
@@ -109,19 +102,9 @@ public final class Printer {
   }
 
   private void lost() {
-    if (!isPipe()) {
+    if (!StandardOutput.isPipe()) {
       throw new OutputLost();
     }
     read = false;
-  }
-
-  /** A closed pipe is not a failure, but a full disk is. */
-  private static boolean isPipe() {
-    try {
-      int kind = (int) Files.getAttribute(STANDARD_OUTPUT, "unix:mode") & KIND_OF_FILE;
-      return kind == PIPE || kind == SOCKET;
-    } catch (IOException | UnsupportedOperationException unknown) {
-      return true;
-    }
   }
 }

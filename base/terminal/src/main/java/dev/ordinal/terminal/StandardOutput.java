@@ -1,0 +1,40 @@
+package dev.ordinal.terminal;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Detects lost output. A closed pipe is not a failure, but a full disk is. */
+public final class StandardOutput {
+  public static final String LOST =
+      "the result could not be written to standard output; its disk may be full";
+
+  private static final int LOST_CODE = 74;
+  private static final int KIND_OF_FILE = 0170000;
+  private static final int PIPE = 0010000;
+  private static final int SOCKET = 0140000;
+
+  private StandardOutput() {}
+
+  /** Returns the exit code of a verb that has returned {@code code}, and reports lost output. */
+  public static int exitCode(String verb, int code, PrintWriter out, PrintWriter err) {
+    // A verb that runs for a remote caller writes elsewhere, so both must have failed.
+    if (!out.checkError() || !System.out.checkError() || isPipe()) {
+      return code;
+    }
+    err.println(verb + ": " + LOST);
+    err.flush();
+    return code == 0 ? LOST_CODE : code;
+  }
+
+  /** Returns whether a write error only means that the reader has left. */
+  public static boolean isPipe() {
+    try {
+      int kind = (int) Files.getAttribute(Path.of("/dev/fd/1"), "unix:mode") & KIND_OF_FILE;
+      return kind == PIPE || kind == SOCKET;
+    } catch (IOException | UnsupportedOperationException unknown) {
+      return true;
+    }
+  }
+}
