@@ -24,6 +24,7 @@ final class CheckCommand {
   private final Project project;
   private final PrintStream out;
   private final boolean withLong;
+  private final boolean isBuilt;
   private final Optional<Duration> time;
   private final Optional<String> since;
   private final List<String> jvmFlags;
@@ -34,6 +35,7 @@ final class CheckCommand {
     this.project = project;
     this.out = out;
     withLong = arguments.flag("--long");
+    isBuilt = arguments.flag("--no-build");
     time = arguments.time("--for");
     since = arguments.value("--since");
     jvmFlags = arguments.jvmFlags();
@@ -57,7 +59,8 @@ final class CheckCommand {
           "with names, --for is the time of sweeps, but there is none");
     }
     Build build = new Build(project, out);
-    if (!build.compile() || (jobs.stream().anyMatch(choice::needsPackages) && !build.pack())) {
+    if (!isBuilt
+        && (!build.compile() || (jobs.stream().anyMatch(choice::needsPackages) && !build.pack()))) {
       return false;
     }
     TestQueue.Settings settings = new TestQueue.Settings(maxJobs, jvmFlags);

@@ -39,7 +39,8 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
  */
 public final class WorkerMain {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
-  private static final Path REPORTS = TARGET.resolve("runner-reports");
+  private static final Path REPORTS =
+      TARGET.resolve(System.getProperty("runner.reports", "runner-reports"));
 
   private final PrintStream replies = System.out;
   private final Redirect output = new Redirect();
