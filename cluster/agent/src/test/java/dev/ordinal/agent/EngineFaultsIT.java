@@ -8,11 +8,15 @@ import dev.ordinal.agent.metadata.ResourceTags;
 import dev.ordinal.agent.runtime.DockerRuntime;
 import dev.ordinal.agent.runtime.FaultyEngine;
 import dev.ordinal.agent.runtime.FaultyEngine.Fault;
+import dev.ordinal.agent.runtime.RunningContainer;
 import dev.ordinal.agent.testing.SamplePayloads;
 import dev.ordinal.common.Host;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.TaskStatus;
+import dev.ordinal.manager.protocol.ExecRequest;
 import dev.ordinal.manager.protocol.PayloadMessage;
+import dev.ordinal.manager.protocol.TerminalSize;
+import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +29,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A task is started, stopped and removed while one kind of call to Docker fails or hangs. */
@@ -53,23 +59,35 @@ class EngineFaultsIT {
           "POST /containers/create",
           "POST /containers/*/start",
           "POST /containers/*/stop",
-          "DELETE /containers/*");
+          "HEAD /containers/*/archive",
+          "PUT /containers/*/archive",
+          "DELETE /containers/*",
+          "DELETE /volumes/*",
+          "DELETE /images/*");
+  private static final Duration SHORT = Duration.ofSeconds(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(4);
   private static final PayloadMessage.OfTask TASK =
       SamplePayloads.task(
           "id",
           """
           {'ipcMode': 'task', 'volumes': [{'name': 'data', 'type': 'docker',
-            'dockerVolumeConfiguration': {'scope': 'shared', 'autoprovision': true}}]}
+            'dockerVolumeConfiguration': {'scope': 'shared', 'autoprovision': true}},
+            {'name': 'files',
+             'efsVolumeConfiguration': {'fileSystemId': 'fs-1', 'rootDirectory': '/a'}}]}
           """,
           SamplePayloads.container(
               """
               {'mountPoints': [{'sourceVolume': 'data', 'containerPath': '/data',
-                'readOnly': false}],
+                'readOnly': false}, {'sourceVolume': 'files', 'containerPath': '/files'}],
                'config': {'Labels': {'ordinal.network-aliases': 'app'}}}
               """));
 
   private final Host host = Host.system();
   @AutoClose private final HttpClient http = HttpClient.newHttpClient();
+
+  @AutoClose("shutdownNow")
+  private final Workers background = new Workers(host, "background");
+
   @TempDir private Path folder;
 
   @Test
@@ -85,12 +103,103 @@ class EngineFaultsIT {
   void theTaskRunsOrFailsWithAReasonOrTheInstanceIsImpaired(Fault fault) throws Exception {
     Map<String, Future<String>> outcomes = new TreeMap<>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      KINDS.forEach(kind -> outcomes.put(kind, threads.submit(() -> outcome(kind, fault))));
+      Stream.concat(KINDS.stream(), Stream.of(FaultyEngine.KILL))
+          .forEach(kind -> outcomes.put(kind, threads.submit(() -> outcome(kind, fault))));
     }
     for (var each : outcomes.entrySet()) {
       assertThat(each.getValue().get())
           .as(each.getKey())
-          .matches(RAN + "|(Cannot\\w+Error|impaired): .*(broken|no answer|no progress).*");
+          .matches(
+              RAN + "|(Cannot\\w+Error|impaired): .*(broken|no answer|no progress|status 500).*");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST /containers/*/exec, Docker does not start the command",
+    "POST /exec/*/start, does not start the command|no answer",
+    "POST /exec/*/resize, exit code 0",
+    "GET /exec/*/json, lost the command's exit code"
+  })
+  void aCommandRunsOrFailsWithAReason(String kind, String expected) throws Exception {
+    for (Fault fault : Fault.values()) {
+      try (FaultyEngine engine = new FaultyEngine(kind, fault);
+          DockerRuntime runtime = engine.runtime(SHORT, folder)) {
+        RunningContainer running = start(runtime);
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(() -> {
+              assertThat(execute(running)).containsPattern(expected);
+              assertThat(engine.kinds()).contains(kind);
+            });
+      }
+    }
+  }
+
+  @Test
+  void aContainerThatCannotBeInspectedImpairsNothingAndCanBeStopped() throws Exception {
+    String inspect = "GET /containers/*/json";
+    try (FaultyEngine engine = new FaultyEngine("none", Fault.FAILS);
+        DockerRuntime runtime = engine.runtime(SHORT, folder)) {
+      RunningContainer running = start(runtime);
+      engine.moveFaultTo(inspect);
+      int before = engine.count(inspect);
+      var exit = new FutureTask<>(() -> running.awaitExit(_ -> {}));
+      background.execute(exit);
+      await().atMost(PATIENCE).until(() -> engine.count(inspect) > before + 10);
+      await().atMost(PATIENCE).until(runtime::impairment, Optional::isEmpty);
+
+      running.stop();
+      assertThat(exit.get().reason()).contains("cannot describe it");
+    }
+  }
+
+  @Test
+  void aContainerThatCannotBeStoppedIsKilled() throws Exception {
+    try (FaultyEngine engine = new FaultyEngine(FaultyEngine.STOP, Fault.FAILS)) {
+      assertThat(outcome(engine, PATIENCE)).isEqualTo(RAN);
+      assertThat(engine.kinds()).contains(FaultyEngine.KILL);
+    }
+  }
+
+  @Test
+  void aTaskDoesNotEndWhileItsPauseContainerMayHoldTheAddress() throws Exception {
+    assertThat(outcome("DELETE /containers/*", Fault.HANGS)).startsWith("impaired");
+  }
+
+  @Test
+  void containersStayUntilTheVolumesOfTheirTaskAreListed() throws Exception {
+    try (FaultyEngine engine = new FaultyEngine("GET /volumes", Fault.FAILS);
+        DockerRuntime runtime = engine.runtime(PATIENCE, folder)) {
+      runtime.forget(TASK.arn());
+      assertThat(engine.kinds()).contains(FaultyEngine.KILL).doesNotContain("DELETE /containers/*");
+
+      engine.moveFaultTo("none");
+      runtime.forget(TASK.arn());
+      assertThat(engine.kinds()).contains("DELETE /containers/*", "DELETE /volumes/*");
+    }
+  }
+
+  /** Tries again if a slow machine exceeds the short limit of a call. */
+  private static RunningContainer start(DockerRuntime runtime) {
+    return await()
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> runtime.sandbox(TASK).start(TASK.containers().getFirst()), _ -> true);
+  }
+
+  private static String execute(RunningContainer running) throws InterruptedException {
+    var terminal = new ExecRequest.Terminal("xterm", new TerminalSize(80, 80));
+    try {
+      var command =
+          running.execute(new ExecRequest("default", "id", "main", List.of("sh"), terminal));
+      try {
+        return "exit code " + command.awaitExit(_ -> {});
+      } finally {
+        command.kill();
+      }
+    } catch (IOException failed) {
+      return String.valueOf(failed.getMessage());
     }
   }
 
@@ -110,8 +219,9 @@ class EngineFaultsIT {
   private String outcome(FaultyEngine engine, Duration callMax) throws Exception {
     Workers threads = new Workers(host, "test");
     ResourceTags tags = new ResourceTags(new ManagerClient(http, List.of()), Optional::empty);
-    try (DockerRuntime runtime =
-            engine.runtime(callMax, Files.createTempDirectory(folder, "agent"));
+    Path data = Files.createTempDirectory(folder, "agent");
+    Files.write(data.resolve("images"), List.of("unused unused", "unused@0"));
+    try (DockerRuntime runtime = engine.runtime(callMax, data);
         MetadataEndpoint metadata = new MetadataEndpoint(Optional.empty(), tags)) {
       var site =
           new TaskRun.Site(
@@ -123,7 +233,7 @@ class EngineFaultsIT {
       FutureTask<String> life = new FutureTask<>(() -> live(site, runtime));
       threads.execute(life);
       return await()
-          .atMost(Duration.ofMinutes(4))
+          .atMost(PATIENCE)
           .pollInterval(Duration.ofMillis(500))
           .until(
               () ->
@@ -152,6 +262,7 @@ class EngineFaultsIT {
     run.run();
     var _ = runtime.sandbox(TASK).stats(TASK.containers().getFirst());
     runtime.forget(TASK.arn());
+    Housekeeping.clean(() -> runtime.sweep(host.clock().instant()));
     return started.isDone()
         ? RAN
         : String.valueOf(outbox.newest().containers().getFirst().reason());

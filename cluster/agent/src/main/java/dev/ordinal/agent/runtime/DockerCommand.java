@@ -157,7 +157,7 @@ final class DockerCommand implements RunningCommand {
   }
 
   private JsonNode state() throws InterruptedException {
-    return engine.inspect(path + "/json").orElse(MissingNode.getInstance());
+    return engine.tryFind(path + "/json").orElse(MissingNode.getInstance());
   }
 
   @Override

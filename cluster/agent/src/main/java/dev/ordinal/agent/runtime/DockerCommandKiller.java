@@ -52,7 +52,7 @@ record DockerCommandKiller(Engine engine, String container, String session) {
   void kill(long main) throws InterruptedException {
     long first =
         engine
-            .inspect("/containers/" + container + "/json")
+            .inspectRunning("/containers/" + container + "/json")
             .map(described -> described.at("/State/Pid").asLong(0))
             .orElse(0L);
     if (first == 0) {

@@ -30,6 +30,9 @@ final class DockerContainer implements RunningContainer {
   /** The exit code of a killed container; also used for a removed one. */
   private static final int KILLED = 137;
 
+  /** How often a call about this container may fail while the engine works. */
+  private static final int FAILURES_MAX = 2;
+
   private static final String OUT_OF_MEMORY =
       "OutOfMemoryError: Container killed due to memory usage";
 
@@ -43,6 +46,8 @@ final class DockerContainer implements RunningContainer {
   private final DockerEnding ending;
   private final boolean hasPause;
   private volatile boolean isStopped;
+  private volatile boolean isStopConfirmed;
+  private volatile String howVanished = "it was removed from Docker";
   private volatile boolean hasEnded;
   private volatile boolean hasLostNamespaces;
 
@@ -122,9 +127,7 @@ final class DockerContainer implements RunningContainer {
       state = watch(health);
     }
     ContainerExit exit =
-        state.isPresent()
-            ? exit(state.get())
-            : ContainerExit.vanished(KILLED, "it was removed from Docker", 0);
+        state.isPresent() ? exit(state.get()) : ContainerExit.vanished(KILLED, howVanished, 0);
     hasEnded = true;
     DockerOutput.awaitEnd(copying);
     return exit;
@@ -204,8 +207,30 @@ final class DockerContainer implements RunningContainer {
     return state;
   }
 
+  /** Empty: it was removed, or has stopped and cannot be described. Never impairs the instance. */
   private Optional<JsonNode> state() throws InterruptedException {
-    return engine.inspect("/containers/" + id + "/json").map(each -> each.path("State"));
+    int failures = 0;
+    while (true) {
+      try {
+        return engine.find(path("json")).map(each -> each.path("State"));
+      } catch (Engine.Refused refused) {
+        failures = isStopConfirmed ? countFailure(failures) : 0;
+        if (failures == FAILURES_MAX) {
+          howVanished = "Docker has stopped it, but cannot describe it: " + refused.getMessage();
+          return Optional.empty();
+        }
+        Engine.pause(refused);
+      }
+    }
+  }
+
+  /** An outage of the whole engine says nothing about this container, and resets the count. */
+  private int countFailure(int failures) throws InterruptedException {
+    return engine.outage().isPresent() ? 0 : failures + 1;
+  }
+
+  private String path(String call) {
+    return "/containers/" + id + "/" + call;
   }
 
   /** Whether the pause container has ended since this one joined it. */
@@ -213,14 +238,21 @@ final class DockerContainer implements RunningContainer {
     if (!hasPause) {
       return false;
     }
-    JsonNode state = pause().path("State");
+    JsonNode state;
+    try {
+      state = engine.find(pausePath()).orElse(MissingNode.getInstance()).path("State");
+    } catch (Engine.Refused unknown) {
+      return false; // The next look asks again.
+    }
     return !isRunning(state) || time(state, "StartedAt").isAfter(time(first, "StartedAt"));
   }
 
   private JsonNode pause() throws InterruptedException {
-    return engine
-        .inspect(DockerSandbox.path(settings.task(), ContainerShape.PAUSE) + "/json")
-        .orElse(MissingNode.getInstance());
+    return engine.inspectRunning(pausePath()).orElse(MissingNode.getInstance());
+  }
+
+  private String pausePath() {
+    return DockerSandbox.path(settings.task(), ContainerShape.PAUSE) + "/json";
   }
 
   private ContainerExit exit(JsonNode state) throws InterruptedException {
@@ -261,26 +293,46 @@ final class DockerContainer implements RunningContainer {
 
   @Override
   public void stop(Duration timeout) throws InterruptedException {
-    if (state().filter(DockerContainer::isRunning).isEmpty()) {
+    if (!mayRun()) {
       return; // It has ended before any signal.
     }
     isStopped = true;
-    Request request =
-        Request.builder()
-            .method(Request.Method.POST)
-            .path("/containers/" + id + "/stop?t=" + timeout.toSeconds())
-            .build();
-    // One process that cannot be killed does not impair the instance.
-    while (true) {
+    // A container that may still run must not be reported as stopped, so the kill is not given up.
+    isStopConfirmed = stopGracefully(timeout) || engine.insist(() -> end("kill", Duration.ZERO));
+  }
+
+  private boolean mayRun() throws InterruptedException {
+    for (int failures = 0; failures < FAILURES_MAX; failures = countFailure(failures)) {
       try {
-        boolean _ = engine.send(request, timeout.plus(engine.callMax()), _ -> true);
-        return;
+        return engine.find(path("json")).filter(each -> isRunning(each.path("State"))).isPresent();
       } catch (Engine.Refused refused) {
-        if (refused.is(Engine.NOT_FOUND)) {
-          return;
-        }
         Engine.pause(refused);
       }
+    }
+    return true;
+  }
+
+  private boolean stopGracefully(Duration timeout) throws InterruptedException {
+    for (int failures = 0; failures < FAILURES_MAX; failures = countFailure(failures)) {
+      try {
+        return end("stop?t=" + timeout.toSeconds(), timeout);
+      } catch (Engine.Refused refused) {
+        Engine.pause(refused);
+      }
+    }
+    return false;
+  }
+
+  /** Returns true once the engine confirms that the container does not run. */
+  private boolean end(String call, Duration timeout) throws Engine.Refused, InterruptedException {
+    Request request = Request.builder().method(Request.Method.POST).path(path(call)).build();
+    try {
+      return engine.send(request, timeout.plus(engine.callMax()), _ -> true);
+    } catch (Engine.Refused refused) {
+      if (refused.is(Engine.NOT_FOUND) || (refused.is(Engine.CONFLICT) && !mayRun())) {
+        return true;
+      }
+      throw refused;
     }
   }
 }

@@ -117,7 +117,7 @@ final class DockerOutput {
 
   private boolean isRunning() throws InterruptedException {
     return engine
-        .inspect("/containers/" + id + "/json")
+        .inspectRunning("/containers/" + id + "/json")
         .map(found -> found.at("/State/Running").asBoolean(false))
         .orElse(false);
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.agent.runtime;
 
+import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
 import com.google.common.base.Suppliers;
 import dev.ordinal.agent.output.OutputStore;
 import dev.ordinal.manager.model.Attribute;
@@ -44,7 +45,7 @@ public final class DockerRuntime implements ContainerRuntime {
   private final Path folder;
   private final boolean hasGpus;
   private final HostCheck check = new HostCheck(this);
-  private final OpenFiles openFiles = new OpenFiles(this);
+  private final OpenFiles openFiles = new OpenFiles(() -> OpenFiles.ofTrial(this));
 
   /** The names of the containers of trials that are under way. */
   private final Set<String> trials = ConcurrentHashMap.newKeySet();
@@ -231,13 +232,22 @@ public final class DockerRuntime implements ContainerRuntime {
     }
   }
 
+  /**
+   * Only its containers lead a later search to a task, so they stay until its volumes are known.
+   */
   private void searchAndRemove(String task) throws InterruptedException {
-    for (JsonNode container : containers(EcsLabels.TASK + "=" + task)) {
-      engine.delete("/containers/" + container.path("Id").asString() + "?force=true&v=true");
-    }
+    JsonNode containers = containers(EcsLabels.TASK + "=" + task);
     String filters = Engine.filters(Map.of("name", List.of(ContainerSettings.id(task))));
-    JsonNode listed = engine.tryFind("/volumes?" + filters).orElse(MissingNode.getInstance());
-    for (JsonNode volume : listed.path("Volumes")) {
+    Optional<JsonNode> listed = engine.tryFind("/volumes?" + filters);
+    for (JsonNode container : containers) {
+      String path = "/containers/" + container.path("Id").asString();
+      if (listed.isPresent()) {
+        engine.delete(path + "?force=true&v=true");
+      } else {
+        Optional<String> _ = engine.attempt(Method.POST, path + "/kill");
+      }
+    }
+    for (JsonNode volume : listed.orElse(MissingNode.getInstance()).path("Volumes")) {
       String name = volume.path("Name").asString();
       if (ContainerShape.isOf(task, name)) {
         engine.delete("/volumes/" + Engine.escape(name));
@@ -288,7 +298,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
   @Override
   public void sweep(Instant now) throws InterruptedException {
-    openFiles.forget();
+    openFiles.refresh();
     new DockerTrial(this).sweep(now);
     images.sweep(now);
   }

@@ -63,17 +63,25 @@ final class DockerSandbox implements TaskSandbox {
 
   /** Kills the commands that have lost their callers with an earlier agent. */
   private void killCommands(PayloadMessage.OfContainer container) throws InterruptedException {
-    Optional<JsonNode> found = engine.inspect(path(task, container.name()) + "/json");
+    Optional<JsonNode> found = inspect(container);
     if (found.isPresent() && !found.get().path("ExecIDs").isEmpty()) {
       DockerCommandKiller.killAll(engine, found.get().path("Id").asString());
     }
   }
 
+  /** An unanswered question impairs the instance only if it keeps a task from starting. */
+  private Optional<JsonNode> inspect(PayloadMessage.OfContainer container)
+      throws InterruptedException {
+    String path = path(task, container.name()) + "/json";
+    return task.lastStatus() == TaskStatus.RUNNING
+        ? engine.inspectRunning(path)
+        : engine.inspect(path);
+  }
+
   private Optional<RunningContainer> started(PayloadMessage.OfContainer container)
       throws InterruptedException {
     Optional<JsonNode> found =
-        engine
-            .inspect(path(task, container.name()) + "/json")
+        inspect(container)
             .filter(each -> !each.path("State").path("Status").asString("").equals("created"));
     if (found.isEmpty()) {
       return Optional.empty();
@@ -287,10 +295,10 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public Optional<ContainerFacts> describe(PayloadMessage.OfContainer container)
       throws InterruptedException {
-    Optional<JsonNode> own = engine.inspect(path(task, container.name()) + "/json");
+    Optional<JsonNode> own = engine.inspectRunning(path(task, container.name()) + "/json");
     Optional<JsonNode> owner =
         ContainerShape.sharesNetwork(task) && hasPause
-            ? engine.inspect(path(task, ContainerShape.PAUSE) + "/json")
+            ? engine.inspectRunning(path(task, ContainerShape.PAUSE) + "/json")
             : own;
     JsonNode network = owner.orElse(MissingNode.getInstance()).path("NetworkSettings");
     return own.map(
@@ -317,7 +325,8 @@ final class DockerSandbox implements TaskSandbox {
   @Override
   public void release() throws InterruptedException {
     if (hasPause) {
-      engine.delete(path(task, ContainerShape.PAUSE) + "?force=true");
+      // It holds the task's address, which the last report frees for others.
+      engine.deleteInsistently(path(task, ContainerShape.PAUSE) + "?force=true");
     }
     DockerRuntime.removeCgroup(task.arn(), cgroups());
     runtime.images().release(task.arn());

@@ -123,7 +123,7 @@ final class Engine implements AutoCloseable {
     }
   }
 
-  /** One or more calls that change nothing. */
+  /** One or more calls that are safe to repeat. */
   interface Question<T> {
     T ask() throws Refused, InterruptedException;
   }
@@ -178,6 +178,17 @@ final class Engine implements AutoCloseable {
   /** The same for what the agent must know. */
   Optional<JsonNode> inspect(String path) throws InterruptedException {
     return insist(() -> find(path));
+  }
+
+  /** The same without impairing the instance, as one running container may be stuck alone. */
+  Optional<JsonNode> inspectRunning(String path) throws InterruptedException {
+    while (true) {
+      try {
+        return find(path);
+      } catch (Refused refused) {
+        pause(refused);
+      }
+    }
   }
 
   /** Asks until it has the answer. After the time of two calls, {@link #check} fails meanwhile. */
@@ -260,11 +271,29 @@ final class Engine implements AutoCloseable {
     try {
       JsonNode _ = call(Method.DELETE, path);
     } catch (Refused refused) {
-      if (!refused.is(NOT_FOUND)) {
-        LOG.atWarn()
-            .addKeyValue("path", path)
-            .log("Docker keeps an object: " + refused.getMessage());
-      }
+      warnIfKept(path, refused);
+    }
+  }
+
+  /** The same, but it {@linkplain #insist insists} on an answer. */
+  void deleteInsistently(String path) throws InterruptedException {
+    boolean _ =
+        insist(() -> {
+          try {
+            JsonNode _ = call(Method.DELETE, path);
+          } catch (Refused refused) {
+            if (refused.isUnanswered()) {
+              throw refused;
+            }
+            warnIfKept(path, refused);
+          }
+          return true;
+        });
+  }
+
+  private static void warnIfKept(String path, Refused refused) {
+    if (!refused.is(NOT_FOUND)) {
+      LOG.atWarn().addKeyValue("path", path).log("Docker keeps an object: " + refused.getMessage());
     }
   }
 
@@ -333,8 +362,12 @@ final class Engine implements AutoCloseable {
 
   /** Why the engine cannot work; empty: it can. One that is deadlocked still answers a ping. */
   Optional<String> check() throws InterruptedException {
-    return attempt(Method.GET, "/containers/json?limit=1")
-        .or(() -> overdue.values().stream().min(Comparator.naturalOrder()));
+    return outage().or(() -> overdue.values().stream().min(Comparator.naturalOrder()));
+  }
+
+  /** Why the engine does not list its containers; empty: it does. */
+  Optional<String> outage() throws InterruptedException {
+    return attempt(Method.GET, "/containers/json?limit=1");
   }
 
   /** Calls once and with a time limit, and returns why that failed; empty: it did not. */
@@ -393,7 +426,9 @@ final class Engine implements AutoCloseable {
     // Only the response is closed: closing its body would read an endless stream to the end.
     try (DockerHttpClient.Response response = http.execute(request)) {
       if (response.getStatusCode() >= BAD_REQUEST) {
-        throw new Refused(response.getStatusCode(), json(response).path("message").asString(""));
+        int status = response.getStatusCode();
+        String fallback = name(request) + " got status " + status;
+        throw new Refused(status, json(response).path("message").asString(fallback));
       }
       return answer.read(response);
     }

@@ -91,7 +91,7 @@ public final class HostCheck {
         .start(
             TrialNeeds::publishPort,
             path -> {
-              runtime.openFiles().measure(path);
+              OpenFiles.ofContainer(runtime, path).ifPresent(runtime.openFiles()::note);
               defects.addAll(seenFrom(path, metadata));
             })
         .ifPresent(cause ->

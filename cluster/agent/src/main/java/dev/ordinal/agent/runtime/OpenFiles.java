@@ -1,12 +1,20 @@
 package dev.ordinal.agent.runtime;
 
+import dev.ordinal.common.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -19,16 +27,18 @@ final class OpenFiles {
   private static final Pattern LINE = Pattern.compile("Max open files +(\\d+) +(\\d+)");
   private static final Duration PAUSE = Duration.ofMillis(20);
   private static final int PAUSES_MAX = 250;
+  private static final Duration TRIAL_MAX = Duration.ofSeconds(30);
+  private static final Logger LOG = LoggerFactory.getLogger(OpenFiles.class);
 
-  private final DockerRuntime runtime;
+  private final Callable<Optional<Limit>> trial;
   private final Lock measuring = new ReentrantLock();
-  private volatile boolean isMeasured;
+  private volatile boolean hasTried;
 
-  /** Empty: the agent does not see the processes of containers. */
+  /** The last measured limit; empty: no trial has shown one. */
   private volatile Optional<Limit> inherited = Optional.empty();
 
-  OpenFiles(DockerRuntime runtime) {
-    this.runtime = runtime;
+  OpenFiles(Callable<Optional<Limit>> trial) {
+    this.trial = trial;
   }
 
   /** What a container gets that asks for nothing. */
@@ -61,13 +71,8 @@ final class OpenFiles {
   void setIn(ObjectNode request) throws InterruptedException {
     measuring.lockInterruptibly();
     try {
-      if (!isMeasured && runtime.isHere()) {
-        isMeasured =
-            new DockerTrial(runtime)
-                .start(
-                    trial -> trial.withObjectProperty("HostConfig").put("NetworkMode", "none"),
-                    this::measure)
-                .isEmpty();
+      if (!hasTried) {
+        measure();
       }
     } finally {
       measuring.unlock();
@@ -75,18 +80,53 @@ final class OpenFiles {
     inherited.ifPresent(limit -> limit.raiseIn(request.withObjectProperty("HostConfig")));
   }
 
-  /** Reads the limit of the trial's container at this path of the engine's API. */
-  void measure(String path) throws InterruptedException {
-    if (runtime.isHere()) {
-      long id =
-          runtime
-              .engine()
-              .inspect(path + "/json")
-              .map(found -> found.at("/State/Pid").asLong(0))
-              .orElse(0L);
-      inherited = limitOf(Path.of("/proc", Long.toString(id)));
-      isMeasured = true;
+  /** Measures again, as an upgrade of Docker may change the default. No start waits for that. */
+  void refresh() throws InterruptedException {
+    if (hasTried) {
+      measure();
     }
+  }
+
+  void note(Limit measured) {
+    inherited = Optional.of(measured);
+    hasTried = true;
+  }
+
+  private void measure() throws InterruptedException {
+    try {
+      TimeLimit.call(Host.system(), TRIAL_MAX, trial).ifPresent(this::note);
+    } catch (ExecutionException | TimeoutException failed) {
+      LOG.atWarn().setCause(failed).log("Docker's limit of open files cannot be measured");
+    }
+    hasTried = true;
+  }
+
+  /** Empty: the trial has failed, or the agent does not see the processes of containers. */
+  static Optional<Limit> ofTrial(DockerRuntime runtime) throws InterruptedException {
+    List<Limit> found = new ArrayList<>();
+    if (runtime.isHere()) {
+      Optional<String> _ =
+          new DockerTrial(runtime)
+              .start(
+                  request -> request.withObjectProperty("HostConfig").put("NetworkMode", "none"),
+                  path -> ofContainer(runtime, path).ifPresent(found::add));
+    }
+    return found.stream().findFirst();
+  }
+
+  /** Reads the limit of the trial's container at this path of the engine's API. */
+  static Optional<Limit> ofContainer(DockerRuntime runtime, String path)
+      throws InterruptedException {
+    if (!runtime.isHere()) {
+      return Optional.empty();
+    }
+    long id =
+        runtime
+            .engine()
+            .tryFind(path + "/json")
+            .map(found -> found.at("/State/Pid").asLong(0))
+            .orElse(0L);
+    return limitOf(Path.of("/proc", Long.toString(id)));
   }
 
   private static Optional<Limit> limitOf(Path process) throws InterruptedException {
@@ -105,10 +145,5 @@ final class OpenFiles {
 
   private static String read(Path process, String file) throws IOException {
     return KernelFile.read(process.resolve(file)).text();
-  }
-
-  /** Lets the next start measure again, as an upgrade of Docker may change the default. */
-  void forget() {
-    isMeasured = false;
   }
 }

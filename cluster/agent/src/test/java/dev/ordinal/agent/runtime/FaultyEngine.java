@@ -1,10 +1,13 @@
 package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Multiset;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.ordinal.agent.output.OutputStore;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -12,16 +15,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 
 /** Serves Docker's API for one task, whose container is named main. One kind of call goes wrong. */
 public final class FaultyEngine implements AutoCloseable {
-  private static final String STOP = "POST /containers/*/stop";
+  public static final String STOP = "POST /containers/*/stop";
+  public static final String KILL = "POST /containers/*/kill";
 
-  private final Set<String> kinds = new ConcurrentSkipListSet<>();
+  private final Multiset<String> kinds = ConcurrentHashMultiset.create();
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-  private final String faulty;
+  private volatile String faulty;
   private final Fault fault;
   private boolean hasStarted;
   private boolean hasStopped;
@@ -52,7 +55,15 @@ public final class FaultyEngine implements AutoCloseable {
 
   /** The kinds of calls that it has received. */
   public Set<String> kinds() {
-    return kinds;
+    return kinds.elementSet();
+  }
+
+  public int count(String kind) {
+    return kinds.count(kind);
+  }
+
+  public void moveFaultTo(String kind) {
+    faulty = kind;
   }
 
   private void serve(HttpExchange call) throws IOException {
@@ -62,28 +73,35 @@ public final class FaultyEngine implements AutoCloseable {
             + " "
             + path.replaceFirst("^/images/.+/json", "/images/*/json")
                 .replaceFirst("^(/\\w+)/(?!create|json)[^/]+", "$1/*");
-    // A stop has no outcome but to be repeated, so only the first one goes wrong.
-    boolean isSpared = !kinds.add(kind) && kind.equals(STOP);
-    if (!kind.equals(faulty) || isSpared) {
-      Optional<String> body = perform(kind, path.contains("-main-"));
+    kinds.add(kind);
+    // Only a stop that goes wrong leads to a kill.
+    boolean isFaulty = kind.equals(faulty) || (kind.equals(STOP) && faulty.equals(KILL));
+    if (!isFaulty) {
+      Optional<String> body = perform(kind, path);
       answer(call, body.isPresent() ? 200 : 404, body.orElse("{}"));
     } else if (fault == Fault.FAILS) {
       answer(call, 500, "{'message': 'broken'}");
     }
   }
 
-  private Optional<String> perform(String kind, boolean isOfMain) {
+  private Optional<String> perform(String kind, String path) {
+    boolean isOfMain = path.contains("-main-");
     hasStarted |= isOfMain && kind.endsWith("/start");
-    hasStopped |= kind.equals(STOP);
+    hasStopped |= kind.equals(STOP) || kind.equals(KILL);
     return switch (kind) {
       case "GET /version" -> Optional.of("{'ApiVersion': '1.41'}");
       case "GET /info" ->
           Optional.of("{'Architecture': 'x86_64', 'SystemTime': '1970-01-02T00:00:00Z'}");
       case "GET /containers/*/json" ->
           Optional.of(container(!isOfMain || !hasStopped)).filter(_ -> hasStarted);
-      case "GET /containers/json" -> Optional.of("[]");
+      case "GET /containers/json" -> Optional.of("[{'Id': 'ecs-main-id'}]");
+      case "GET /volumes" -> Optional.of("{'Volumes': [{'Name': 'ecs-scratch-id'}]}");
+      case "GET /volumes/*" ->
+          Optional.of("{'Mountpoint': '/files'}").filter(_ -> path.contains("efs-"));
+      case "GET /exec/*/json" -> Optional.of("{'ExitCode': 0}");
       case "GET /containers/*/logs", "GET /events" -> Optional.of("");
-      case "GET /networks/*", "GET /volumes/*", "GET /containers/*/stats" -> Optional.empty();
+      case "GET /networks/*", "HEAD /containers/*/archive", "GET /containers/*/stats" ->
+          Optional.empty();
       default -> Optional.of("{'Id': 'one', 'Driver': 'local'}");
     };
   }
@@ -99,6 +117,12 @@ public final class FaultyEngine implements AutoCloseable {
 
   private static void answer(HttpExchange call, int status, String body) throws IOException {
     try (call) {
+      call.getResponseHeaders().set("Connection", "close"); // That ends the output of a command.
+      call.getRequestBody().transferTo(OutputStream.nullOutputStream());
+      if (call.getRequestMethod().equals("HEAD")) {
+        call.sendResponseHeaders(status, -1);
+        return;
+      }
       call.sendResponseHeaders(status, 0);
       call.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
