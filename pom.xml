@@ -95,6 +95,7 @@
     <dockerjava.version>3.7.1</dockerjava.version>
     <!-- The versions that docker-java asks for have security advisories. -->
     <jackson2.version>2.22.4</jackson2.version>
+    <httpclient.version>5.6.5</httpclient.version>
     <jline.version>3.30.6</jline.version>
     <!-- The newest whose parts are all published. -->
     <awssdk.version>2.59.7</awssdk.version>
@@ -574,8 +575,13 @@
       </dependency>
       <dependency>
         <groupId>com.github.docker-java</groupId>
-        <artifactId>docker-java-transport-zerodep</artifactId>
+        <artifactId>docker-java-transport-httpclient5</artifactId>
         <version>${dockerjava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jline</groupId>
