@@ -63,20 +63,30 @@ add_aot_cache() {
   if [ -n "${ORDINAL_LEARN:-}" ] && rmdir "$ORDINAL_LEARN/$1.$2" 2>/dev/null; then
     flags+=(-XX:AOTMode=record "-XX:AOTConfiguration=$ORDINAL_LEARN/$1.conf")
     print_cache_inputs >"$ORDINAL_LEARN/$1.inputs"
-  elif ! is_current "$dist/$1.aot"; then
-    if [ -f "$dist/$1.aot" ]; then renew_caches; fi
-  elif [[ $class_path == "$dist"/* ]]; then
+  elif is_current "$dist/$1.aot" && [[ $class_path == "$dist"/* ]]; then
     # Not with a patched class path: the cached classes would win over the patch.
     flags+=("-XX:AOTCache=$dist/$1.aot" -Xlog:aot=off)
   fi
 }
 
-# Starts `learn` in the background. It may fail every time, so this happens at most once an hour.
-renew_caches() {
-  [[ -z $skips_renewal && -O $dist && -z $(find "$dist/learn.started" -mmin -60) ]] || return 0
-  touch "$dist/learn.started" || return 0
-  if [ -d "$root/lib" ]; then "$scripts/learn" --detach || true; else learn_later; fi
-} </dev/null >/dev/null 2>&1
+# renew_stale_cache NAME: starts `learn` in the background. It may fail every time, so this happens at most once an hour.
+# Servers must not call this, because the training would count against their memory limit.
+renew_stale_cache() {
+  if [[ -n $skips_renewal || ! -O $dist || ! -f $dist/$1.aot ]] || is_current "$dist/$1.aot"; then return; fi
+  (
+    exec </dev/null >/dev/null 2>&1
+    [ -z "$(find "$dist/learn.started" -mmin -60)" ] || exit
+    touch "$dist/learn.started" || exit
+    # The training outlives the command, so it must not hold the caller's locks and pipes, or take its heap size and ports.
+    for descriptor in /dev/fd/*; do
+      descriptor=${descriptor##*/}
+      if [ "$descriptor" -gt 2 ]; then eval "exec $descriptor>&-"; fi
+    done
+    unset ORDINAL_JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+    export JAVA25_HOME=$java_home
+    if [ -d "$root/lib" ]; then "$scripts/learn" --detach; else learn_later; fi
+  ) || true
+}
 
 map_at_fixed_address() {
   if is_java_25; then add_flags fixed-address.java25; fi
@@ -98,11 +108,12 @@ print_cache_inputs() (
   local format=(-c '%n %s %Y')
   if [[ $OSTYPE == darwin* ]]; then format=(-f '%N %z %m'); fi
   # The order of the names must not depend on the caller's locale.
-  export LC_ALL=C
+  export LC_ALL=C PATH=/usr/bin:/bin:$PATH
   shopt -s nullglob
   if [ -f "$scripts/commit" ]; then echo "$(<"$scripts/commit")"; fi
-  # The names are relative, because an installation may be moved.
-  cd "$dist" && PATH=/usr/bin:/bin:$PATH exec stat -L "${format[@]}" lib/*.jar "${java_home#"$dist"/}"/{release*,lib/modules*,lib/server/libjvm.*}
+  # The names are relative, because an installation may be moved, and several paths may lead to one JDK.
+  cd "$java_home" >/dev/null && stat -L "${format[@]}" release* lib/modules* lib/server/libjvm.* &&
+    cd "$dist" && exec stat -L "${format[@]}" lib/*.jar
 )
 
 # is_current CACHE: whether an AOT cache exists, and neither it nor its inputs have changed. The JVM would run the classes of a replaced
@@ -131,6 +142,7 @@ run_client() {
 # run_command MAIN ARGUMENT...: runs a verb that a person waits for.
 run_command() {
   add_aot_cache "$command_cache" command
+  renew_stale_cache "$command_cache"
   map_at_fixed_address
   add_flags command
   if is_java_25; then add_flags command.java25; fi

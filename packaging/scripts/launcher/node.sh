@@ -22,6 +22,7 @@ run_node() {
   if [ -n "$node_dir" ] && [ -r "$node_dir/node.conf" ]; then supervise_node; fi
   skip_optimising_compiler
   add_aot_cache verb node
+  case "${1:-}" in start | status) renew_stale_cache verb ;; esac
   # `init` and `join` start this script when the node works. A checkout makes its caches after each build.
   if [ -d "$root/lib" ] && [ -w "$dist" ] && [ "${ORDINAL_BRIEF:-}" != 1 ] && ! is_current "$dist/verb.aot"; then
     flags+=("-Dordinal.learn=$scripts/learn")

@@ -56,13 +56,46 @@ class LauncherTest {
         "rm lib/library.jar",
         "echo another >config/commit",
         "echo IMPLEMENTOR=another >>runtime/release",
-        "rm server.aot.inputs"
+        "rm verb.aot.inputs"
       })
   void aStaleCacheIsNotUsedAndIsRenewedOnce(String change) throws Exception {
+    createCache("verb");
     shell(change);
 
-    assertThat(shell("bash ordinal server; bash ordinal server")).doesNotContain("-XX:AOTCache=");
+    assertThat(shell("bash ordinal get; bash ordinal node status")).doesNotContain("-XX:AOTCache=");
     assertThat(folder.resolve("renewals")).hasContent("--detach");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"server", "manager", "scheduler", "batch run", "backup", "node watchdog"})
+  void aServerNeitherUsesNorRenewsAStaleCache(String verb) throws Exception {
+    createCache("verb");
+    createCache("cli");
+    shell("echo longer >lib/library.jar");
+
+    assertThat(shell("bash ordinal " + verb)).doesNotContain("-XX:AOTCache=");
+    assertThat(folder.resolve("renewals")).doesNotExist();
+  }
+
+  @Test
+  void theRenewalGetsTheCallersJdkButNotItsOptionsOrOpenFiles() throws Exception {
+    Program.script(folder.resolve("config/learn"), "env >renewals; echo inherited >&7");
+
+    shell("touch verb.aot; ORDINAL_JAVA_OPTS=-Xms9g JAVA_TOOL_OPTIONS=-Xms9g bash ordinal get 7>f");
+
+    assertThat(folder.resolve("renewals"))
+        .content()
+        .contains("JAVA25_HOME=" + folder.toRealPath().resolve("runtime"))
+        .doesNotContain("-Xms9g");
+    assertThat(folder.resolve("f")).isEmptyFile();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$PWD/jdk", "$PWD/jdk/", "$PWD/link", "jdk"})
+  void everyPathToTheSameJdkKeepsTheCaches(String home) throws Exception {
+    shell("mv runtime jdk; ln -s jdk link");
+
+    assertThat(shell("JAVA25_HOME=" + home + " bash ordinal server")).contains("-XX:AOTCache=");
   }
 
   @Test
