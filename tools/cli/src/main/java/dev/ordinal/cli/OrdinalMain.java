@@ -18,13 +18,17 @@ import dev.ordinal.cli.verb.TxnVerb;
 import dev.ordinal.cli.verb.WatchVerb;
 import dev.ordinal.client.tls.TlsWarmUp;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.InterruptHook;
 import dev.ordinal.terminal.Verb;
 import java.util.Map;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IExecutionStrategy;
+import picocli.CommandLine.ParseResult;
 
 /**
  * {@code ordinal}: finds the verb, runs it, exits with its {@link ExitCode}. The script {@code
@@ -77,7 +81,34 @@ public final class OrdinalMain {
   public static int execute(String... args) {
     TlsWarmUp.start();
     GrpcLog.LOGGER.setLevel(Level.OFF);
-    return commandLine(args).execute(args);
+    CommandLine line = commandLine(args);
+    IExecutionStrategy usual = line.getExecutionStrategy();
+    return line.setExecutionStrategy(parsed -> warnIfInterrupted(usual, parsed)).execute(args);
+  }
+
+  private static int warnIfInterrupted(IExecutionStrategy strategy, ParseResult parsed) {
+    if (!mayWrite(parsed)) {
+      return strategy.execute(parsed);
+    }
+    CommandLine verb = parsed.asCommandLineList().getLast();
+    String name = verb.getCommandSpec().qualifiedName();
+    // The verb runs in this process, so it ends with it.
+    try (var _ = new InterruptHook(name, true, verb.getErr(), () -> {})) {
+      return strategy.execute(parsed);
+    }
+  }
+
+  /** Returns whether the command may change the store. */
+  static boolean mayWrite(ParseResult parsed) {
+    CommandLine verb = parsed.asCommandLineList().getLast();
+    if (!parsed.hasSubcommand() || verb.getParseResult().matchedOptionValue("--dry-run", false)) {
+      return false;
+    }
+    return switch (parsed.subcommand().commandSpec().name()) {
+      case "put", "delete", "txn", "import", "revert" -> true;
+      case "member", "access" -> !Set.of("list", "show").contains(verb.getCommandName());
+      default -> false;
+    };
   }
 
   /** The command line with all verbs. */

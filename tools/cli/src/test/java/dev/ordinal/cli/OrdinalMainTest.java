@@ -51,6 +51,20 @@ class OrdinalMainTest {
     assertThat(said.toString()).contains("did you mean '" + meant + "'?");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "import f, true",
+    "import f --dry-run, false",
+    "access on, true",
+    "member list, false",
+    "get k, false",
+    "up, false"
+  })
+  void onlyCommandsThatMayWriteWarnWhenInterrupted(String words, boolean warns) {
+    assertThat(OrdinalMain.mayWrite(OrdinalMain.commandLine().parseArgs(words.split(" "))))
+        .isEqualTo(warns);
+  }
+
   /** The script prints this file, so that nobody waits for a JVM to be helped. */
   @Test
   void theHelpHasAllVerbsInLinesThatFitATerminal() throws IOException {

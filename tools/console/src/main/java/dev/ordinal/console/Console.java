@@ -17,6 +17,7 @@ import dev.ordinal.local.LocalConsole;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.channel.ManagerChannels;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.program.Signer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,7 +81,8 @@ public final class Console implements LocalConsole {
     }
 
     private ManagerChannels channels() {
-      return new ManagerChannels(AwsEnvironment.ofProcess().http(urls), urls, signer);
+      ManagerAddresses all = new ManagerAddresses(urls);
+      return new ManagerChannels(all.http(AwsEnvironment.ofProcess()), all.urls(), signer);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.ordinal.agent.Agent;
 import dev.ordinal.agent.runtime.ProcessRuntime;
 import dev.ordinal.cloud.LocalMachine;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import java.io.IOException;
@@ -125,6 +126,7 @@ final class FleetProcess {
 
   private static ManagerClient client(URI endpoint) {
     AwsEnvironment aws = AwsEnvironment.ofProcess();
-    return new ManagerClient(aws.http(List.of(endpoint)), List.of(endpoint), aws.signer());
+    ManagerAddresses all = new ManagerAddresses(List.of(endpoint));
+    return new ManagerClient(all.http(aws), all.urls(), aws.signer());
   }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All addresses of some managers, resolved once for a command. Java's HTTP client connects only to
+ * All addresses of some managers, resolved once at the start. Java's HTTP client connects only to
  * the first address of a host name, so each further address gets a URL of its own.
  */
 @Internal
@@ -39,6 +39,9 @@ public final class ManagerAddresses {
   }
 
   private static List<InetAddress> furtherAddresses(URI manager) {
+    if (manager.getHost() == null) {
+      return List.of(); // The call reports the malformed URL.
+    }
     if (!ProxySelector.getDefault().select(manager).contains(Proxy.NO_PROXY)) {
       return List.of(); // The proxy resolves the name.
     }

@@ -7,6 +7,7 @@ import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.catalog.DirectStore;
 import dev.ordinal.manager.program.PlainErrors;
 import dev.ordinal.terminal.CommandLines;
+import dev.ordinal.terminal.InterruptHook;
 import dev.ordinal.terminal.StoreOptions;
 import dev.ordinal.terminal.Verb;
 import java.io.IOException;
@@ -76,7 +77,7 @@ public abstract class ClusterVerb extends Verb {
             parsed.hasMatchedOption("--addresses") || parsed.hasMatchedOption("--secret-key"));
     try (InputStream input = input()) {
       if (manager.isEmpty()) {
-        return runOnStore(input);
+        return runOnStore(words(parsed), input);
       }
       try (RemoteCluster remote = manager.get().connect("")) {
         return new VerbClient(remote.channels(), out(), err())
@@ -85,9 +86,11 @@ public abstract class ClusterVerb extends Verb {
     }
   }
 
-  private int runOnStore(InputStream input) throws IOException {
+  private int runOnStore(List<String> words, InputStream input) throws IOException {
     AtomicBoolean hasCaller = new AtomicBoolean(true);
-    try (var _ = new InterruptHook(spec().qualifiedName(), err(), () -> hasCaller.set(false));
+    String verb = spec().qualifiedName();
+    boolean mayWrite = CommandCall.mayWrite(verb, words);
+    try (var _ = new InterruptHook(verb, mayWrite, err(), () -> hasCaller.set(false));
         OrdinalClient client = OrdinalClient.builder(route.addresses()).name("ordinal").build()) {
       // The client closes its mirrors.
       return runAttributed(

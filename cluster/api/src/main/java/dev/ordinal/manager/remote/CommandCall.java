@@ -30,14 +30,34 @@ public record CommandCall(String verb, List<String> words, int columns) {
           "--tls-key",
           "--tls-ca");
 
+  /** A pattern for the options whose value only says where a verb works. */
+  private static final String TARGET_OPTIONS = "--cluster|--manager|--endpoint-url";
+
   public CommandCall {
     Objects.requireNonNull(verb, "verb");
     words = List.copyOf(words);
   }
 
-  /** Returns false if the verb with this whole name only reads, whatever its arguments are. */
-  static boolean mayWrite(String verb) {
+  /**
+   * Returns false if the verb with this whole name only reads, given these valid arguments. The
+   * thin client has no parser, and a manager's offer does not tell.
+   */
+  static boolean mayWrite(String verb, List<String> words) {
+    List<String> options = words.contains("--") ? words.subList(0, words.indexOf("--")) : words;
     return switch (verb) {
+      case "ordinal batch submit", "ordinal batch submit-file" ->
+          !options.contains("--dry-run") && !options.contains("--dry-run=true");
+      case "ordinal batch queue",
+          "ordinal cluster audit",
+          "ordinal cluster file-system",
+          "ordinal cluster history",
+          "ordinal cluster limits",
+          "ordinal cluster quota",
+          "ordinal cluster versions",
+          "ordinal cluster volume" ->
+          options.stream().anyMatch(CommandCall::isSetting);
+      case "ordinal cluster network", "ordinal cluster preemption" ->
+          options.stream().anyMatch(CommandCall::isSetting) || hasParameter(words);
       case "ordinal batch explain",
           "ordinal batch list",
           "ordinal batch schedules",
@@ -46,10 +66,26 @@ public record CommandCall(String verb, List<String> words, int columns) {
           "ordinal cluster dry-run",
           "ordinal cluster explain",
           "ordinal cluster schedulers",
-          "ordinal cluster secret list" ->
+          "ordinal cluster secret list",
+          "ordinal cluster settings" ->
           false;
       default -> Place.of(verb) != Place.MANAGER;
     };
+  }
+
+  private static boolean isSetting(String word) {
+    return word.startsWith("-") && !word.matches("(--json|" + TARGET_OPTIONS + ")(=.*)?");
+  }
+
+  private static boolean hasParameter(List<String> words) {
+    String previous = "";
+    for (String word : words) {
+      if (!word.startsWith("-") && !previous.matches(TARGET_OPTIONS)) {
+        return true;
+      }
+      previous = word;
+    }
+    return false;
   }
 
   /** Where a verb can run. */

@@ -120,7 +120,7 @@ final class ThinClient {
   }
 
   private OptionalInt forward() throws IOException, InterruptedException {
-    VerbExchange exchange = new VerbExchange(call.verb(), out, err);
+    VerbExchange exchange = new VerbExchange(call.verb(), call.words(), out, err);
     boolean hasReadInput = false;
     while (true) {
       try (MessageChannel channel = open()) {

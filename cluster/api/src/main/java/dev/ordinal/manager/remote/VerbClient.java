@@ -20,7 +20,7 @@ record VerbClient(ManagerChannels managers, PrintWriter out, PrintWriter err) {
           "a manager takes at most %d KiB of arguments; give fewer"
               .formatted(VerbCall.WORDS_BYTES_MAX >> 10));
     }
-    VerbExchange exchange = new VerbExchange(call.verb(), out, err);
+    VerbExchange exchange = new VerbExchange(call.verb(), call.words(), out, err);
     while (true) {
       try (MessageChannel channel = managers.open(VerbCall.KIND, call)) {
         return exchange.run(channel, bytes, isRepeatable);

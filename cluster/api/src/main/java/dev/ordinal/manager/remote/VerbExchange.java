@@ -4,10 +4,12 @@ import dev.ordinal.manager.channel.ChannelException;
 import dev.ordinal.manager.channel.MessageChannel;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.UnknownEffectException;
+import dev.ordinal.terminal.InterruptHook;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 
 /** The caller's side of one {@link VerbCall}, which may take several connections. */
 final class VerbExchange {
@@ -17,13 +19,15 @@ final class VerbExchange {
   private static final int RECONNECTS_MAX = 150;
 
   private final String verb;
+  private final boolean mayWrite;
   private final PrintWriter out;
   private final PrintWriter err;
   private boolean wasAccepted;
   private int reconnectsLeft;
 
-  VerbExchange(String verb, PrintWriter out, PrintWriter err) {
+  VerbExchange(String verb, List<String> words, PrintWriter out, PrintWriter err) {
     this.verb = verb;
+    this.mayWrite = CommandCall.mayWrite(verb, words);
     this.out = out;
     this.err = err;
   }
@@ -41,7 +45,7 @@ final class VerbExchange {
       channel.send(Arrays.copyOfRange(input, from, until));
     }
     boolean isSent = channel.isOpen();
-    try (var _ = new InterruptHook(verb, err, channel::close)) {
+    try (var _ = new InterruptHook(verb, mayWrite, err, channel::close)) {
       channel.finish();
       byte[] _ = next(channel);
       wasAccepted = true;
@@ -49,7 +53,7 @@ final class VerbExchange {
       return print(channel);
     } catch (ChannelException failure) {
       // The acceptance may have been lost with the connection.
-      if (CommandCall.mayWrite(verb) && (wasAccepted || (isSent && channel.isLost()))) {
+      if (mayWrite && (wasAccepted || (isSent && channel.isLost()))) {
         throw new UnknownEffectException(failure);
       }
       throw failure;

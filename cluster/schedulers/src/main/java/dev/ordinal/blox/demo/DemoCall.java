@@ -4,12 +4,15 @@ import static java.util.stream.Collectors.joining;
 
 import dev.ordinal.common.Printable;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.program.JsonOption;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.core.util.DefaultIndenter;
@@ -71,31 +75,31 @@ public final class DemoCall {
   }
 
   public int get(String path) {
-    return print(request(path).build());
+    return print(server -> request(server, path).build());
   }
 
   /** Sends {@code body} as JSON. */
   public int post(String path, Object body) {
     HttpRequest.BodyPublisher json =
         HttpRequest.BodyPublishers.ofString(MAPPER.writeValueAsString(body));
-    return print(request(path).POST(json).build());
+    return print(server -> request(server, path).POST(json).build());
   }
 
   /** Calls an ECS operation of a cluster manager. */
   public int ecs(String operation, String body) {
-    List<URI> manager = List.of(URI.create(target.address() + "/"));
     return print(
-        http -> new ManagerClient(http, manager, aws.signer()).send(operation, body, PATIENCE),
+        (http, url) ->
+            new ManagerClient(http, List.of(url), aws.signer()).send(operation, body, PATIENCE),
         false);
   }
 
-  private HttpRequest.Builder request(String path) {
+  private HttpRequest.Builder request(URI server, String path) {
     String parameters =
         query.entrySet().stream()
             .map(each -> each.getKey() + "=" + encoded(each.getValue()))
             .collect(joining("&"));
     return HttpRequest.newBuilder(
-            URI.create(target.address() + path + (parameters.isEmpty() ? "" : "?" + parameters)))
+            URI.create(server + path.substring(1) + (parameters.isEmpty() ? "" : "?" + parameters)))
         .timeout(PATIENCE);
   }
 
@@ -105,19 +109,34 @@ public final class DemoCall {
 
   /** One request and its answer. */
   private interface Exchange {
-    HttpResponse<String> over(HttpClient http) throws IOException, InterruptedException;
+    HttpResponse<String> over(HttpClient http, URI server) throws IOException, InterruptedException;
   }
 
-  private int print(HttpRequest request) {
-    return print(http -> http.send(request, HttpResponse.BodyHandlers.ofString()), true);
+  /** Tries the next address only if the request was not sent, so it takes effect at most once. */
+  private static HttpResponse<String> firstAnswer(
+      Exchange exchange, HttpClient http, List<URI> urls) throws IOException, InterruptedException {
+    for (URI url : urls.subList(0, urls.size() - 1)) {
+      try {
+        return exchange.over(http, url);
+      } catch (ConnectException | HttpConnectTimeoutException down) {
+        // Only the failure of the last address is reported.
+      }
+    }
+    return exchange.over(http, urls.getLast());
+  }
+
+  private int print(Function<URI, HttpRequest> request) {
+    return print(
+        (http, url) -> http.send(request.apply(url), HttpResponse.BodyHandlers.ofString()), true);
   }
 
   private int print(Exchange exchange, boolean withStatus) {
     if (!target.json().isOn()) {
       System.out.printf("== Blox Demo CLI - %s ==%n%n", title);
     }
-    try (HttpClient http = aws.http(List.of(URI.create(target.address() + "/")))) {
-      HttpResponse<String> response = exchange.over(http);
+    ManagerAddresses all = new ManagerAddresses(List.of(URI.create(target.address() + "/")));
+    try (HttpClient http = all.http(aws)) {
+      HttpResponse<String> response = firstAnswer(exchange, http, all.urls());
       if (response.statusCode() != OK) {
         System.err.printf(
             "Error: %d on %s %s%n%s%n",

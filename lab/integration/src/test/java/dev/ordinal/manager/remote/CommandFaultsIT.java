@@ -5,8 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.batch.model.Job;
+import dev.ordinal.blox.BloxMain;
+import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
+import dev.ordinal.ecscli.EcsCliMain;
 import dev.ordinal.manager.access.Rights;
 import dev.ordinal.manager.catalog.ClusterStore;
 import dev.ordinal.manager.history.RefusalLog;
@@ -18,6 +22,7 @@ import dev.ordinal.testbed.PlainJvm;
 import dev.ordinal.testbed.Program;
 import java.io.ByteArrayInputStream;
 import java.io.File;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -26,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -72,18 +78,12 @@ class CommandFaultsIT {
     ProcessBuilder batch(String words, String... jvmOptions) {
       Class<?> main = this == THIN_CLIENT ? ThinMain.class : BatchMain.class;
       String prefix = this == THIN_CLIENT ? BatchMain.class.getName() + " batch " : "";
-      List<String> command =
-          PlainJvm.launcher(main, jvmOptions).command(List.of((prefix + words).split(" ")));
-      return Program.of(folder, command.toArray(String[]::new));
+      return program(main, prefix + words, jvmOptions);
     }
 
     ProcessBuilder batch(String words, FaultyRelay relay) {
       return this == STORE
-          ? batch(
-              words + option(port()),
-              "-Dhttps.proxyHost=127.0.0.1",
-              "-Dhttps.proxyPort=" + relay.port(),
-              "-Dhttp.nonProxyHosts=")
+          ? batch(words + option(port()), asProxy(relay))
           : batch(words + option(relay.port()));
     }
   }
@@ -99,6 +99,23 @@ class CommandFaultsIT {
   static void stop() {
     store.close();
     manager.close();
+  }
+
+  private static ProcessBuilder program(Class<?> main, String words, String... jvmOptions) {
+    List<String> command = PlainJvm.launcher(main, jvmOptions).command(List.of(words.split(" ")));
+    return Program.of(folder, command.toArray(String[]::new));
+  }
+
+  private static String[] asProxy(FaultyRelay relay) {
+    return new String[] {
+      "-Dhttps.proxyHost=127.0.0.1", "-Dhttps.proxyPort=" + relay.port(), "-Dhttp.nonProxyHosts="
+    };
+  }
+
+  /** Returns a JVM option with which nothing listens at the first address of all.test. */
+  private static String firstAddressDown() throws IOException {
+    return "-Djdk.net.hosts.file="
+        + Files.writeString(folder.resolve("hosts"), "127.0.0.2 all.test\n127.0.0.1 all.test\n");
   }
 
   private static boolean isStored(String job) {
@@ -131,6 +148,54 @@ class CommandFaultsIT {
       assertThat(command.waitFor()).isEqualTo(143);
     }
     assertThat(said).content().contains("batch submit: interrupted").containsOnlyOnce(WARNING);
+  }
+
+  @Test
+  void anInterruptedPutWarnsOfItsEffect() throws Exception {
+    BooleanSupplier isPut = () -> store.client().snapshot().get(Key.of("interrupted")).isPresent();
+    Path said = folder.resolve("put");
+    String words = "put interrupted value --timeout 600" + Via.STORE.option(Via.STORE.port());
+    try (var relay = new FaultyRelay(Via.STORE.port(), Fault.SILENCE, isPut)) {
+      Process command =
+          program(OrdinalMain.class, words, asProxy(relay)).redirectOutput(said.toFile()).start();
+      try {
+        await().until(isPut::getAsBoolean);
+      } finally {
+        command.destroy();
+      }
+      assertThat(command.waitFor()).isEqualTo(143);
+    }
+    assertThat(said).content().contains("ordinal put: interrupted").containsOnlyOnce(WARNING);
+  }
+
+  @Test
+  void bloxSkipsAnAddressThatIsDown() throws Exception {
+    String words = "list-task-definitions --endpoint-url http://all.test:" + manager.port();
+
+    assertThat(Program.run(0, program(BloxMain.class, words, firstAddressDown())))
+        .contains("taskDefinitionArns");
+  }
+
+  @Test
+  void theInstancesOfEcsCliSkipAnAddressThatIsDown(@TempDir Path fleet) throws Exception {
+    new EcsClient(manager.port()).call("CreateCluster", "{\"clusterName\": \"fleet\"}");
+    String wanted =
+        """
+        {"cluster": "fleet", "endpoint": "http://all.test:%d", "size": 1, "instanceType": "any"}
+        """
+            .formatted(manager.port());
+    Files.writeString(fleet.resolve("wanted.json"), wanted);
+    Process instances =
+        program(EcsCliMain.class, "instances .", firstAddressDown())
+            .directory(fleet.toFile())
+            .redirectOutput(fleet.resolve("output").toFile())
+            .start();
+    try {
+      await()
+          .untilAsserted(() -> assertThat(fleet.resolve("instance-1/instance")).isNotEmptyFile());
+    } finally {
+      instances.destroyForcibly().waitFor();
+    }
   }
 
   @Test
@@ -177,13 +242,10 @@ class CommandFaultsIT {
   @ParameterizedTest
   @EnumSource
   void serversAndAddressesThatAreDownAreSkipped(Via route) throws Exception {
-    Path hosts =
-        Files.writeString(folder.resolve("hosts"), "127.0.0.2 all.test\n127.0.0.1 all.test\n");
     String job = "failover-" + route;
     String servers = route.option(DEAD_PORT) + route.option("all.test", route.port());
 
-    Program.run(
-        0, route.batch("submit --image none " + job + servers, "-Djdk.net.hosts.file=" + hosts));
+    Program.run(0, route.batch("submit --image none " + job + servers, firstAddressDown()));
 
     assertThat(isStored(job)).isTrue();
   }

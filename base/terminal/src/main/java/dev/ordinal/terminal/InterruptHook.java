@@ -1,13 +1,16 @@
-package dev.ordinal.manager.remote;
+package dev.ordinal.terminal;
 
-import com.google.common.util.concurrent.Uninterruptibles;
-import dev.ordinal.manager.program.UnknownEffectException;
+import dev.ordinal.common.Internal;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 /** Stops a running verb when a signal such as Ctrl-C ends the process, and warns of its effect. */
-final class InterruptHook implements AutoCloseable {
+@Internal
+public final class InterruptHook implements AutoCloseable {
+  public static final String ADVICE =
+      "all or part of the command may have taken effect, so check before you repeat it";
+
   /** A blocked connection or terminal must not keep the process alive. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(5);
 
@@ -18,19 +21,25 @@ final class InterruptHook implements AutoCloseable {
    *
    * @param stop keeps the verb from beginning another commit
    */
-  InterruptHook(String verb, PrintWriter err, Runnable stop) {
+  public InterruptHook(String verb, boolean mayWrite, PrintWriter err, Runnable stop) {
     Runnable stopAndWarn =
         () -> {
           stop.run();
-          if (CommandCall.mayWrite(verb)) {
-            err.println(verb + ": interrupted; " + UnknownEffectException.ADVICE);
+          if (mayWrite) {
+            err.println(verb + ": interrupted; " + ADVICE);
             err.flush();
           }
         };
-    hook =
-        new Thread(() ->
-            Uninterruptibles.joinUninterruptibly(Thread.ofPlatform().start(stopAndWarn), WAIT_MAX));
+    hook = new Thread(() -> runWithTimeout(stopAndWarn));
     Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  private static void runWithTimeout(Runnable work) {
+    try {
+      boolean _ = Thread.ofPlatform().start(work).join(WAIT_MAX);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** After a signal it never returns, so that the stopped verb reports no error of its own. */
