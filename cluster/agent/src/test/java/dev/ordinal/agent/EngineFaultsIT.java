@@ -1,6 +1,7 @@
 package dev.ordinal.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.agent.metadata.MetadataEndpoint;
@@ -177,6 +178,17 @@ class EngineFaultsIT {
       engine.moveFaultTo("none");
       runtime.forget(TASK.arn());
       assertThat(engine.kinds()).contains("DELETE /containers/*", "DELETE /volumes/*");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aNetworkThatCannotBeDeletedGivesAReason(Fault fault) throws Exception {
+    try (FaultyEngine engine = new FaultyEngine("DELETE /networks/*", fault);
+        DockerRuntime runtime = engine.runtime(SHORT, folder)) {
+      assertThatIOException()
+          .isThrownBy(() -> FaultyEngine.deleteClusterNetwork(runtime))
+          .withMessageMatching("Docker cannot change its network .*(broken|no answer).*");
     }
   }
 

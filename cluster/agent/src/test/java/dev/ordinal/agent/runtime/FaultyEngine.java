@@ -53,6 +53,12 @@ public final class FaultyEngine implements AutoCloseable {
     return new DockerRuntime(new Engine(config, callMax), options, folder, OutputStore.in(folder));
   }
 
+  /** Makes the only kind of call that neither a task nor a command makes. */
+  public static void deleteClusterNetwork(DockerRuntime runtime)
+      throws IOException, InterruptedException {
+    new DockerNetworkHost(runtime).removeBridge();
+  }
+
   /** The kinds of calls that it has received. */
   public Set<String> kinds() {
     return kinds.elementSet();
@@ -100,8 +106,9 @@ public final class FaultyEngine implements AutoCloseable {
           Optional.of("{'Mountpoint': '/files'}").filter(_ -> path.contains("efs-"));
       case "GET /exec/*/json" -> Optional.of("{'ExitCode': 0}");
       case "GET /containers/*/logs", "GET /events" -> Optional.of("");
-      case "GET /networks/*", "HEAD /containers/*/archive", "GET /containers/*/stats" ->
-          Optional.empty();
+      case "GET /networks/*" ->
+          Optional.of("{}").filter(_ -> path.endsWith(DockerNetworkHost.NETWORK));
+      case "HEAD /containers/*/archive", "GET /containers/*/stats" -> Optional.empty();
       default -> Optional.of("{'Id': 'one', 'Driver': 'local'}");
     };
   }
