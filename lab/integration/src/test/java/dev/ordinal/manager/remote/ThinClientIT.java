@@ -197,7 +197,7 @@ class ThinClientIT {
     try (MessageChannel channel = open("ordinal cluster instances", "--full-ids")) {
       assertThat(channel.receive()).isPresent();
       PrintWriter both = new PrintWriter(out);
-      VerbExchange exchange = new VerbExchange("ordinal cluster instances", both, both);
+      VerbExchange exchange = new VerbExchange("ordinal cluster instances", List.of(), both, both);
       assertThat(exchange.run(channel, new byte[0], false)).isZero();
     }
     assertThat(out.toString()).contains("…");
