@@ -33,7 +33,7 @@ public record SavePolicy(long checkpointBytes) {
    */
   public static final Duration REPLAY_MAX = Duration.ofSeconds(4);
 
-  private static final long SAVE_COMMAND_BYTES = 1L << 20;
+  private static final long SAVE_COMMAND_BYTES = 2L << 20;
 
   /** Scans must skip every tombstone among the dirty keys, which slows down queues. */
   private static final int TOMBSTONES_MAX = 2_000;

@@ -1,31 +1,32 @@
 package dev.ordinal.journal.store;
 
 import com.carrotsearch.hppc.IntArrayList;
-import dev.ordinal.journal.keys.KeyNumbers;
+import com.carrotsearch.hppc.IntIntHashMap;
+import com.carrotsearch.hppc.IntObjectHashMap;
+import dev.ordinal.journal.keys.KeyIndex;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.transaction.Key;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
- * For each pool, the {@link DirtyKeys} that have held it since the last checkpoint. A placement
- * only appends a number, and freeing does nothing. So a key may be listed twice, or hold the pool
- * no longer. The keys of a pool are sorted when somebody asks for them. Not thread-safe.
+ * For each pool, the {@link DirtyKeys} that may hold it. Readers check each against its row, so
+ * this can be cheap for placements: freeing removes nothing, and a pool is known only by its seeded
+ * hash. The keys of a pool are sorted when somebody asks for them. Not thread-safe.
  */
 final class DirtyHolders {
-  /** The heap of a pool without its key, and of an entry in a list that has just grown. */
-  private static final int POOL_BYTES = 160;
+  /** The heap of a pool and of an entry, once they are sorted. */
+  private static final int POOL_BYTES = 96;
 
-  private static final int ENTRY_BYTES = 2 * Integer.BYTES;
+  private static final int ENTRY_BYTES = 16;
 
+  /** Pairs: the position of a key in the log, and the end of its pool's previous pair, or 0. */
+  private final IntArrayList entries = new IntArrayList();
+
+  /** By pool, the end of its last pair that {@link #sorted} lacks, or 0. */
+  private final IntIntHashMap lastUnsorted = new IntIntHashMap();
+
+  private final IntObjectHashMap<SortedRuns> sorted = new IntObjectHashMap<>();
   private final SortedRuns none;
-  private final KeyNumbers pools = new KeyNumbers(0);
-
-  /** Both by the numbers of the pools. They hold the positions of keys in the log. */
-  private final List<IntArrayList> unsorted = new ArrayList<>();
-
-  private final List<SortedRuns> sorted = new ArrayList<>();
-  private long bytes;
 
   DirtyHolders(ByteLog log) {
     this.none = new SortedRuns(log);
@@ -33,30 +34,27 @@ final class DirtyHolders {
 
   void add(int keyPosition, List<Allocation> allocations) {
     for (int i = 0; i < allocations.size(); i++) {
-      Key pool = allocations.get(i).pool();
-      int number = pools.add(pool);
-      if (number == unsorted.size()) {
-        unsorted.add(new IntArrayList());
-        sorted.add(none);
-        bytes += POOL_BYTES + pool.length();
-      }
-      unsorted.get(number).add(keyPosition);
-      bytes += ENTRY_BYTES;
+      int previous = lastUnsorted.put(KeyIndex.hash(allocations.get(i).pool()), entries.size() + 2);
+      entries.add(keyPosition, previous);
     }
   }
 
   SortedRuns of(Key pool) {
-    int number = pools.find(pool);
-    if (number < 0) {
+    int hash = KeyIndex.hash(pool);
+    if (!lastUnsorted.containsKey(hash)) {
       return none;
     }
-    sorted.set(number, sorted.get(number).with(unsorted.get(number).toArray()));
-    unsorted.get(number).release();
-    return sorted.get(number);
+    IntArrayList added = new IntArrayList();
+    for (int end = lastUnsorted.put(hash, 0); end != 0; end = entries.get(end - 1)) {
+      added.add(entries.get(end - 2));
+    }
+    SortedRuns all = sorted.getOrDefault(hash, none).with(added.toArray());
+    sorted.put(hash, all);
+    return all;
   }
 
   /** The estimated heap size. */
   long bytes() {
-    return bytes;
+    return (long) POOL_BYTES * lastUnsorted.size() + (long) ENTRY_BYTES * entries.size() / 2;
   }
 }

@@ -83,8 +83,8 @@ class SavePolicyTest {
 
   @Test
   void aMebibyteOfCommandsStartsASave() {
-    assertThat(SavePolicy.isSaveDue((1 << 20) - 1)).isFalse();
-    assertThat(SavePolicy.isSaveDue(1 << 20)).isTrue();
+    assertThat(SavePolicy.isSaveDue((2 << 20) - 1)).isFalse();
+    assertThat(SavePolicy.isSaveDue(2 << 20)).isTrue();
   }
 
   @Test
