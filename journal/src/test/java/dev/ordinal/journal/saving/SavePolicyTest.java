@@ -82,7 +82,7 @@ class SavePolicyTest {
   }
 
   @Test
-  void aMebibyteOfCommandsStartsASave() {
+  void twoMebibytesOfCommandsStartASave() {
     assertThat(SavePolicy.isSaveDue((2 << 20) - 1)).isFalse();
     assertThat(SavePolicy.isSaveDue(2 << 20)).isTrue();
   }
