@@ -123,7 +123,7 @@ final class ThinClient {
     VerbExchange exchange = new VerbExchange(call.verb(), call.words(), out, err);
     boolean hasReadInput = false;
     while (true) {
-      try (MessageChannel channel = open()) {
+      try (MessageChannel channel = open(exchange.words())) {
         Optional<CommandCall.Offer> offer = offer(channel);
         if (offer.isEmpty()) {
           return OptionalInt.empty();
@@ -146,8 +146,8 @@ final class ThinClient {
     }
   }
 
-  private MessageChannel open() throws ChannelException {
-    byte[] request = call.toRequest();
+  private MessageChannel open(List<String> words) throws ChannelException {
+    byte[] request = new CommandCall(call.verb(), words, call.columns()).toRequest();
     if (request.length > VerbCall.WORDS_BYTES_MAX) {
       throw new ChannelException("The command is too long.");
     }

@@ -22,7 +22,8 @@ record VerbClient(ManagerChannels managers, PrintWriter out, PrintWriter err) {
     }
     VerbExchange exchange = new VerbExchange(call.verb(), call.words(), out, err);
     while (true) {
-      try (MessageChannel channel = managers.open(VerbCall.KIND, call)) {
+      VerbCall attempt = new VerbCall(call.verb(), exchange.words());
+      try (MessageChannel channel = managers.open(VerbCall.KIND, attempt)) {
         return exchange.run(channel, bytes, isRepeatable);
       } catch (ChannelException failure) {
         exchange.pauseOrFail(failure);

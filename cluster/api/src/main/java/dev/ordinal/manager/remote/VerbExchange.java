@@ -22,11 +22,16 @@ final class VerbExchange {
   private final boolean mayWrite;
   private final PrintWriter out;
   private final PrintWriter err;
+  private final List<String> givenWords;
+  private final long beganNanos = System.nanoTime();
+  private List<String> words;
   private boolean wasAccepted;
   private int reconnectsLeft;
 
   VerbExchange(String verb, List<String> words, PrintWriter out, PrintWriter err) {
     this.verb = verb;
+    this.givenWords = words;
+    this.words = words;
     this.mayWrite = CommandCall.mayWrite(verb, words);
     this.out = out;
     this.err = err;
@@ -60,6 +65,11 @@ final class VerbExchange {
     }
   }
 
+  /** The arguments for the next connection. */
+  List<String> words() {
+    return words;
+  }
+
   boolean wasAccepted() {
     return wasAccepted;
   }
@@ -67,10 +77,16 @@ final class VerbExchange {
   /** Waits before the next connection, or throws if the verb gets no other. */
   void pauseOrFail(ChannelException failure) throws InterruptedException {
     if (reconnectsLeft == 0) {
-      throw new EcsException(EcsException.Kind.SERVER, "%s", failure.getMessage());
+      throw unavailable(failure);
     }
     reconnectsLeft--;
     Thread.sleep(PAUSE);
+    Duration elapsed = Duration.ofNanos(System.nanoTime() - beganNanos);
+    words = TimeoutOption.shortened(givenWords, elapsed).orElseThrow(() -> unavailable(failure));
+  }
+
+  private static EcsException unavailable(ChannelException failure) {
+    return new EcsException(EcsException.Kind.SERVER, "%s", failure.getMessage());
   }
 
   private int print(MessageChannel channel) throws ChannelException, InterruptedException {
