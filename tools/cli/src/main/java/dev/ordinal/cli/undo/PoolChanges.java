@@ -9,6 +9,7 @@ import dev.ordinal.client.Pool;
 import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PoolChanges implements AutoCloseable {
   private static final int POOLS_A_READ = 256;
+  private static final int PROBLEMS_SHOWN_MAX = 100;
 
   private final OrdinalClient client;
   private final Predicate<Key> isIncluded;
@@ -109,20 +111,35 @@ public final class PoolChanges implements AutoCloseable {
       }
     });
     balances.values().removeIf(PoolBalance::isOnlyFreed);
+    List<String> problems = new ArrayList<>();
     for (List<Key> keys :
         balances.keySet().stream().gather(Gatherers.windowFixed(POOLS_A_READ)).toList()) {
       Map<Key, LeasedRow> present = client.snapshot().getAllWithLeases(keys);
-      keys.forEach(key -> settle(key, Objects.requireNonNull(balances.get(key)), present.get(key)));
+      for (Key key : keys) {
+        PoolBalance balance = Objects.requireNonNull(balances.get(key));
+        settle(key, balance, present.get(key)).ifPresent(problems::add);
+      }
+    }
+    if (!problems.isEmpty()) {
+      throw new GuardedWriter.Stopped(listed(problems));
     }
   }
 
-  private void settle(Key pool, PoolBalance balance, @Nullable LeasedRow present) {
+  private static String listed(List<String> problems) {
+    int shown = Math.min(problems.size(), PROBLEMS_SHOWN_MAX);
+    int more = problems.size() - shown;
+    return String.join(". Also, ", problems.subList(0, shown))
+        + (more == 0 ? "" : ". %,d more pools have problems".formatted(more));
+  }
+
+  /** Plans the changes of a pool, or returns what prevents them. */
+  private Optional<String> settle(Key pool, PoolBalance balance, @Nullable LeasedRow present) {
     balance.startFrom(KeyContent.of(present), sourceUse.getOrDefault(pool, Amounts.NONE));
     Optional<String> problem = balance.problem(isIncluded.test(pool));
-    if (problem.isPresent()) {
-      throw new GuardedWriter.Stopped(problem.get());
+    if (problem.isEmpty()) {
+      plans.put(pool, balance.plan());
     }
-    plans.put(pool, balance.plan());
+    return problem;
   }
 
   private boolean isTight(Key pool) {
