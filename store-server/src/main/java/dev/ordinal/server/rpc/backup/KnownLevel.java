@@ -68,8 +68,8 @@ record KnownLevel(FeatureLevel level) {
     if (!level.isAtLeast(needed)) {
       throw Errors.of(
           ErrorReason.BACKUP_PROGRAM_TOO_OLD,
-          ("the store uses a feature of pools at order ID %d, which this backup program does not"
-                  + " know: use version %s or newer, with the same destination")
+          ("the store uses a feature of resource pools at order ID %d, which this backup program"
+                  + " does not know: use version %s or newer, with the same destination")
               .formatted(order, needed.version()));
     }
   }
