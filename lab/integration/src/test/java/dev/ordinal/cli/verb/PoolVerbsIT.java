@@ -146,7 +146,9 @@ class PoolVerbsIT {
           .contains("line 5001: q/", "2,049 bytes", "line 5002: ");
     }
     String orphan = "{'key':'q/t','value':'','allocations':[{'pool':'gone','amounts':{}}]}";
-    assertThat(refused("import " + afterManyKeys(orphan))).contains("q/t needs the pool gone");
+    String second = "{'key':'q/u','value':'','allocations':[{'pool':'lost','amounts':{}}]}";
+    assertThat(refused("import " + afterManyKeys(orphan, second)))
+        .contains("q/t needs the pool gone", "q/u needs the pool lost");
     assertThat(rows("q/")).isEmpty();
 
     assertThat(run("import " + afterManyKeys(poolOfBytes(2_048)))).contains("5,001 added");
