@@ -26,7 +26,7 @@ final class TimeoutOption {
         if (millisLeft <= 0) {
           return Optional.empty();
         }
-        result.set(i, NAME + "=" + millisLeft + "ms");
+        result.set(i, NAME + "=" + millisLeft / 1_000 + "s" + millisLeft % 1_000 + "ms");
       }
     }
     return Optional.of(result);

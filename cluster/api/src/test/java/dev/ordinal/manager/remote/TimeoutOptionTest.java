@@ -10,8 +10,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TimeoutOptionTest {
   @ParameterizedTest
   @CsvSource({
-    "job --timeout 1m --json, job --timeout=54000ms --json",
-    "--timeout=10 job, --timeout=4000ms job",
+    "job --timeout 1m --json, job --timeout=54s0ms --json",
+    "--timeout=10 job, --timeout=4s0ms job",
+    "--timeout=2592000s7ms, --timeout=2591994s7ms",
     "job --json, job --json",
     "-- --timeout, -- --timeout",
     "job --timeout 6s, gives up",

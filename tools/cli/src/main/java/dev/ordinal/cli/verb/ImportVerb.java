@@ -79,7 +79,8 @@ public final class ImportVerb extends StoreVerb {
       Applying applying = new Applying(store, out, writer, pools);
       return dryRun
           ? applying.dryRun(differences)
-          : applying.apply(differences, "remove the cause, and run the same command again to import the rest");
+          : applying.apply(
+              differences, "remove the cause, and run the same command again to import the rest");
     } catch (RowLines.InvalidLines invalid) {
       invalid.problems().forEach(store::say);
       return ExitCode.USAGE;
