@@ -236,7 +236,7 @@ class CheckpointIT {
     store.save();
     apply(puts(1_000, "a"), machine, store);
     apply(puts(1_000, "b"), machine, store);
-    arriving.add(() -> apply(puts(1_000, "c".repeat(1_100)), machine, store));
+    arriving.add(() -> apply(puts(1_000, "c".repeat(2_200)), machine, store));
     store.checkpoint();
 
     assertThat(saved(database)).isEqualTo(4);
