@@ -18,6 +18,7 @@ import java.util.Date;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -123,7 +124,10 @@ record CertificateAuthority(X509Certificate certificate, PrivateKey key) {
   }
 
   private static X500Name name(String common) {
-    return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, common).build();
+    // Identities may exceed the 64 characters that Bouncy Castle accepts in a plain string.
+    return new X500NameBuilder(BCStyle.INSTANCE)
+        .addRDN(BCStyle.CN, new DERUTF8String(common))
+        .build();
   }
 
   private static KeyPair keyPair() throws GeneralSecurityException {
