@@ -96,7 +96,8 @@ final class HolderIndex {
   /** The pools that the version in {@code row} holds. */
   static Set<Key> poolsOf(byte[] row) {
     Set<Key> pools = new TreeSet<>();
-    if (StateBytes.hasAllocations(row) && StateBytes.header(row) instanceof VersionHeader header) {
+    VersionHeader header = StateBytes.hasAllocations(row) ? StateBytes.header(row) : null;
+    if (header != null) {
       for (Allocation allocation : header.state().allocations()) {
         pools.add(allocation.pool());
       }

@@ -6,6 +6,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,11 @@ final class HolderReader {
     writer.buildHolderIndex(Integer.MAX_VALUE);
     List<Key> keys = new ArrayList<>();
     try (Scan scan = open(pool, range)) {
-      while (keys.size() < max && scan.next() instanceof Key key) {
+      while (keys.size() < max) {
+        Key key = scan.next();
+        if (key == null) {
+          break;
+        }
         keys.add(key);
       }
     }
@@ -42,7 +47,8 @@ final class HolderReader {
     try (Scan scan = open(pool, range)) {
       for (Key key = scan.next(); key != null; key = scan.next()) {
         // It is missing only if garbage collection has passed the read, which the caller checks.
-        if (reader.get(key, scan.order) instanceof Version version) {
+        Version version = reader.get(key, scan.order);
+        if (version != null) {
           rows.add(new Row(key, version));
           bytes += key.length() + PageLimit.bytesOf(version.state());
         }
@@ -114,7 +120,8 @@ final class HolderReader {
     private @Nullable Key leastCandidate() {
       Key least = savedKey;
       for (DirtyKeys.Cursor cursor : dirty) {
-        if (cursor.key() instanceof Key key && (least == null || key.compareTo(least) < 0)) {
+        Key key = cursor.key();
+        if (key != null && (least == null || key.compareTo(least) < 0)) {
           least = key;
         }
       }
@@ -122,11 +129,11 @@ final class HolderReader {
     }
 
     private void advanceBeyond(Key key) {
-      if (key.equals(savedKey)) {
+      if (Objects.equals(key, savedKey)) {
         savedKey = candidate(saved.next());
       }
       for (DirtyKeys.Cursor cursor : dirty) {
-        while (key.equals(cursor.key())) {
+        while (Objects.equals(key, cursor.key())) {
           cursor.advance();
         }
       }

@@ -77,7 +77,8 @@ class ClearingCostIT {
     private Operation placement(int task) {
       Demand demand = new Demand(Amounts.of("cpu=1"), List.of(pool(task % machines)));
       Value value = Value.wrap(new byte[16]);
-      return new Operation.Put(Key.of("task/" + task), value, true, Tenure.FOREVER, List.of(demand));
+      return new Operation.Put(
+          Key.of("task/" + task), value, true, Tenure.FOREVER, List.of(demand));
     }
 
     private void commitAll(int count, IntFunction<Operation> operation) {

@@ -1,10 +1,10 @@
 package dev.ordinal.agent.runtime;
 
 import com.github.dockerjava.core.DefaultDockerClientConfig;
+import com.github.dockerjava.httpclient5.ApacheDockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.transport.DockerHttpClient.Request;
 import com.github.dockerjava.transport.DockerHttpClient.Request.Method;
-import com.github.dockerjava.httpclient5.ApacheDockerHttpClient;
 import com.google.common.base.Throwables;
 import dev.ordinal.common.Host;
 import java.io.BufferedReader;
