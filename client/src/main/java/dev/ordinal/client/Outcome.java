@@ -141,11 +141,21 @@ public sealed interface Outcome {
    */
   record NotAccepted(String reason) implements Outcome {
     /**
+     * A released record cannot get another component, so the reason of a full store begins with
+     * this marker. The client sets it from the store's error code, whatever the store's text is.
+     */
+    private static final String STORE_FULL = "the store is full";
+
+    static NotAccepted storeFull(String text) {
+      return new NotAccepted(text.startsWith(STORE_FULL) ? text : STORE_FULL + ": " + text);
+    }
+
+    /**
      * Whether the store has reached its quota. Sending the transaction again helps only after an
-     * operator has made room; {@link #reason} says how.
+     * operator has freed space; {@link #reason} says how.
      */
     public boolean isStoreFull() {
-      return reason.startsWith("the store is full");
+      return reason.startsWith(STORE_FULL);
     }
 
     @Override

@@ -36,7 +36,7 @@ final class OutcomeCodec {
       case INVALID -> new CommitAnswer.Final(new Outcome.Invalid(reason));
       case OVERLOADED ->
           message.getStoreFull()
-              ? new CommitAnswer.Final(new Outcome.NotAccepted(reason))
+              ? new CommitAnswer.Final(Outcome.NotAccepted.storeFull(reason))
               : new CommitAnswer.Overloaded(reason, message.getRetryAfterMillis());
       case NOT_LEADER, REASON_UNSPECIFIED, UNRECOGNIZED ->
           new CommitAnswer.NotLeader(

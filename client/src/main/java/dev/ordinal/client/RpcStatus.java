@@ -139,7 +139,7 @@ final class RpcStatus {
 
   private CommitAnswer exhausted(String address) {
     if (reason().equals("STORE_FULL")) {
-      return new CommitAnswer.Final(new Outcome.NotAccepted(text("")));
+      return new CommitAnswer.Final(Outcome.NotAccepted.storeFull(text("")));
     }
     if (reason().equals("SHARE_EXHAUSTED")) {
       return detail(RetryInfo.class) == null

@@ -9,11 +9,13 @@ import com.google.rpc.RetryInfo;
 import dev.ordinal.proto.store.v1.Conflict;
 import dev.ordinal.proto.store.v1.Lag;
 import dev.ordinal.proto.store.v1.LeaderHint;
+import dev.ordinal.proto.store.v1.NotAccepted;
 import dev.ordinal.proto.store.v1.NotConfirmed;
 import dev.ordinal.proto.store.v1.NotLeader;
 import dev.ordinal.proto.store.v1.OutcomeUnknown;
 import dev.ordinal.proto.store.v1.Overloaded;
 import dev.ordinal.proto.store.v1.Retained;
+import dev.ordinal.proto.store.v1.TaggedOutcome;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.net.ConnectException;
@@ -38,6 +40,26 @@ class RpcStatusTest {
 
     assertThat(failure.remedy()).isEqualTo(Failure.Remedy.ASK_ANOTHER);
     assertThat(failure.cause().kind()).isEqualTo(OrdinalException.Kind.UNAVAILABLE);
+  }
+
+  @Test
+  void aFullStoreIsRecognisedByItsErrorCodeOnBothPaths() {
+    ErrorInfo code = ErrorInfo.newBuilder().setReason("STORE_FULL").build();
+    NotAccepted streamed =
+        NotAccepted.newBuilder()
+            .setReason(NotAccepted.Reason.OVERLOADED)
+            .setStoreFull(true)
+            .setMessage("quota reached")
+            .build();
+
+    assertThat(
+            List.of(
+                commit(Status.Code.RESOURCE_EXHAUSTED, code),
+                OutcomeCodec.answer(TaggedOutcome.newBuilder().setNotAccepted(streamed).build())))
+        .allMatch(answer ->
+            answer instanceof CommitAnswer.Final last
+                && last.outcome() instanceof Outcome.NotAccepted outcome
+                && outcome.isStoreFull());
   }
 
   @Test
