@@ -156,6 +156,46 @@ class EngineFaultsIT {
   }
 
   @Test
+  void theExitOfAContainerThatCannotBeInspectedIsNoticed() throws Exception {
+    try (FaultyEngine engine = new FaultyEngine("none", Fault.FAILS);
+        DockerRuntime runtime = engine.runtime(SHORT, folder)) {
+      RunningContainer running = start(runtime);
+      engine.moveFaultTo("GET /containers/*/json");
+      engine.endContainer();
+
+      assertThat(running.awaitExit(_ -> {}).reason()).contains("cannot describe it");
+    }
+  }
+
+  @Test
+  void aRunningTaskThatCannotBeTakenOverImpairsTheInstance() throws Exception {
+    PayloadMessage.OfTask running =
+        SamplePayloads.task("id", "{'lastStatus': 'RUNNING'}", SamplePayloads.container("{}"));
+    assertThat(running.lastStatus()).isEqualTo(TaskStatus.RUNNING);
+    try (FaultyEngine engine = new FaultyEngine("GET /containers/*/json", Fault.FAILS);
+        DockerRuntime runtime = engine.runtime(SHORT, folder)) {
+      background.execute(
+          new FutureTask<>(() -> runtime.sandbox(running).find(running.containers().getFirst())));
+
+      await().atMost(PATIENCE).until(() -> runtime.impairment().orElse("").contains("broken"));
+    }
+  }
+
+  @Test
+  void aTaskAndATrialWaitForARemovalThatIsInProgress() throws Exception {
+    try (FaultyEngine engine = new FaultyEngine("none", Fault.FAILS);
+        DockerRuntime runtime = engine.runtime(PATIENCE, folder)) {
+      engine.beRemovingFor(1);
+      runtime.sandbox(TASK).release();
+      assertThat(engine.count(FaultyEngine.DELETE)).isEqualTo(2);
+
+      engine.beRemovingFor(1);
+      assertThat(runtime.tryStart(Optional.empty())).isEmpty();
+      assertThat(engine.count(FaultyEngine.DELETE)).isEqualTo(4);
+    }
+  }
+
+  @Test
   void aContainerThatCannotBeStoppedIsKilled() throws Exception {
     try (FaultyEngine engine = new FaultyEngine(FaultyEngine.STOP, Fault.FAILS)) {
       assertThat(outcome(engine, PATIENCE)).isEqualTo(RAN);

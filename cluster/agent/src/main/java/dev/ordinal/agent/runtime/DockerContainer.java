@@ -46,7 +46,6 @@ final class DockerContainer implements RunningContainer {
   private final DockerEnding ending;
   private final boolean hasPause;
   private volatile boolean isStopped;
-  private volatile boolean isStopConfirmed;
   private volatile String howVanished = "it was removed from Docker";
   private volatile boolean hasEnded;
   private volatile boolean hasLostNamespaces;
@@ -214,14 +213,22 @@ final class DockerContainer implements RunningContainer {
       try {
         return engine.find(path("json")).map(each -> each.path("State"));
       } catch (Engine.Refused refused) {
-        failures = isStopConfirmed ? countFailure(failures) : 0;
-        if (failures == FAILURES_MAX) {
-          howVanished = "Docker has stopped it, but cannot describe it: " + refused.getMessage();
+        failures = countFailure(failures);
+        if (failures >= FAILURES_MAX && !mayBeListedAsRunning()) {
+          howVanished = "it has ended, and Docker cannot describe it: " + refused.getMessage();
           return Optional.empty();
         }
         Engine.pause(refused);
       }
     }
+  }
+
+  /** Docker lists containers without their locks, so this works for one that is stuck. */
+  private boolean mayBeListedAsRunning() throws InterruptedException {
+    return engine
+        .tryFind("/containers/json?" + Engine.filters(Map.of("id", List.of(id))))
+        .filter(JsonNode::isEmpty)
+        .isEmpty();
   }
 
   /** An outage of the whole engine says nothing about this container, and resets the count. */
@@ -248,7 +255,7 @@ final class DockerContainer implements RunningContainer {
   }
 
   private JsonNode pause() throws InterruptedException {
-    return engine.inspectRunning(pausePath()).orElse(MissingNode.getInstance());
+    return engine.inspect(pausePath()).orElse(MissingNode.getInstance());
   }
 
   private String pausePath() {
@@ -298,7 +305,9 @@ final class DockerContainer implements RunningContainer {
     }
     isStopped = true;
     // A container that may still run must not be reported as stopped, so the kill is not given up.
-    isStopConfirmed = stopGracefully(timeout) || engine.insist(() -> end("kill", Duration.ZERO));
+    if (!stopGracefully(timeout)) {
+      boolean _ = engine.insist(() -> end("kill", Duration.ZERO));
+    }
   }
 
   private boolean mayRun() throws InterruptedException {

@@ -69,13 +69,10 @@ final class DockerSandbox implements TaskSandbox {
     }
   }
 
-  /** An unanswered question impairs the instance only if it keeps a task from starting. */
+  /** Without the answer, the task can neither start nor be taken over and stopped. */
   private Optional<JsonNode> inspect(PayloadMessage.OfContainer container)
       throws InterruptedException {
-    String path = path(task, container.name()) + "/json";
-    return task.lastStatus() == TaskStatus.RUNNING
-        ? engine.inspectRunning(path)
-        : engine.inspect(path);
+    return engine.inspect(path(task, container.name()) + "/json");
   }
 
   private Optional<RunningContainer> started(PayloadMessage.OfContainer container)

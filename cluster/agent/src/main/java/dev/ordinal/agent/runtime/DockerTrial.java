@@ -65,13 +65,10 @@ record DockerTrial(DockerRuntime runtime) {
     }
   }
 
+  /** If this is interrupted, the trial stays listed for {@link #removeUnfinished}. */
   private void remove(String name) throws InterruptedException {
-    try {
-      Optional<String> _ =
-          runtime.engine().attempt(Method.DELETE, "/containers/" + name + "?force=true&v=true");
-    } finally {
-      runtime.trials().remove(name);
-    }
+    runtime.engine().deleteBriefly("/containers/" + name + "?force=true&v=true");
+    runtime.trials().remove(name);
   }
 
   /** Removes the containers of the trials that the agent's end has interrupted. */

@@ -55,6 +55,7 @@ final class Engine implements AutoCloseable {
   private static final int CHANGE_FACTOR = 4;
 
   private static final Duration ATTEMPT_MAX = Duration.ofSeconds(10);
+  private static final Duration CONFLICT_PAUSE = Duration.ofMillis(100);
 
   private final DefaultDockerClientConfig config;
   private final DockerHttpClient http;
@@ -180,7 +181,7 @@ final class Engine implements AutoCloseable {
     return insist(() -> find(path));
   }
 
-  /** The same without impairing the instance, as one running container may be stuck alone. */
+  /** The same for a question that delays no task, so it does not impair the instance. */
   Optional<JsonNode> inspectRunning(String path) throws InterruptedException {
     while (true) {
       try {
@@ -275,20 +276,44 @@ final class Engine implements AutoCloseable {
     }
   }
 
-  /** The same, but it {@linkplain #insist insists} on an answer. */
+  /** Deletes a container, and {@linkplain #insist insists} on the result of the removal. */
   void deleteInsistently(String path) throws InterruptedException {
     boolean _ =
         insist(() -> {
           try {
             JsonNode _ = call(Method.DELETE, path);
           } catch (Refused refused) {
-            if (refused.isUnanswered()) {
+            if (refused.isUnanswered() || refused.is(CONFLICT)) { // A removal is in progress.
               throw refused;
             }
             warnIfKept(path, refused);
           }
           return true;
         });
+  }
+
+  /** Deletes a container, and waits a short time for a removal that another call has begun. */
+  void deleteBriefly(String path) throws InterruptedException {
+    Request request = Request.builder().method(Method.DELETE).path(path).build();
+    try {
+      JsonNode _ = within(ATTEMPT_MAX, name(request), () -> repeatOnConflict(request));
+    } catch (Refused refused) {
+      warnIfKept(path, refused);
+    }
+  }
+
+  private JsonNode repeatOnConflict(Request request)
+      throws IOException, Refused, InterruptedException {
+    while (true) {
+      try {
+        return transmit(request, Engine::json);
+      } catch (Refused refused) {
+        if (!refused.is(CONFLICT)) {
+          throw refused;
+        }
+        Thread.sleep(CONFLICT_PAUSE);
+      }
+    }
   }
 
   private static void warnIfKept(String path, Refused refused) {

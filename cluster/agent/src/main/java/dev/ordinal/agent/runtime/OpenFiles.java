@@ -98,6 +98,12 @@ final class OpenFiles {
     } catch (ExecutionException | TimeoutException failed) {
       LOG.atWarn().setCause(failed).log("Docker's limit of open files cannot be measured");
     }
+    if (!hasTried) {
+      LOG.atWarn()
+          .log(
+              "containers keep Docker's limit of open files, which may be only 1,024, because the"
+                  + " agent cannot measure it; set default-ulimits in Docker's daemon.json");
+    }
     hasTried = true;
   }
 

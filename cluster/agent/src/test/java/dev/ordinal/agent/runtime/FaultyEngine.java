@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Serves Docker's API for one task, whose container is named main. One kind of call goes wrong. */
 public final class FaultyEngine implements AutoCloseable {
   public static final String STOP = "POST /containers/*/stop";
+  public static final String DELETE = "DELETE /containers/*";
   public static final String KILL = "POST /containers/*/kill";
 
   private final Multiset<String> kinds = ConcurrentHashMultiset.create();
@@ -27,7 +29,8 @@ public final class FaultyEngine implements AutoCloseable {
   private volatile String faulty;
   private final Fault fault;
   private boolean hasStarted;
-  private boolean hasStopped;
+  private volatile boolean hasStopped;
+  private final AtomicInteger busyDeletes = new AtomicInteger();
 
   /** What happens to each call of the faulty kind. */
   public enum Fault {
@@ -72,6 +75,16 @@ public final class FaultyEngine implements AutoCloseable {
     faulty = kind;
   }
 
+  /** Lets the container exit by itself. */
+  public void endContainer() {
+    hasStopped = true;
+  }
+
+  /** Answers the next deletions of containers as Docker does while a removal is in progress. */
+  public void beRemovingFor(int calls) {
+    busyDeletes.set(calls);
+  }
+
   private void serve(HttpExchange call) throws IOException {
     String path = call.getRequestURI().getPath().replace("/v1.41", "");
     String kind =
@@ -82,7 +95,12 @@ public final class FaultyEngine implements AutoCloseable {
     kinds.add(kind);
     // Only a stop that goes wrong leads to a kill.
     boolean isFaulty = kind.equals(faulty) || (kind.equals(STOP) && faulty.equals(KILL));
-    if (!isFaulty) {
+    boolean asksById = String.valueOf(call.getRequestURI().getQuery()).contains("{\"id\"");
+    if (kind.equals(DELETE) && busyDeletes.getAndDecrement() > 0) {
+      answer(call, 409, "{'message': 'removal is already in progress'}");
+    } else if (asksById && hasStopped) {
+      answer(call, 200, "[]");
+    } else if (!isFaulty) {
       Optional<String> body = perform(kind, path);
       answer(call, body.isPresent() ? 200 : 404, body.orElse("{}"));
     } else if (fault == Fault.FAILS) {

@@ -1,6 +1,7 @@
 package dev.ordinal.agent.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordinal.agent.runtime.DockerRuntime;
@@ -66,7 +67,14 @@ public final class TestEngine implements AutoCloseable {
 
   @Override
   public void close() {
+    // Docker refuses these calls while it is still removing a container for an agent.
+    await().atMost(Duration.ofMinutes(1)).untilAsserted(this::removeAll);
+  }
+
+  private void removeAll() {
     containers().forEach(container -> docker("rm", "--force", "--volumes", container));
+    docker("ps", "--all", "--quiet", "--filter", "network=" + name)
+        .forEach(trial -> docker("rm", "--force", "--volumes", trial));
     volumes().forEach(volume -> docker("volume", "rm", volume));
     docker("network", "rm", name);
   }
