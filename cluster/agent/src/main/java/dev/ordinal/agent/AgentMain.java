@@ -1,6 +1,7 @@
 package dev.ordinal.agent;
 
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.manager.client.ManagerAddresses;
 import dev.ordinal.manager.client.ManagerClient;
 import dev.ordinal.manager.model.EcsException;
 import dev.ordinal.manager.program.PlainErrors;
@@ -98,8 +99,9 @@ public final class AgentMain extends TlsOptions implements Callable<Integer> {
   /** Runs the agent until it is refused, and returns the reason. */
   private String serve(Path folder) throws InterruptedException {
     AwsEnvironment aws = AwsEnvironment.ofProcess();
+    ManagerAddresses all = new ManagerAddresses(managers);
     ManagerClient manager =
-        new ManagerClient(aws.http(managers), managers, aws.signer(accessKey, region));
+        new ManagerClient(all.http(aws), all.urls(), aws.signer(accessKey, region));
     Agent agent = machine.agent(manager, cluster, folder, Map.of());
     Runnable stop =
         () -> {

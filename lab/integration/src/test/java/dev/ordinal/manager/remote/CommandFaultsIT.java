@@ -3,6 +3,7 @@ package dev.ordinal.manager.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.ordinal.agent.AgentMain;
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.batch.model.Job;
 import dev.ordinal.blox.BloxMain;
@@ -28,6 +29,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -248,6 +250,27 @@ class CommandFaultsIT {
     Program.run(0, route.batch("submit --image none " + job + servers, firstAddressDown()));
 
     assertThat(isStored(job)).isTrue();
+  }
+
+  @Test
+  void anAgentTriesEveryAddressToo(@TempDir Path data) throws Exception {
+    EcsClient ecs = new EcsClient(manager.port());
+    ecs.call("CreateCluster", "{'clusterName': 'agents'}");
+    String options = "--cluster agents --data " + data + " --manager http://all.test:";
+    Process agent =
+        program(AgentMain.class, options + manager.port(), firstAddressDown())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(
+              () -> ecs.call("ListContainerInstances", "{'cluster': 'agents'}"),
+              listed -> listed.path("containerInstanceArns").size() == 1);
+    } finally {
+      agent.destroyForcibly().waitFor();
+    }
   }
 
   @ParameterizedTest
