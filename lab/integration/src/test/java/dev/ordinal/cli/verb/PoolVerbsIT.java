@@ -340,6 +340,17 @@ class PoolVerbsIT {
   }
 
   @Test
+  void aRevertDoesNotGiveLostCapacityAwayAgain() {
+    OrderId then = commit(place(TASK, 4, A));
+    commit(Transaction.blind().delete(TASK).allocate(OTHER, WEB, Demand.of(cpu(4), A)));
+    commit(Transaction.blind().setCapacity(A, "cpu", 2));
+
+    assertThat(refused("revert p/task/ --to " + then))
+        .contains("p/node/a would use 4 of cpu, but have only 2");
+    assertThat(row(OTHER).allocations()).containsExactly(new Allocation(A, cpu(4)));
+  }
+
+  @Test
   void aCopyUsesTheCopiedPoolsAndSharesTheOthers() throws IOException {
     Key quota = Key.of("quota");
     commit(

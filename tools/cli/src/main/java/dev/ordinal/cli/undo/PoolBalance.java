@@ -30,6 +30,9 @@ final class PoolBalance {
   /** The use that is accepted even beyond the capacity, because it is not new. */
   private final Map<String, Long> tolerated = new TreeMap<>();
 
+  /** The dimensions of which some row takes more, even if other rows free as much. */
+  private final Set<String> gained = new TreeSet<>();
+
   /** Those that the pool has before or after the differences. */
   private final Set<String> dimensions = new TreeSet<>();
 
@@ -65,6 +68,9 @@ final class PoolBalance {
     allocations += taken.size() - freed.size();
     gain.forEach((dimension, amount) -> {
       use.merge(dimension, amount, BigInteger::add);
+      if (amount.signum() > 0) {
+        gained.add(dimension);
+      }
       if (row.isMove() && amount.signum() < 0) {
         leaving.merge(dimension, amount.negate(), BigInteger::add);
       }
@@ -112,6 +118,7 @@ final class PoolBalance {
     dimensions.addAll(use.keySet());
     if (pool != null && next != null) {
       pool.dimensions().stream()
+          .filter(name -> !gained.contains(name))
           .filter(name -> next.capacity().get(name) >= pool.capacity().get(name))
           .forEach(name -> tolerated.merge(name, pool.used().get(name), Math::max));
     }
