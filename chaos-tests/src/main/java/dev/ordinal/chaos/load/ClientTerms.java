@@ -192,7 +192,7 @@ public final class ClientTerms {
     return new ArrayList<>(rows.values());
   }
 
-  private static SeenRow row(Row row) {
+  static SeenRow row(Row row) {
     return new SeenRow(text(row.key()), content(row.content()), row.modifiedAt().value());
   }
 

@@ -83,8 +83,10 @@ public final class Load implements RecordedLoad {
         new Load(
             new LoadContext(addresses, workload, new Recorder(), new CountDownLatch(1)), chance);
     load.begin(clients, chance);
+    HolderLister lister = new HolderLister(++load.number, load.context, chance.split());
     load.run(() -> {
       load.followLevel(pools, chance);
+      lister.run(); // The level is 0.8, or the run has ended.
       return null;
     });
     return load;

@@ -1,6 +1,8 @@
 package dev.ordinal.chaos.system;
 
 import dev.ordinal.chaos.cluster.DiskWrite;
+import dev.ordinal.chaos.history.HolderListing;
+import dev.ordinal.chaos.history.PoolJudge;
 import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.Reading;
 import dev.ordinal.chaos.history.SeenRow;
@@ -11,6 +13,7 @@ import dev.ordinal.journal.Journal;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.record.Digest;
+import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.MemoryDatabase;
 import dev.ordinal.journal.store.PageLimit;
@@ -22,6 +25,7 @@ import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.simulation.conditions.Chance;
+import dev.ordinal.simulation.invariant.Violation;
 import dev.ordinal.simulation.world.Application;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +56,8 @@ final class StoreTwin implements Application.State {
           new KillPoint(DiskWrite.STATE_COLLECT, 1, RareEvent.KILLED_WHILE_COLLECTING));
 
   private static final long PAGE_BYTES = 1 << 20;
+  private static final int SLOTS_A_LISTING = 8;
+  private static final int ROWS_OF_POOLS_MAX = 1_000;
 
   private final Chance chance;
   private final Recorder recorder;
@@ -128,7 +134,28 @@ final class StoreTwin implements Application.State {
       collect();
       boolean _ = store.loadIndex();
     }
+    if (logged.slot() % SLOTS_A_LISTING == 0) {
+      checkHolders();
+    }
     return journal.head().slot().digest().hashCode();
+  }
+
+  /** Compares the index of holders with the rows, wherever checkpoints and crashes have left it. */
+  private void checkHolders() {
+    if (!journal.head().settings().level().isAtLeast(FeatureLevel.V0_8)) {
+      return;
+    }
+    KeyRange keys = Terms.range(PoolJudge.KEYS);
+    PageLimit all = new PageLimit(ROWS_OF_POOLS_MAX, PAGE_BYTES);
+    List<SeenRow> rows = Terms.rows(journal.reader().scan(keys, lastOrder(), all).rows());
+    for (String pool : HolderListing.poolsIn(rows)) {
+      ScanPage page = journal.reader().holders(Terms.key(pool), keys, all).page();
+      HolderListing listing = new HolderListing(pool, Terms.rows(page.rows()));
+      if (!listing.listed().equals(listing.holdersIn(rows))) {
+        throw new Violation(
+            "a pool lists exactly its holders", "%s, but the rows are %s".formatted(listing, rows));
+      }
+    }
   }
 
   private List<Command> commands(Entry entry) {

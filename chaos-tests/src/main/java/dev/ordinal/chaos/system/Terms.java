@@ -133,7 +133,7 @@ final class Terms {
     return new SeenAllocation(text(held.pool()), SeenAmounts.of(held.amounts().byName()));
   }
 
-  private static Key key(String key) {
+  static Key key(String key) {
     return Key.wrap(key.getBytes(StandardCharsets.ISO_8859_1));
   }
 

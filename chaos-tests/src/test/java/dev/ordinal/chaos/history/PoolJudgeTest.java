@@ -56,6 +56,23 @@ class PoolJudgeTest {
   }
 
   @Test
+  void aListingThatOmitsAHolderOrNamesAnotherRowIsAWrongRead() {
+    SeenRow holder = new SeenRow(JOB, PLACED, 1);
+    SeenRow other = new SeenRow("pool/other", SeenContent.of("", List.of()), 1);
+    SeenRow newer = new SeenRow("pool/newer", PLACED, 2);
+    List<SeenRow> unchanged = List.of(holder, other);
+    Span span = new Span(1, 0, 1);
+
+    var right = new HolderListing(NODE, List.of(holder, newer)).asRead(span, 1, unchanged);
+    assertThat(right.reading().ranges()).containsExactly(Range.of(JOB));
+    assertThat(right.rows()).containsExactly(holder);
+
+    var wrong = new HolderListing(NODE, List.of(other)).asRead(span, 1, unchanged);
+    assertThat(wrong.reading().ranges()).containsExactly(Range.of(other.key()), Range.of(JOB));
+    assertThat(wrong.rows()).isEmpty();
+  }
+
+  @Test
   void aWatchMustShowThePoolsOfItsOrderIdAndNoOtherRows() {
     SeenContent unused = new SeenContent.Pool(cpu(4), cpu(0), 0, false);
     SeenContent.Pool used = new SeenContent.Pool(cpu(4), cpu(3), 1, false);
