@@ -124,7 +124,7 @@ final class ServerCommand implements Callable<Integer> {
       split = ",",
       description =
           "Up to 16 prefixes. The metrics show the total use and capacity of the resource pools"
-              + " under each.")
+              + " under each. An empty list turns these metrics off.")
   private List<String> poolMetrics = List.of();
 
   @Mixin private EtcdOptions etcd = new EtcdOptions();
