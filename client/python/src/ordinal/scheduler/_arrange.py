@@ -13,10 +13,10 @@ from ._state import State
 
 
 def fill(state: State, jobs: Iterable[Job], *, passing: bool = True) -> Plan:
-    """Starts these jobs in this order, as far as they fit into the free room. It leaves running jobs alone.
+    """Starts these jobs in this order, as far as they fit into the free capacity. It leaves running jobs alone.
 
     Without `passing`, the first job that does not fit holds back all later ones.
-    A job that the work of other schedulers keeps out reserves and preempts by the cluster's rules.
+    A job that is blocked by other schedulers' tasks reserves capacity and preempts by the cluster's rules.
     """
     plan, space, headroom = Plan(), Space.free(state), Headroom(state.ceilings)
     left_out = LeftOut(state, plan)
@@ -41,15 +41,15 @@ def fill(state: State, jobs: Iterable[Job], *, passing: bool = True) -> Plan:
 
 
 def arrange(state: State, jobs: Iterable[Job], *, prefer: Preference | None = None) -> Plan:
-    """Lets these jobs run, in this order and as far as they fit, and suspends all others.
+    """Runs these jobs in this order, as far as they fit, and suspends all others.
 
-    A waiting job takes unused room if it can, and else that of the last jobs in the order. A running job stays where it
-    is unless an earlier one takes its room or its part of a ceiling. Then it moves if it fits elsewhere.
-    Jobs that are younger than the minimum run time stay in any case.
-    A job that the work of other schedulers keeps out reserves and preempts by the cluster's rules.
+    A waiting job takes free capacity if it can, and otherwise displaces the last jobs in the order. A running job stays
+    where it is unless an earlier job needs its capacity or its part of a ceiling. Then it moves if it fits elsewhere.
+    Jobs that are younger than the minimum run time stay in any case. A job that is blocked by other schedulers' tasks
+    reserves capacity and preempts by the cluster's rules.
 
-    `prefer(job, instance)` gives a score. A job then gets the highest one that the earlier jobs leave, and moves for a
-    higher one. The score of a gang is that of its worst instance.
+    `prefer(job, instance)` scores an instance. A job then gets the best instance that the earlier jobs leave, and moves
+    if a better one is available. A gang scores as its worst instance.
     """
     return _Arrangement(state, list(jobs), prefer).plan()
 

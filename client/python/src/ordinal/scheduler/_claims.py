@@ -1,4 +1,4 @@
-"""Keeps the room that a job has won from other schedulers."""
+"""Keeps the capacity that a job has won from other schedulers."""
 
 from collections.abc import Iterable, Iterator
 from math import inf
@@ -27,9 +27,9 @@ def holders(order: Iterable[Job]) -> dict[str, Job]:
 
 
 def defended(order: list[Job]) -> Iterator[Job]:
-    """Yields the claimed jobs that must stay, because an earlier one on lesser terms could not win that room.
+    """Yields the claimed jobs that must stay, because an earlier job with a weaker claim could not win their capacity.
 
-    That job could lose the room to the other scheduler, and the three would stop each other for ever.
+    That job could lose the capacity to the other scheduler, and the three would preempt each other forever.
     """
     oldest: dict[Terms, float] = {}
     for job in order if any(each.claimed for each in order) else ():

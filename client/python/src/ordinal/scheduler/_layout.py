@@ -1,4 +1,4 @@
-"""Gives the usable room to one job after the other."""
+"""Assigns the usable capacity to one job after another."""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
@@ -30,7 +30,7 @@ class _Host:
         return room
 
     def packed(self, room: Room) -> Room | None:
-        """Returns what the new tasks leave of a room, or None if they do not fit."""
+        """Returns what the new tasks leave of a `Room`, or None if they do not fit."""
         for job in self.new:
             if not room.holds(job.need):
                 return None
@@ -38,7 +38,7 @@ class _Host:
         return room
 
     def first_lacking(self, room: Room) -> Job | None:
-        """Returns the first new job that does not fit into a room."""
+        """Returns the first new job that does not fit into a `Room`."""
         for job in self.new:
             if not room.holds(job.need):
                 return job
@@ -73,7 +73,7 @@ class Layout:
         self._update_unused(self._hosts.values())
 
     def successor(self, job: Job) -> Job | None:
-        """Returns the earlier job that takes the room of a running one."""
+        """Returns the earlier job that displaces a running one."""
         lacking = (host.first_lacking(host.without(host.beside_staying, job)) for host in self._undecided[job])
         return next(filter(None, lacking), None)
 
@@ -93,14 +93,14 @@ class Layout:
             self._available[host.instance] = host.left(())
 
     def remove(self, job: Job) -> None:
-        """Frees the room of a running job."""
+        """Frees the capacity of a running job."""
         hosts = self._undecided.pop(job)
         for host in hosts:
             host.undecided.remove(job)
         self._update_unused(hosts)
 
     def place(self, job: Job) -> list[Instance] | None:
-        """Finds and takes new room for a job."""
+        """Finds and takes capacity for a job."""
         # The state does not show where a constrained job can run, so a suspension for it could be in vain.
         if job.constrained and self._unused.first_fit(job) is None:
             return None

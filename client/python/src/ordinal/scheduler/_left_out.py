@@ -1,4 +1,4 @@
-"""Decides what becomes of the jobs that get no room in a plan."""
+"""Decides what becomes of the jobs that do not fit into a plan."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -20,7 +20,7 @@ AT_CEILING = "The jobs that come first use up the ceiling of its share."
 
 
 class LeftOut:
-    """Gets the jobs in their order. One that only the work of others keeps out joins the cluster's queue."""
+    """Gets the jobs in their order. A job that only other schedulers' tasks block joins the cluster's queue."""
 
     def __init__(self, state: State, plan: Plan) -> None:
         self._has_rivals = (

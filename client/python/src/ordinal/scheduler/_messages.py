@@ -69,7 +69,7 @@ class Room(NamedTuple):
         )
 
     def without(self, need: Need, gpus: tuple[int, ...] | None = None) -> "Room":
-        """Returns what a task leaves. It gets the GPUs at these positions, or else the fullest that have room."""
+        """Returns what a task leaves. It gets the GPUs at these positions, or else the fullest that fit it."""
         left = list(self.gpus)
         if gpus is None:
             enough = sorted((milli, at) for at, milli in enumerate(left) if milli >= need.gpu_milli)
@@ -135,7 +135,7 @@ class Job:
 
     @property
     def is_placed(self) -> bool:
-        """Whether it runs or has reserved its room. A plan can suspend or move such a job, and start any other."""
+        """Whether it runs or has reserved capacity. A plan can suspend or move such a job, and start any other."""
         return self.phase in (Phase.RUNNING, Phase.STARTING)
 
     def number(self, tag: str, default: float) -> float:

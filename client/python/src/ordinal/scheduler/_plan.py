@@ -44,14 +44,14 @@ class Plan:
         return self._add(Item(job.id, Action.START, ids_of(instances)))
 
     def suspend(self, job: Job, *, successor: Job | None = None) -> Self:
-        """Stops a job, and lets it wait again. Its tasks get their stop timeout, and it uses up no retry.
+        """Stops a job and requeues it. Its tasks get their stop timeout, and it uses up no retry.
 
-        With a `successor`, which this plan starts or moves, it stops only if that job gets its room.
+        With a `successor`, which this plan starts or moves, it stops only if that job can be placed.
         """
         return self._add(Item(job.id, Action.SUSPEND), successor)
 
     def move(self, job: Job, instances: Instances, *, successor: Job | None = None) -> Self:
-        """Suspends a job, and starts it on these instances. It stays where it is if they or `successor` lack room."""
+        """Suspends a job, and starts it on these instances. It stays where it is if it or `successor` does not fit."""
         return self._add(Item(job.id, Action.MOVE, ids_of(instances)), successor)
 
     def wait(self, job: Job, reason: str) -> Self:

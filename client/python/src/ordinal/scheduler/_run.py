@@ -41,9 +41,9 @@ def run(
 ) -> None:
     """Schedules the jobs that name the scheduler `name`, until the replay ends or the user presses Ctrl-C.
 
-    Under `ordinal replay --exec` it gets all jobs of the replay. Otherwise it calls the URLs `managers`. The variables
-    of the AWS CLI give their default, the key and the trusted authority, unless `profile` names a profile's folder.
-    It waits while no manager answers. It raises `ManagerError`, and whatever the policy raises.
+    Under `ordinal replay --exec` it gets all jobs of the replay. Otherwise it calls the URLs `managers`. The default
+    URLs, the access key and the trusted CA come from the variables of the AWS CLI, or from the profile in the folder
+    `profile`. It waits while no manager answers. It raises `ManagerError`, and whatever the policy raises.
     """
     with suppress(KeyboardInterrupt):
         if _PIPE:

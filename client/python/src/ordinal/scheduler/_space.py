@@ -1,4 +1,4 @@
-"""A scratch copy of the room, on which a policy tries placements."""
+"""A scratch copy of the available capacity, on which a policy tries placements."""
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
@@ -16,7 +16,7 @@ def _suits(instance: Instance, need: Need) -> bool:
 
 
 def capacity(instance: Instance, room: Room, job: Job) -> int:
-    """Returns how many of a job's tasks an instance takes if it has this room."""
+    """Returns how many of a job's tasks fit on an instance with this free capacity."""
     count = 0
     while count < job.tasks and _suits(instance, job.need) and room.holds(job.need):
         room = room.without(job.need)
@@ -25,7 +25,7 @@ def capacity(instance: Instance, room: Room, job: Job) -> int:
 
 
 class Space:
-    """The room of all instances, for one plan. It does not know the ports and constraints of a `constrained` job."""
+    """The capacity of all instances, for one plan. It ignores the ports and constraints of a `constrained` job."""
 
     def __init__(self, state: State, initial: Callable[[Instance], Room]) -> None:
         self._state = state
@@ -64,7 +64,7 @@ class Space:
         )
 
     def take(self, job: Job, instances: Instances) -> None:
-        """Takes the room of a job, which must fit."""
+        """Subtracts the resources of a job, which must fit."""
         named = self._named(instances)
         if not self.fits(job, named):
             raise ValueError(f"the job {job.id!r} does not fit on {list(ids_of(named))}; ask fits or first_fit before")
@@ -74,14 +74,14 @@ class Space:
             self._siblings[job.name].update(dict.fromkeys(ids_of(named), job.id))
 
     def first_fit(self, job: Job, among: Iterable[Instance] | None = None) -> list[Instance] | None:
-        """Returns the first instances with room, one for each task, or None. It takes nothing.
+        """Returns the first instances that fit, one for each task, or None. It takes nothing.
 
         `among` gives the candidates in the order of preference; by default all.
         """
         return self.choose(job, self.slots(job, among))
 
     def slots(self, job: Job, among: Iterable[Instance] | None = None) -> Iterator[Instance]:
-        """Yields each instance once for each of the job's tasks that it has room for."""
+        """Yields each instance once for each of the job's tasks that fit on it."""
         for instance in self._candidates(job.need) if among is None else dict.fromkeys(among):
             yield from [instance] * capacity(instance, self[instance], job)
 

@@ -31,7 +31,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True)
 class Transacted(Generic[T]):
-    """What the body has returned, and its commit. A body without writes has the order ID that it read."""
+    """The body's return value, and its commit. Without writes, the commit has the order ID of the snapshot."""
 
     value: T
     committed: Committed
@@ -116,7 +116,7 @@ class Client(AbstractContextManager["Client"]):
             raise
 
     def query_outcome(self, unknown: OutcomeUnknownError) -> Committed | None:
-        """Asks what became of the transaction that raised this error. It returns or raises what `commit` would have.
+        """Looks up the transaction that raised this error, and returns or raises what `commit` would have.
 
         None means that the store has not applied it, but may still. It raises `OutcomeUnknownError` if the store does
         not answer, or has forgotten the outcome.
@@ -172,7 +172,7 @@ class Client(AbstractContextManager["Client"]):
     def watch_pools(self, *prefixes: Data, delay: float = 0.1) -> PoolWatch:
         """Loads the resource pools under these prefixes, or all, into memory, and keeps them current.
 
-        The store may collect changes for `delay` seconds, at most 1. It sends them sooner after each own commit.
+        The store may collect changes for `delay` seconds, at most 1. It sends them sooner after this client commits.
         """
         return PoolWatch(self._replicas, list(map(encode, prefixes)), delay)
 

@@ -43,7 +43,7 @@ class Lease(AbstractContextManager["Lease"]):
 
     @property
     def is_held(self) -> bool:
-        """Whether the lease surely still lives. Once it is false, it stays so."""
+        """Whether the lease is certain to be alive. Once false, it stays false."""
         refuse_inherited()
         with self._lock:
             if time.monotonic() >= self._held_until or self._replicas.closed.is_set():

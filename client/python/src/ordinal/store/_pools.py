@@ -22,7 +22,7 @@ class Amounts(dict[str, int]):
 
 @dataclass(frozen=True, slots=True)
 class Demand:
-    """Asks for `amounts` from the first of `pools` that has them."""
+    """Requests `amounts` from the first of `pools` with enough free capacity."""
 
     amounts: Mapping[str, int]
     pools: Sequence[bytes | str]

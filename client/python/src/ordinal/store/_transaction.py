@@ -95,7 +95,7 @@ class Writes:
         return self._write(pool, set_capacity={"dimension": dimension, "capacity": checked_amount(dimension, capacity)})
 
     def close_pool(self, key: Data) -> Self:
-        """Makes a pool refuse new allocations. Those that it has stay."""
+        """Makes a pool refuse new allocations. Existing allocations stay."""
         return self._write(key, change_pool={"closed": True})
 
     def open_pool(self, key: Data) -> Self:
@@ -179,7 +179,7 @@ class Transaction(Writes, View):
     """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
 
     It cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
-    With `at_least`, it consists of calls of `one_of`, and commits if so many of them succeed.
+    With `at_least`, it consists of calls of `one_of`, and commits if at least that number succeed.
     """
 
     def __init__(self, view: View | None = None, *, at_least: int | None = None) -> None:

@@ -3,7 +3,7 @@ package dev.ordinal.client;
 import java.time.Instant;
 
 /**
- * The last backup that a store was told of.
+ * The last backup that was reported to the store.
  *
  * @param order the order ID through which it is complete
  * @param time when it was complete, by the wall clock

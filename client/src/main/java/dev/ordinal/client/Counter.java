@@ -3,8 +3,8 @@ package dev.ordinal.client;
 /**
  * A number that the store keeps between two bounds, both inclusive.
  *
- * <p>Transactions change it by {@link Operation#add}; two of them conflict only when a bound would
- * break, however many change it at once.
+ * <p>Transactions change it by {@link Operation#add}; concurrent additions never conflict, and are
+ * refused only if they would violate a bound.
  */
 public record Counter(long value, long low, long high) implements Content {
   public Counter {

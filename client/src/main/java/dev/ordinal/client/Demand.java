@@ -3,9 +3,9 @@ package dev.ordinal.client;
 import java.util.List;
 
 /**
- * Asks for {@code amounts} from the first of {@code pools} that has them. The store skips a key
- * that is not a pool. It also skips a closed or overcommitted pool, unless the row already had that
- * much of it.
+ * Requests {@code amounts} from the first of {@code pools} with enough free capacity. The store
+ * skips a key that is not a pool. It also skips a closed or overcommitted pool, unless the row
+ * already held at least these amounts of that pool.
  */
 public record Demand(Amounts amounts, List<Key> pools) implements AllocationRequest {
   /** The most allocations of one row. A store below feature level 0.8 accepts 4. */

@@ -55,7 +55,7 @@ public sealed interface Operation {
    * put, it replaces the row's lease or time to live; {@link #reallocate} keeps them. A later put
    * keeps the allocations, and whatever deletes the row frees them. The pools never count as read.
    *
-   * <p>It is refused if no candidate of a demand has its amounts. It cannot be a step of a {@link
+   * <p>It is refused if a demand fits none of its candidate pools. It cannot be a step of a {@link
    * ConditionalTransaction}.
    */
   static Operation allocate(Key key, Value value, Demand... demands) {
@@ -79,7 +79,8 @@ public sealed interface Operation {
 
   /**
    * Replaces all allocations of a row, and keeps its value, its lease and its deadline. Without
-   * demands, it only frees. A missing row is refused with {@link RefusalReason.GuardFailed}.
+   * demands, it only frees the existing allocations. A missing row is refused with {@link
+   * RefusalReason.GuardFailed}.
    *
    * <p>It needs feature level 0.8, and cannot be a step of a {@link ConditionalTransaction}.
    */
@@ -113,7 +114,7 @@ public sealed interface Operation {
     return withoutValue(pool, new PutVariant.SetCapacity(dimension, capacity)).asBlind();
   }
 
-  /** Makes a pool refuse new allocations. Those that it has stay. */
+  /** Makes a pool refuse new allocations. Existing allocations stay. */
   static Operation closePool(Key key) {
     return withoutValue(key, new PutVariant.SetPoolClosed(true));
   }
@@ -124,9 +125,9 @@ public sealed interface Operation {
   }
 
   /**
-   * Deletes those of {@code rows} that hold an allocation of {@code pool}, and so frees all their
-   * allocations. A missing pool has no holders. It never conflicts, and has the limits of {@link
-   * #deleteRange}. It needs the right to write {@code rows}, and feature level 0.8.
+   * Deletes the rows in the range {@code rows} that hold an allocation of {@code pool}, which frees
+   * all their allocations. A missing pool has no holders. It never conflicts, and has the limits of
+   * {@link #deleteRange}. It needs the right to write {@code rows}, and feature level 0.8.
    */
   static Operation deleteHolders(Key pool, KeyRange rows) {
     return withoutValue(pool, new PutVariant.DeleteHolders(rows)).asBlind();

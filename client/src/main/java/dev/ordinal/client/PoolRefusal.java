@@ -1,8 +1,8 @@
 package dev.ordinal.client;
 
 /**
- * Why a pool made the store refuse a group. If no candidate of a demand had its amounts, this is
- * about the first exhausted one, or else the first closed one, or else the first one. {@link
+ * Why a pool made the store refuse a group. If a demand fit none of its candidates, this describes
+ * the first exhausted candidate, or else the first closed one, or else the first one. {@link
  * Outcome#poolRefusal} returns it, and {@link Outcome#poolDiagnosis} has further details.
  *
  * @param key the pool; for the two limits, the row that exceeded them

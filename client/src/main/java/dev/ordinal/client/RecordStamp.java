@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a record holds from feature level 0.3 on: when its transaction was accepted, from whom, and
+ * The metadata of a record from feature level 0.3 on: the time of its transaction, its caller, and
  * the leases of its values. Earlier records have none of these.
  *
  * @param time by the leader's wall clock, in milliseconds. It never falls from one record to the

@@ -8,7 +8,8 @@ package dev.ordinal.client;
  * @param limitingNode the member whose disk gives the quota; 0 if an operator's setting does
  * @param quotaSettingBytes what {@link Retention#setQuota} has set; 0 if nothing is set
  * @param diskFreeBytes on this replica's disk
- * @param advice the figures and the commands that make room; empty while the level is {@code OK}
+ * @param advice the current sizes, and the commands that free space; empty while the level is
+ *     {@code OK}
  */
 public record StoreSpace(
     Level level,

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Immutable bytes under a key: 0 to {@value #BYTES_MAX} of them. A value from the store also tells
- * its {@link #allocations}, or the {@link #pool} that it describes. Those do not count for {@link
- * #equals}, and a put ignores them.
+ * Immutable bytes under a key: 0 to {@value #BYTES_MAX} of them. A value from the store also
+ * carries its {@link #allocations}, or the {@link #pool} that it describes. Those do not count for
+ * {@link #equals}, and a put ignores them.
  */
 public final class Value implements Content {
   /** The largest value, in bytes: 1.5 MiB. A store below feature level 0.3 takes 1 MiB. */

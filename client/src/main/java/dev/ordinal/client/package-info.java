@@ -1,8 +1,8 @@
 /**
  * The Java client of the store.
  *
- * <p><b>Connect.</b> One client serves a whole program. It finds the leader among the addresses it
- * is given, and the next one when that is lost.
+ * <p><b>Connect.</b> One client serves a whole program. It finds the leader among the given
+ * addresses, and fails over when the leader changes.
  *
  * <pre>{@code
  * List<String> replicas = List.of("127.0.0.1:7411", "127.0.0.1:7412");
@@ -12,8 +12,8 @@
  * }</pre>
  *
  * <p><b>Commit.</b> A {@link dev.ordinal.client.Transaction} says what it read, what must hold, and
- * what it changes. Its {@link dev.ordinal.client.Outcome} is the result; nothing is thrown for what
- * can be expected.
+ * what it changes. Its {@link dev.ordinal.client.Outcome} is the result; expected failures, such as
+ * conflicts, are not exceptions.
  *
  * <pre>{@code
  * Key owner = Key.of("owner");
@@ -40,8 +40,8 @@
  * System.out.println(placed.orThrow().poolOf(task));
  * }</pre>
  *
- * <p><b>Read, decide, commit.</b> {@link dev.ordinal.client.OrdinalClient#transact} remembers what
- * was read, and runs again if something of it has changed in the meantime.
+ * <p><b>Read, decide, commit.</b> {@link dev.ordinal.client.OrdinalClient#transact} records what
+ * its body reads, and runs the body again if any of that has changed before the commit.
  *
  * <pre>{@code
  * client
@@ -54,9 +54,9 @@
  *     .orThrow();
  * }</pre>
  *
- * <p><b>Groups and alternatives.</b> A transaction of several groups may take effect in part
- * ({@link dev.ordinal.client.Policy}); a group may name several ways to do it, and the store takes
- * the first that passes.
+ * <p><b>Groups and alternatives.</b> A transaction of several groups may commit partially ({@link
+ * dev.ordinal.client.Policy}); a group may list several alternatives, and the store applies the
+ * first that passes validation.
  *
  * <pre>{@code
  * Group place =
@@ -79,8 +79,9 @@
  * }</pre>
  *
  * <p><b>A timeout is not a failure.</b> {@link dev.ordinal.client.Outcome.Unknown} may have taken
- * effect, or may still. Until then the client has repeated it under the same session and sequence,
- * which the store applies once. {@link dev.ordinal.client.OrdinalClient#queryOutcome} asks later.
+ * effect, or may still. Until the timeout, the client retries with the same session and sequence
+ * number, so the store applies the transaction at most once. {@link
+ * dev.ordinal.client.OrdinalClient#queryOutcome} looks the outcome up later.
  *
  * <p>The implementation is in this package too, so that it can be package-private.
  */

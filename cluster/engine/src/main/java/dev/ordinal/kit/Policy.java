@@ -8,14 +8,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The decisions of a scheduler. It is called again after changes, so it must depend on its input
- * only.
+ * The decisions of a scheduler. The kit calls it after each change, so it must depend only on its
+ * input.
  */
 @FunctionalInterface
 public interface Policy {
   /**
-   * Returns everything wanted now, the most urgent first. Wishes that are already fulfilled may be
-   * repeated.
+   * Returns all tasks to start or stop now, the most urgent first. Wishes that are already
+   * fulfilled may be repeated.
    *
    * @param seen all clusters at one order ID, and the records of other clients
    */
@@ -36,7 +36,7 @@ public interface Policy {
   }
 
   /**
-   * Holds all that a policy decides from.
+   * The complete input of a policy.
    *
    * @param cluster the name of the scheduler's cluster
    * @param now by the scheduler's clock, which is virtual in a test or a replay
@@ -79,9 +79,9 @@ public interface Policy {
   }
 
   /**
-   * Whether a transaction can change the wishes. A policy that is slow in a large cluster can say
-   * no, and is then not called for it. It is still called when room becomes free, when an instance
-   * or its queue changes, and by a timer.
+   * Whether a transaction can change the wishes. A policy that is slow in a large cluster can
+   * return false to skip the call. It is still called when capacity becomes free, when an instance
+   * or its queue changes, and periodically.
    */
   default boolean isAffectedBy(Touched change) {
     return true;

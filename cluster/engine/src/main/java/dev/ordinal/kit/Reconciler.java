@@ -45,7 +45,9 @@ public interface Reconciler {
     NEVER,
     /** When an instance of its cluster joins, leaves or changes. */
     WITH_INSTANCES,
-    /** Also when room becomes free there, and within {@link #pauseMax}, as time may end a wait. */
+    /**
+     * Also when capacity becomes free in its cluster, and at the latest after {@link #pauseMax}.
+     */
     SOON,
     /** After the next change of anything: work is left, or a commit was refused. */
     NEXT

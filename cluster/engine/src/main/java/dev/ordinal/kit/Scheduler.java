@@ -11,8 +11,8 @@ import java.util.SortedMap;
 import java.util.function.UnaryOperator;
 
 /**
- * Carries out the wishes of a {@link Policy}, again after every change. If another scheduler was
- * faster, it plans anew. Any number of schedulers and copies can share a cluster.
+ * Calls a {@link Policy} after every change, and commits its wishes. After a conflict with another
+ * scheduler, it calls the policy again. Any number of schedulers and copies can share a cluster.
  */
 public final class Scheduler implements AutoCloseable {
   private final ClusterStore store;
@@ -70,7 +70,7 @@ public final class Scheduler implements AutoCloseable {
   }
 
   /**
-   * Begins.
+   * Starts the scheduler.
    *
    * @param addresses replicas of the store, host:port
    * @throws RuntimeException if the store does not answer
@@ -83,7 +83,7 @@ public final class Scheduler implements AutoCloseable {
         UnaryOperator.identity());
   }
 
-  /** The figures of this scheduler, as {@code ./ordinal cluster schedulers} shows them. */
+  /** The statistics of this scheduler, as {@code ./ordinal cluster schedulers} shows them. */
   public SchedulerFigures figures() {
     return store.figures(self.name(), self.cluster());
   }

@@ -4,7 +4,7 @@ package dev.ordinal.kit;
  * A request to run a task, for a {@link TaskQueue}.
  *
  * @param definition FAMILY, FAMILY:REVISION or an ARN
- * @param count so many tasks start together, 1 to {@link Wish.Run#COUNT_MAX}
+ * @param count the number of tasks that start together, 1 to {@link Wish.Run#COUNT_MAX}
  * @param priority the highest comes first in the queue
  */
 public record Submission(String definition, int count, int priority, TaskSpec spec) {

@@ -62,8 +62,8 @@ public record TaskQueue(String cluster, String scheduler) {
   }
 
   /**
-   * The valid submissions that do not pause: by falling priority, then in the order of their
-   * commits, then by name.
+   * The valid submissions that are not backing off: by descending priority, then in the order of
+   * their commits, then by name.
    */
   public List<WaitingTask> waiting(Catalog seen) {
     return new QueueReader(this).read(seen, (_, _) -> {});

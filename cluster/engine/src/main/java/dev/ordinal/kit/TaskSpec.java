@@ -23,8 +23,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a task has in place of its definition. All but tags and topology apply to its first
- * essential container. Null or empty means as defined.
+ * Overrides of a task definition. All except tags and topology apply to its first essential
+ * container. Null or empty means as defined.
  *
  * @param cpu units, 1,024 a core
  * @param memory MiB
@@ -60,7 +60,9 @@ public record TaskSpec(
     this(cpu, memory, gpus, command, environment, tags, Topology.ANY);
   }
 
-  /** Gives each task of a gang another instance. Tasks of other wishes may run there too. */
+  /**
+   * Places each task of a gang on a different instance. Tasks of other wishes may run there too.
+   */
   public TaskSpec withDistinctInstance() {
     return with(topology.withDistinctInstance());
   }
@@ -108,7 +110,7 @@ public record TaskSpec(
   }
 
   /**
-   * Stops each attempt that has run for {@code time}. The wait for room does not count. It is
+   * Stops each attempt that has run for {@code time}. Waiting for capacity does not count. It is
    * rounded up to whole seconds.
    */
   public TaskSpec withTimeLimit(Duration time) {

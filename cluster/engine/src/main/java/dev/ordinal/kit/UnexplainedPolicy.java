@@ -6,7 +6,7 @@ import dev.ordinal.manager.catalog.Touched;
 import java.util.List;
 
 /**
- * A policy for which the kit does not find out why its wishes lack room. That is costly in a long
+ * A policy for which the kit does not diagnose why its wishes do not fit. That is costly in a long
  * queue, and nobody reads the reasons of a replay.
  */
 @Internal

@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Something that a scheduler wants. It happens once, however often any copy repeats it. */
+/**
+ * A scheduler's request to start or stop tasks. It is idempotent: it takes effect once, however
+ * often any copy of the scheduler repeats it.
+ */
 public sealed interface Wish {
   /**
    * Runs a task.

@@ -34,17 +34,18 @@ public final class JobPlan {
   }
 
   /**
-   * Lets these jobs run, in this order and as far as they fit, and suspends all others. A job takes
-   * unused room first, and then that of the last jobs. A displaced job moves if it fits elsewhere.
-   * A job that the work of other schedulers keeps out reserves and preempts by the cluster's rules.
+   * Runs these jobs in this order, as far as they fit, and suspends all others. A job takes free
+   * capacity first, and then displaces the last jobs in the order. A displaced job moves if it fits
+   * elsewhere. A job that is blocked by other schedulers' tasks reserves capacity and preempts by
+   * the cluster's rules.
    */
   public static JobPlan arrange(SchedulerState state, Collection<Job> jobs) {
     return new Arrangement(state, jobs, null).plan();
   }
 
   /**
-   * The same with a score for each instance. A job gets the highest one that the earlier jobs
-   * leave, and moves for a higher one. The score of a gang is that of its worst instance.
+   * The same with a score for each instance. A job gets the best instance that the earlier jobs
+   * leave, and moves if a better one is available. A gang scores as its worst instance.
    */
   public static JobPlan arrange(
       SchedulerState state, Collection<Job> jobs, ToDoubleBiFunction<Job, Instance> preference) {
@@ -52,9 +53,9 @@ public final class JobPlan {
   }
 
   /**
-   * Starts these jobs in this order, as far as they fit into the free room. It leaves running jobs
-   * alone. A job that the work of other schedulers keeps out reserves and preempts by the cluster's
-   * rules.
+   * Starts these jobs in this order, as far as they fit into the free capacity. It leaves running
+   * jobs alone. A job that is blocked by other schedulers' tasks reserves capacity and preempts by
+   * the cluster's rules.
    *
    * @param passing false: the first job that does not fit holds back all later ones
    */
@@ -86,12 +87,12 @@ public final class JobPlan {
     return plan;
   }
 
-  /** Returns whether it has a decision for this job, and so can take no other. */
+  /** Returns whether the plan already has a decision for this job. Only one is allowed. */
   public boolean contains(Job job) {
     return decided.contains(job.getId());
   }
 
-  /** Starts a job wherever its strategy finds room. */
+  /** Starts a job wherever its placement strategy chooses. */
   @CanIgnoreReturnValue
   public JobPlan start(Job job) {
     return start(job, List.of());
@@ -103,25 +104,25 @@ public final class JobPlan {
     return add(item(job, Item.Action.START).addAllInstances(instances));
   }
 
-  /** Stops a job, and lets it wait again. The starts of this plan may use its room. */
+  /** Stops a job and requeues it. Jobs that this plan starts may use its capacity. */
   @CanIgnoreReturnValue
   public JobPlan suspend(Job job) {
     return add(item(job, Item.Action.SUSPEND));
   }
 
-  /** Suspends a job and starts it on these instances, if they have room. */
+  /** Suspends a job and starts it on these instances, if it fits there. */
   @CanIgnoreReturnValue
   public JobPlan move(Job job, List<String> instances) {
     return add(item(job, Item.Action.MOVE).addAllInstances(instances));
   }
 
-  /** Suspends a job only if its successor, which this plan starts or moves, gets its room. */
+  /** Suspends a job only if its successor, which this plan starts or moves, can be placed. */
   @CanIgnoreReturnValue
   public JobPlan suspendFor(Job job, Job successor) {
     return add(item(job, Item.Action.SUSPEND).setSuccessor(successor.getId()));
   }
 
-  /** Moves a job only if its successor, which this plan starts or moves, gets its room. */
+  /** Moves a job only if its successor, which this plan starts or moves, can be placed. */
   @CanIgnoreReturnValue
   public JobPlan moveFor(Job job, List<String> instances, Job successor) {
     return add(

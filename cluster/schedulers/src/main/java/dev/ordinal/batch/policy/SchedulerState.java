@@ -70,7 +70,7 @@ public final class SchedulerState {
     return jobs.stream().filter(job -> job.getPhase() == phase).toList();
   }
 
-  /** Returns for how many seconds a job has had room, in all its attempts. */
+  /** Returns for how many seconds a job has run, over all its attempts. */
   public double attained(Job job) {
     double present = job.hasRunningSince() ? Math.max(0, time() - job.getRunningSince()) : 0;
     // The times have whole milliseconds. Without rounding, float errors would break ties.
