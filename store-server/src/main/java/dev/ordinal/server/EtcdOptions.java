@@ -24,7 +24,7 @@ final class EtcdOptions {
       names = "--advertise-etcd",
       paramLabel = "HOST:PORT",
       description =
-          "The address in etcd's member list. By default that of --listen-etcd, with the"
+          "The address in etcd's member list. By default the address of --listen-etcd, with the"
               + " advertised client host in place of 0.0.0.0.")
   private @Nullable String advertiseEtcd;
 

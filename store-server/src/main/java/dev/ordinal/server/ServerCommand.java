@@ -78,7 +78,7 @@ final class ServerCommand implements Callable<Integer> {
       description =
           "The most memory for heap, buffers and caches, such as 512m or 8g. By default, a"
               + " quarter of the machine or half of the container, whichever is less; with"
-              + " --profile, that of the profile.")
+              + " --profile, the profile's size.")
   private @Nullable Long memory;
 
   @Option(

@@ -17,7 +17,7 @@ public class StoreOptions extends TlsOptions {
       paramLabel = "HOST:PORT",
       defaultValue = "${env:" + VARIABLE + ":-" + OF_UP + "}",
       description =
-          "Replicas of the store, any of them. Default: ORDINAL_ADDRESSES, or those of"
+          "Replicas of the store, any of them. Default: ORDINAL_ADDRESSES, or the replicas of"
               + " 'ordinal up'.")
   private List<String> addresses = List.of();
 

@@ -31,13 +31,13 @@ final class ChangesVerb extends OneClusterVerb {
   private static final Pattern ID =
       Pattern.compile("\\b([0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}\\b");
 
-  @Option(names = "--caller", paramLabel = "NAME", description = "Only those of this identity.")
+  @Option(names = "--caller", paramLabel = "NAME", description = "Only changes by this identity.")
   private String caller = "";
 
   @Option(
       names = "--resource",
       paramLabel = "[KIND/]NAME",
-      description = "Only those about this resource, such as web, job/train or a task's ID.")
+      description = "Only changes to this resource, such as web, job/train or a task's ID.")
   private String resource = "";
 
   @Option(
@@ -65,7 +65,7 @@ final class ChangesVerb extends OneClusterVerb {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "Show the newest so many (default: ${DEFAULT-VALUE}).")
+      description = "The most records to show (default: ${DEFAULT-VALUE}).")
   private int limit = 100;
 
   @Mixin private JsonOption json = new JsonOption();

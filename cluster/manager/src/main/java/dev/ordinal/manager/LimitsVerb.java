@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
     name = "limits",
     sortOptions = false,
     description =
-        "Shows or sets how long tasks wait for room, and when those of a dead machine end.")
+        "Shows or sets how long tasks wait for capacity, and when a dead machine's tasks end.")
 final class LimitsVerb extends ShowOrChangeVerb {
   private static final String NEVER = "never";
 
@@ -29,16 +29,16 @@ final class LimitsVerb extends ShowOrChangeVerb {
       paramLabel = "TIME|never",
       converter = Grammar.TimeOrNever.class,
       description =
-          "End a task whose agent has been cut off for this time, such as 5m, or never. It holds"
-              + " for jobs, wishes and RunTask that start from now on. A new cluster has never.")
+          "End a task whose agent has been cut off for this time, such as 5m, or never. It applies"
+              + " to jobs, wishes and RunTask that start from now on. A new cluster has never.")
   private @Nullable Duration lostAfter;
 
   @Option(
       names = "--run-task-waits",
       paramLabel = "always|managed",
       description =
-          "Which requests wait for room: all, or those for Fargate and for providers with managed"
-              + " scaling. A new cluster has managed.")
+          "Which requests wait for capacity: all, or those for Fargate and for providers with"
+              + " managed scaling. A new cluster has managed.")
   private @Nullable String waits;
 
   @Option(

@@ -43,21 +43,22 @@ final class NetworkVerb extends ShowOrChangeVerb {
       arity = "0..1",
       paramLabel = "on|off",
       converter = Grammar.OnOff.class,
-      description = "It holds for the tasks that start from now on.")
+      description = "It applies to tasks that start from now on.")
   private @Nullable Switch setting;
 
   @Option(
       names = "--range",
       paramLabel = "CIDR",
       description =
-          "Its addresses, with a /24 for each machine. At first a free /14, such as 10.200.0.0/14.")
+          "Its addresses, with a /24 for each machine. Initially a free /14, such as"
+              + " 10.200.0.0/14.")
   private @Nullable String range;
 
   @Within(min = 1, max = 65_535)
   @Option(
       names = "--port",
       paramLabel = "PORT",
-      description = "The UDP port between machines. At first 7789.")
+      description = "The UDP port between machines. Initially 7789.")
   private @Nullable Integer port;
 
   @Within(min = 0, max = ClusterNetwork.MTU_MAX)
@@ -65,13 +66,13 @@ final class NetworkVerb extends ShowOrChangeVerb {
       names = "--mtu",
       paramLabel = "BYTES",
       converter = Grammar.Bytes.class,
-      description = "The largest packet between tasks. At first 0: each machine derives it.")
+      description = "The largest packet between tasks. Initially 0: each machine derives it.")
   private @Nullable Integer mtu;
 
   @Option(
       names = "--publish",
       paramLabel = "all|balancers",
-      description = "Which ports of new awsvpc tasks get a host port. At first all.")
+      description = "Which ports of new awsvpc tasks get a host port. Initially all.")
   private @Nullable String publish;
 
   @Mixin private JsonOption json = new JsonOption();

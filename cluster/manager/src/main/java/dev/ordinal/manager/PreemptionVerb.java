@@ -31,7 +31,8 @@ final class PreemptionVerb extends ShowOrChangeVerb {
       names = "--min-run-time",
       paramLabel = "TIME",
       converter = Grammar.Time.class,
-      description = "No task is preempted until so long after its launch. A new cluster has 0.")
+      description =
+          "How long after its launch a task is safe from preemption. A new cluster has 0.")
   private @Nullable Duration minRunTime;
 
   @Mixin private JsonOption json = new JsonOption();

@@ -41,7 +41,7 @@ final class JobArguments {
   @Parameters(
       index = "2..*",
       paramLabel = "COMMAND",
-      description = "Replaces that of the definition; write it after -- if it has options.")
+      description = "Replaces the definition's command; write it after -- if it has options.")
   private List<String> command = List.of();
 
   @Within(min = 1, max = JobRequest.COUNT_MAX)
@@ -126,7 +126,7 @@ final class JobArguments {
       paramLabel = "MODEL",
       split = "[,|]",
       splitSynopsisLabel = ",",
-      description = "The GPU models that will do. Default: as defined.")
+      description = "The acceptable GPU models. Default: as defined.")
   private List<String> gpuModels = new ArrayList<>();
 
   @Option(

@@ -34,7 +34,7 @@ final class QueueVerb extends JobVerb {
       names = "--patience",
       paramLabel = "SECONDS",
       converter = Grammar.LongSeconds.class,
-      description = "The age at which any waiting work reserves room. Default: 60.")
+      description = "The age at which any waiting work reserves capacity. Default: 60.")
   private @Nullable Long patienceSeconds;
 
   @Option(
@@ -59,7 +59,7 @@ final class QueueVerb extends JobVerb {
       paramLabel = "DAYS",
       converter = Grammar.Days.class,
       description =
-          "Order the shares by their past use, which counts half after so many days."
+          "Order the shares by their past use, which decays with this half-life in days."
               + " Default: 0, only present use counts.")
   private @Nullable Integer halfLifeDays;
 

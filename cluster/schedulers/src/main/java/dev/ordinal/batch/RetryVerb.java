@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 /** {@code ordinal batch retry}. */
 @Command(
     name = "retry",
-    description = "Runs the tasks of ended jobs again that have not succeeded.")
+    description = "Reruns the unsuccessful tasks of jobs that have ended.")
 final class RetryVerb extends JobVerb {
   @Parameters(
       paramLabel = "JOB",

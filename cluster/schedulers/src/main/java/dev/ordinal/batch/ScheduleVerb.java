@@ -35,7 +35,7 @@ final class ScheduleVerb extends JobVerb {
   @Option(
       names = "--overlap",
       paramLabel = "skip|wait|allow|replace",
-      description = "What happens at a time while the last run goes on. Default: skip.")
+      description = "What to do if a run is due while the previous one is active. Default: skip.")
   private Schedule.Overlap overlap = Schedule.Overlap.SKIP;
 
   @Mixin private JobArguments job = new JobArguments();

@@ -59,7 +59,7 @@ public enum ErrorReason {
       Code.RESOURCE_EXHAUSTED,
       "The store has reached its disk quota. This attempt had no effect. On a CommitStream,"
           + " the reply has store_full set.",
-      "Retry when an operator has made room.",
+      "Retry when an operator has freed space.",
       "Overloaded, RetryInfo"),
   UNDETERMINED(
       Code.FAILED_PRECONDITION,

@@ -138,7 +138,7 @@ public final class ServerMetrics implements AutoCloseable {
   public void shareRefusals(Map<String, LongSupplier> counts) {
     counts.forEach((kind, count) ->
         FunctionCounter.builder("ordinal.share.refusals", this, _ -> (double) count.getAsLong())
-            .description("Requests refused because the share of an identity had no room")
+            .description("Requests refused because an identity had used up its share")
             .tag("kind", kind)
             .register(registry));
   }
@@ -163,7 +163,7 @@ public final class ServerMetrics implements AutoCloseable {
   /** Publishes the watches of resource pools. */
   public void poolWatches(PoolFeed feed) {
     Gauge.builder("ordinal.pool.watches", feed, PoolFeed::watches)
-        .description("Watches of resource pools that this replica sends updates")
+        .description("Watches of resource pools that this replica serves")
         .register(registry);
     Gauge.builder("ordinal.pool.watch.bytes", feed, PoolFeed::bytes)
         .description("Estimated heap size of the watched pools")

@@ -58,7 +58,7 @@ class NewStore {
   @Option(
       names = "--profile",
       paramLabel = "small|large",
-      description = "The memory profile. Default: that of the saved store; small for an import.")
+      description = "The memory profile. Default: the saved store's profile; small for an import.")
   private @Nullable Profile profile;
 
   boolean hasDirectories() {

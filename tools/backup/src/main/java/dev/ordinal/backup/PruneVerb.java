@@ -13,8 +13,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "prune",
     description = {
-      "Deletes the old past of a backup.",
-      "It keeps all that a kept moment needs, and always the newest base."
+      "Deletes the old history of a backup.",
+      "It keeps all files that a retained moment needs, and always the newest base."
     })
 final class PruneVerb extends BackupVerb {
   @SuppressWarnings("NullAway.Init") // picocli requires it
@@ -23,7 +23,7 @@ final class PruneVerb extends BackupVerb {
       required = true,
       paramLabel = "TIME",
       converter = Grammar.TimeWithUnit.class,
-      description = "Keep every moment of this much of the past, such as 36h or 7d.")
+      description = "How much history stays restorable, such as 36h or 7d.")
   private Duration keep;
 
   @Option(names = "--dry-run", description = "Show what would be deleted, and delete nothing.")

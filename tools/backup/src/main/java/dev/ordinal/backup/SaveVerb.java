@@ -54,7 +54,7 @@ final class SaveVerb extends BackupVerb {
       names = "--keep",
       paramLabel = "TIME",
       converter = Grammar.TimeWithUnit.class,
-      description = "With --follow: prune to this much of the past, such as 7d. Default: keep all.")
+      description = "With --follow: how much history to keep, such as 7d. Default: keep all.")
   private @Nullable Duration keep;
 
   @Option(

@@ -25,7 +25,7 @@ final class VerifyVerb extends BackupVerb {
       names = "--scratch",
       paramLabel = "DIR",
       description =
-          "A folder with room for one replica. Default: the system's folder for temporary files.")
+          "A folder with space for one replica. Default: the system's folder for temporary files.")
   private @Nullable Path scratch;
 
   private record Verdict(boolean verified, List<String> problems) {}

@@ -85,7 +85,7 @@ final class CloudLoad extends Verb {
       converter = Grammar.Seconds.class,
       description =
           "Unmeasured load before the first RunTask, and before the service. Its tasks keep"
-              + " running, so it ends sooner if the room runs out. Default: ${DEFAULT-VALUE}.")
+              + " running, so it ends sooner if the cluster fills up. Default: ${DEFAULT-VALUE}.")
   private int warmUpSeconds;
 
   @Within(min = 1, max = SECONDS_MAX)

@@ -144,7 +144,7 @@ final class ComposeVerb {
   @Command(
       name = "up",
       aliases = "start",
-      description = "Starts a task, or replaces those of an older definition.")
+      description = "Starts a task, or replaces the tasks of an older definition.")
   int up(@Mixin Target target) throws IOException, InterruptedException {
     return run(target, project -> new ProjectTasks(project).up());
   }

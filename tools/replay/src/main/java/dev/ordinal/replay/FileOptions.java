@@ -56,7 +56,7 @@ final class FileOptions {
   @Option(
       names = "--limit-factor",
       paramLabel = "FACTOR",
-      description = "Give a task without a time limit one of so many times its run time.")
+      description = "Give a task without a time limit a limit of FACTOR times its run time.")
   private @Nullable Double limitFactor;
 
   @Option(

@@ -44,7 +44,7 @@ final class SharingOptions {
       names = "--patience",
       paramLabel = "SECONDS",
       converter = Grammar.LongSeconds.class,
-      description = "The age at which waiting work reserves room (default: ${DEFAULT-VALUE}).")
+      description = "The age at which waiting work reserves capacity (default: ${DEFAULT-VALUE}).")
   private long patienceSeconds = SharingSettings.NONE.queue().patienceSeconds();
 
   /**

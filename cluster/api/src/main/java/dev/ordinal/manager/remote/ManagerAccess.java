@@ -21,7 +21,7 @@ final class ManagerAccess {
       paramLabel = "URL",
       description =
           "Cluster managers, tried in this order. Default: AWS_ENDPOINT_URL_ECS, AWS_ENDPOINT_URL,"
-              + " or that of 'ordinal cloud up'.")
+              + " or the manager of 'ordinal cloud up'.")
   private List<URI> managers = List.of();
 
   @Option(

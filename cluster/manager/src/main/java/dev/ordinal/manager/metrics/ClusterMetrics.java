@@ -184,11 +184,11 @@ final class ClusterMetrics {
   private static void provisioning(Inspector inspector, String cluster, MetricPage page) {
     List<UnplacedTask> waiting = UnplacedRows.waiting(inspector.catalog(), cluster);
     page.gauge(
-        "cluster_provisioning_tasks", waiting.size(), "Tasks of RunTask that wait for room.");
+        "cluster_provisioning_tasks", waiting.size(), "Tasks of RunTask that wait for capacity.");
     page.gauge(
         "cluster_provisioning_seconds",
         waiting.stream().mapToLong(row -> age(row.task().createdAt(), inspector)).max().orElse(0),
-        "The age of the oldest task of RunTask that waits for room.");
+        "The age of the oldest task of RunTask that waits for capacity.");
   }
 
   private static void queues(Inspector inspector, MetricPage page) {

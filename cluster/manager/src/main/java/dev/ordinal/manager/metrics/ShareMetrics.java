@@ -24,7 +24,7 @@ final class ShareMetrics {
     page.gauge(
         "cluster_reservations",
         reservations.size(),
-        "Reservations of room, each for one task or gang.");
+        "Reservations of capacity, each for one task or gang.");
     page.gauge(
         "cluster_preempted_tasks",
         reservations.stream().flatMap(each -> each.victims().stream()).distinct().count(),

@@ -106,7 +106,7 @@ public final class SecretVerbs {
     }
   }
 
-  @Command(name = "create-key", description = "Writes a new key file, for its owner alone.")
+  @Command(name = "create-key", description = "Writes a new key file that only its owner can read.")
   static final class CreateKeyVerb extends Verb {
     @Parameters(paramLabel = "FILE", description = "A file that does not exist yet.")
     private Path file = Path.of("");

@@ -38,7 +38,7 @@ public enum WorkOption {
       Type.NAME,
       Scope.JOB,
       "The custom scheduler that places it, or 'jobs' for the shipped one."
-          + " Default: that of its share.");
+          + " Default: its share's scheduler.");
 
   /** The kind of an option's value. */
   public enum Type {

@@ -41,7 +41,7 @@ public final class ScaleVerb extends Verb {
   @Option(
       names = "--instances",
       paramLabel = "N",
-      description = "Instances, with room for 10 %% more tasks; default is ${DEFAULT-VALUE}.")
+      description = "Instances, sized for 10 %% more tasks; default is ${DEFAULT-VALUE}.")
   private int instances = 6100;
 
   @Within(min = 1, max = 64)

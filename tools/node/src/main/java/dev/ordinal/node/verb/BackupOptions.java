@@ -14,7 +14,7 @@ final class BackupOptions extends DestinationOptions {
   @Option(
       names = "--passphrase-file",
       paramLabel = "FILE",
-      description = "Has the passphrase of the backup, of at least 16 characters.")
+      description = "A file with the backup's passphrase, of at least 16 characters.")
   private @Nullable Path file;
 
   boolean isGiven() {

@@ -39,7 +39,8 @@ public final class BackupVerbs {
       mixinStandardHelpOptions = true,
       description =
           "Makes the servers keep a following backup with the cluster's keys, and waits"
-              + " until it can be restored. A repeat keeps the options that it omits.")
+              + " until it can be restored. If you run it again, omitted options keep their"
+              + " values.")
   void set(
       @Mixin NodeDirOption dir,
       @Parameters(
@@ -53,7 +54,7 @@ public final class BackupVerbs {
               paramLabel = "TIME",
               defaultValue = "7d",
               converter = Grammar.TimeWithUnit.class,
-              description = "How much of the past can be restored (default: ${DEFAULT-VALUE}).")
+              description = "How much history stays restorable (default: ${DEFAULT-VALUE}).")
           Duration keep,
       @Option(
               names = "--timeout",

@@ -32,7 +32,7 @@ final class BackupVerifyVerb implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "DEST",
-      description = "A destination to verify on any machine. Default: that of this server.")
+      description = "A destination to verify on any machine. Default: this server's.")
   private @Nullable String address;
 
   @Mixin private NodeDirOption dir = new NodeDirOption();
@@ -42,7 +42,7 @@ final class BackupVerifyVerb implements Callable<Integer> {
       names = "--scratch",
       paramLabel = "DIR",
       description =
-          "A folder with room for one replica. Default: the system's folder for temporary files.")
+          "A folder with space for one replica. Default: the system's folder for temporary files.")
   private @Nullable Path scratch;
 
   @Mixin private JsonOption json = new JsonOption();

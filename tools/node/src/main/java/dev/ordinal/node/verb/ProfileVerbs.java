@@ -48,7 +48,7 @@ public final class ProfileVerbs {
       mixinStandardHelpOptions = true,
       description =
           "Writes a folder with a certificate, an access key and the settings for ordinal and"
-              + " aws. A repeat extends the profile, and keeps its rights and its --ttl.")
+              + " aws. Running it again renews the profile, and keeps its rights and its --ttl.")
   void create(
       @Mixin NodeDirOption dir,
       @Parameters(paramLabel = "NAME", description = "The identity in the access rules.")

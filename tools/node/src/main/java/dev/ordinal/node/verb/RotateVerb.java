@@ -18,13 +18,14 @@ import picocli.CommandLine.Parameters;
     name = "rotate",
     mixinStandardHelpOptions = true,
     description =
-        "Replaces keys on all machines, while the cluster runs. Run it on a server. If it"
-            + " is cut off, a repeat goes on.")
+        "Replaces keys on all machines, while the cluster runs. Run it on a server. If it is"
+            + " interrupted, run it again to resume.")
 public final class RotateVerb implements Callable<Integer> {
   @Parameters(
       paramLabel = "KEY",
       description =
-          "authority, cluster or secrets. Default: all three, or those of an unfinished rotation.")
+          "authority, cluster or secrets. Default: all three, or the keys of an unfinished"
+              + " rotation.")
   private List<KeyRotation.Part> parts = List.of();
 
   @Option(

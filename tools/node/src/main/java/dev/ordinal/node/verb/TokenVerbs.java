@@ -51,7 +51,7 @@ public final class TokenVerbs {
         names = "--role",
         paramLabel = "server|worker",
         defaultValue = "worker",
-        description = "What it makes of a machine (default: ${DEFAULT-VALUE}).")
+        description = "The role of the machines that join (default: ${DEFAULT-VALUE}).")
     private Role role = Role.WORKER;
 
     @Within.Time(min = "1s", max = "3650d")
@@ -65,7 +65,7 @@ public final class TokenVerbs {
     @Option(
         names = "--cluster",
         paramLabel = "NAME",
-        description = "The ECS cluster of the machines' agents. Default: that of this server.")
+        description = "The ECS cluster of the machines' agents. Default: this server's.")
     private @Nullable String cluster;
 
     @Within(min = 1, max = 5_000)
