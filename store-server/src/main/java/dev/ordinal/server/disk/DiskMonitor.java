@@ -116,13 +116,13 @@ public final class DiskMonitor {
       switch (space.level()) {
         case FULL -> LOG.error("the store is full and refuses writes: {}", gate.advice());
         case NEARLY_FULL -> LOG.warn("the store is nearly full: {}", gate.advice());
-        case OK -> LOG.info("the store has room again");
+        case OK -> LOG.info("the store has enough space again");
       }
       announced = space.level();
     }
     if (own.isShort() && (repeats || !wasShort)) {
       LOG.warn(
-          "the disk of {} has only {} MiB free: make room, or this replica may exit"
+          "the disk of {} has only {} MiB free: free some space, or this replica may exit"
               + " with code 74",
           folder.dir(),
           own.free() >> 20);

@@ -68,7 +68,7 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
             : "";
     return figures
         + resumption
-        + ". To make room, compact the history ('ordinal journal floor --set last') or"
+        + ". To free space, compact the history ('ordinal journal floor --set last') or"
         + " keep less of it ('ordinal journal retention --mib N'); delete keys"
         + " ('ordinal delete --prefix PREFIX') and then compact; or "
         + (isSet

@@ -160,8 +160,8 @@ record LaunchCalls(ApiContext site, TaskRequests requests) {
         new Failure(
             site.realm().arn(Realm.Kind.CLUSTER, cluster),
             "QUEUE_FULL",
-            ("At most %d tasks may wait for room in the cluster %s. Try again later, or raise the"
-                    + " limit with 'ordinal cluster limits --waiting-max N'.")
+            ("At most %d tasks may wait for capacity in the cluster %s. Try again later, or raise"
+                    + " the limit with 'ordinal cluster limits --waiting-max N'.")
                 .formatted(LimitRows.of(site.store().latest(), cluster).waitingMax(), cluster));
     return new TaskCalls.Tasks(
         answer.tasks(), Stream.concat(Stream.of(full), answer.failures().stream()).toList());

@@ -95,7 +95,7 @@ final class Stalls {
       wait.stalls++;
       LOG.atWarn()
           .addKeyValue("scheduler", Printable.of(scheduler))
-          .log("does not start its waiting work, so other work takes the room; see its log");
+          .log("does not start its waiting work, so other work takes the capacity; see its log");
     }
   }
 

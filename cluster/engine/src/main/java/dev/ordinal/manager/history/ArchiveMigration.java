@@ -138,7 +138,7 @@ public final class ArchiveMigration {
       if (!StoreErrors.isFull(failure)) {
         throw failure;
       }
-      LOG.atWarn().log("the store is too full to archive; lower --keep-stopped, or make room");
+      LOG.atWarn().log("the store is too full to archive; lower --keep-stopped, or free space");
     }
   }
 }

@@ -141,7 +141,7 @@ public final class EtcdMaintenance {
         if (backend.isFull()) {
           throw EtcdFailure.own(
               Code.FAILED_PRECONDITION,
-              "the alarm ends when the store has room again; 'ordinal status' says how");
+              "the alarm ends once space has been freed; 'ordinal status' says how");
         }
       }
       case ACTIVATE, UNRECOGNIZED ->

@@ -69,7 +69,7 @@ record ProgramKeys(Section service, Section parameters, Fields container) {
   private Optional<List<String>> words(String key) {
     Optional<List<String>> words = service.get(key, Forms::words);
     if (words.filter(List::isEmpty).isPresent()) {
-      service.note(key, "an empty value does not remove that of the image");
+      service.note(key, "an empty value does not remove the image's value");
     }
     return words;
   }

@@ -205,7 +205,7 @@ public final class BackupRepository implements AutoCloseable {
         .findFirst()
         .orElseThrow(() ->
             Kind.INVALID.of(
-                "the passphrase is not that of %s, or its folder 'keys' is damaged", place));
+                "the passphrase is not the one for %s, or its folder 'keys' is damaged", place));
   }
 
   private Optional<SavedCluster> open(KeysName name, String passphrase) {

@@ -70,7 +70,7 @@ record Removal(ServerAccess server, Machine machine) {
       server.instances().stopTasks(instance);
     }
     String advice =
-        force ? "stopping them" : "they must end or find room elsewhere, unless you give --force";
+        force ? "stopping them" : "they must end or move elsewhere, unless you give --force";
     return Optional.of(
         "tasks left on %s: %d; %s".formatted(machine.name(), instance.tasks(), advice));
   }
