@@ -9,9 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code ordinal batch retry}. */
-@Command(
-    name = "retry",
-    description = "Reruns the unsuccessful tasks of jobs that have ended.")
+@Command(name = "retry", description = "Reruns the unsuccessful tasks of jobs that have ended.")
 final class RetryVerb extends JobVerb {
   @Parameters(
       paramLabel = "JOB",
