@@ -39,13 +39,13 @@
     <module>local-cluster</module>
     <module>store-embedded</module>
     <module>cluster/testkit</module>
-    <module>tools/console</module>
-    <module>tools/node</module>
-    <module>tools/cloud</module>
-    <module>tools/ecs-cli</module>
+    <module>cluster/console</module>
+    <module>cluster/node</module>
+    <module>cluster/cloud</module>
+    <module>cluster/ecs-cli</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
-    <module>tools/replay</module>
+    <module>cluster/replay</module>
     <module>lab/architecture</module>
     <module>lab/ci</module>
     <module>lab/testbed</module>

@@ -169,7 +169,7 @@
       <data type="file" src="${basedir}/debian/ordinal-backup@.service">
         <mapper type="perm" prefix="usr/lib/systemd/system"/>
       </data>
-      <data type="file" src="${root}/tools/node/src/main/resources/dev/ordinal/node/service/ordinal-node.service">
+      <data type="file" src="${root}/cluster/node/src/main/resources/dev/ordinal/node/service/ordinal-node.service">
         <mapper type="perm" prefix="usr/lib/systemd/system"/>
       </data>
       <data type="file" src="${basedir}/debian/example.backup">

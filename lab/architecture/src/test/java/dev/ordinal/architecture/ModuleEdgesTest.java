@@ -71,7 +71,7 @@ class ModuleEdgesTest {
 
   @Test
   void theLowerLayersNeedNoToolsEvenForTheirTests() {
-    String upper = "(tools|lab|packaging)/.*|chaos-tests";
+    String upper = "(tools|lab|packaging)/.*|chaos-tests|cluster/(node|cloud|ecs-cli|replay)";
     assertThat(modules)
         .filteredOn(module -> !module.folder().matches(upper))
         .isNotEmpty()
@@ -93,7 +93,7 @@ class ModuleEdgesTest {
     assertThat(builtWith("tools/cli"))
         .contains("consensus", "cluster/engine")
         .filteredOn(to -> !to.matches("cluster/(engine|model)"))
-        .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/(console|backup)"));
+        .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/backup"));
   }
 
   /** Maven builds test dependencies too, even if it skips the tests. */

@@ -34,7 +34,7 @@ class ScriptLintIT {
                 LINTER,
                 "--deny-warnings",
                 "src/main/resources")
-            .directory(new File("../../tools/console"))
+            .directory(new File("../../cluster/console"))
             .redirectErrorStream(true)
             .start();
     String findings = new String(linter.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
