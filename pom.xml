@@ -31,6 +31,7 @@
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
     <module>cluster/engine</module>
+    <module>cluster/demo</module>
     <module>cluster/api</module>
     <module>cluster/manager</module>
     <module>cluster/agent</module>
@@ -45,6 +46,7 @@
     <module>cluster/ecs-cli</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
+    <module>cluster/extension</module>
     <module>cluster/replay</module>
     <module>lab/architecture</module>
     <module>lab/ci</module>
@@ -234,9 +236,19 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-scheduler</artifactId>
+        <artifactId>ordinal-cluster-demo</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-cluster-demo</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-cluster-extension</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>

@@ -86,11 +86,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-console</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>

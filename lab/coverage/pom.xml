@@ -115,6 +115,14 @@
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-scheduler</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-cluster-demo</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-cluster-extension</artifactId>
+    </dependency>
     <!-- The tests of these count too. -->
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -106,6 +106,16 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-cluster-demo</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-cluster-extension</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-bench</artifactId>
       <scope>test</scope>
     </dependency>
@@ -128,7 +138,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-cluster-demo</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -110,7 +110,7 @@
   <!-- The other programs. All are built, but with -Donly just the named ones: `./ordinal VERB` has only those made that it needs. -->
   <profiles>
     <profile>
-      <id>console</id>
+      <id>extension</id>
       <activation>
         <property>
           <name>!only</name>
@@ -119,7 +119,7 @@
       <dependencies>
         <dependency>
           <groupId>dev.ordinal</groupId>
-          <artifactId>ordinal-console</artifactId>
+          <artifactId>ordinal-cluster-extension</artifactId>
         </dependency>
       </dependencies>
     </profile>
@@ -208,6 +208,10 @@
         <dependency>
           <groupId>dev.ordinal</groupId>
           <artifactId>ordinal-node</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-cluster-extension</artifactId>
         </dependency>
         <dependency>
           <groupId>dev.ordinal</groupId>

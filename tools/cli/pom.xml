@@ -23,14 +23,6 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-local-cluster</artifactId>
     </dependency>
     <dependency>

@@ -10,24 +10,12 @@
   </parent>
   <artifactId>ordinal-scheduler</artifactId>
   <name>Ordinal: demo</name>
-  <description>The demo's workloads, and schedulers that place them with the engine</description>
+  <description>The demo's workloads and schedulers</description>
 
   <dependencies>
     <dependency>
       <groupId>dev.ordinal</groupId>
       <artifactId>ordinal-client</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-engine</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-model</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>de.siegmar</groupId>
@@ -43,25 +31,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <!-- The integration tests use this fixture. -->
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>**/workload/Run*</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

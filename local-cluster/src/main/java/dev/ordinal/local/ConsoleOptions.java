@@ -1,7 +1,6 @@
 package dev.ordinal.local;
 
 import dev.ordinal.terminal.Within;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -30,10 +29,5 @@ public final class ConsoleOptions {
   /** Empty with {@code --no-console}. */
   public Optional<Integer> port() {
     return isOff ? Optional.empty() : Optional.of(port);
-  }
-
-  /** Starts the console as {@link LocalConsole#start} does; empty with {@code --no-console}. */
-  public Optional<LocalConsole> start(List<String> store) {
-    return port().map(chosen -> LocalConsole.start(store, chosen));
   }
 }

@@ -1,9 +1,6 @@
 package dev.ordinal.local;
 
-import java.util.List;
-import java.util.ServiceLoader;
-
-/** A running web console. It is loaded as a service, so a local store can be built without it. */
+/** A running web console beside a local store. */
 public interface LocalConsole extends AutoCloseable {
   /** The default port. */
   int PORT = 7400;
@@ -13,24 +10,4 @@ public interface LocalConsole extends AutoCloseable {
 
   @Override
   void close();
-
-  /**
-   * Starts a console on loopback without a login.
-   *
-   * @param port it takes any free one if this is 0 or in use
-   */
-  static LocalConsole start(List<String> store, int port) {
-    return ServiceLoader.load(Provider.class)
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalStateException(
-                "ordinal-console is not on the class path; run './ordinal build'"))
-        .start(store, port);
-  }
-
-  /** The service that the console module provides. */
-  interface Provider {
-    /** Implements {@link LocalConsole#start}. */
-    LocalConsole start(List<String> store, int port);
-  }
 }

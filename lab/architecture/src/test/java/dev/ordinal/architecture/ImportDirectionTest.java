@@ -98,6 +98,7 @@ class ImportDirectionTest {
             "dev.ordinal.replay..",
             "dev.ordinal.cli..",
             "dev.ordinal.demo..",
+            "dev.ordinal.extension..",
             "dev.ordinal.console..",
             "dev.ordinal.bench..")
         .should()

@@ -71,7 +71,7 @@ class ModuleEdgesTest {
 
   @Test
   void theLowerLayersNeedNoToolsEvenForTheirTests() {
-    String upper = "(tools|lab|packaging)/.*|chaos-tests|cluster/(node|cloud|ecs-cli|replay)";
+    String upper = "(tools|lab|packaging)/.*|chaos-tests|cluster/(node|cloud|ecs-cli|replay|demo|extension)";
     assertThat(modules)
         .filteredOn(module -> !module.folder().matches(upper))
         .isNotEmpty()
@@ -89,10 +89,23 @@ class ModuleEdgesTest {
   }
 
   @Test
+  void noModuleOfTheStoreNeedsTheClusterHalfEvenForItsTests() {
+    List<String> store =
+        modules.stream()
+            .map(MavenModule::folder)
+            .filter(folder -> !folder.matches("(cluster|lab|packaging)/.*"))
+            .toList();
+
+    assertThat(store).contains("tools/cli", "tools/backup", "local-cluster", "chaos-tests");
+    for (String folder : store) {
+      assertThat(builtWith(folder)).as(folder).noneMatch(to -> to.startsWith("cluster/"));
+    }
+  }
+
+  @Test
   void theDemoBuildsOnlyWhatItRuns() {
     assertThat(builtWith("tools/cli"))
-        .contains("consensus", "cluster/engine")
-        .filteredOn(to -> !to.matches("cluster/(engine|model)"))
+        .contains("consensus", "tools/demo-scheduler")
         .noneMatch(to -> to.matches("(cluster|lab)/.*|tools/backup"));
   }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.console.Console;
+import dev.ordinal.demo.engine.SchedulerGroup;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeShape;
-import dev.ordinal.demo.run.SchedulerGroup;
 import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.server.testing.AccessChanges;

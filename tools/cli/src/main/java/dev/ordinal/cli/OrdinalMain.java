@@ -113,7 +113,7 @@ public final class OrdinalMain {
 
   /** The command line with all verbs. */
   public static CommandLine commandLine() {
-    Stream<Object> others = OtherProgram.NAMES.stream().map(OtherProgram::commandLine);
+    Stream<Object> others = OtherProgram.names().map(OtherProgram::commandLine);
     return CommandLines.of(
         new OrdinalMain(),
         new StoreFailures(),

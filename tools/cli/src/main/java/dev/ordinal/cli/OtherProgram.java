@@ -1,6 +1,8 @@
 package dev.ordinal.cli;
 
+import dev.ordinal.cli.extension.ClusterExtension;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -9,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
  * completion and for suggestions after a typo.
  */
 record OtherProgram(String name) implements Runnable {
-  static final List<String> NAMES =
+  private static final List<String> NAMES =
       List.of(
           "cert",
           "administrator",
@@ -18,24 +20,20 @@ record OtherProgram(String name) implements Runnable {
           "ready",
           "backup",
           "etcd",
-          "console",
           "unsafe-recover",
-          "cloud",
-          "manager",
-          "agent",
-          "cluster",
-          "scheduler",
-          "batch",
-          "blox",
-          "ecs-cli",
-          "node",
           "run",
-          "replay",
           "chaos",
           "sim",
           "bench",
           "experiment",
           "build");
+
+  /** The names of all such verbs that are installed. */
+  static Stream<String> names() {
+    return Stream.concat(
+        NAMES.stream(),
+        ClusterExtension.installed().stream().flatMap(cluster -> cluster.commands().stream()));
+  }
 
   static CommandLine commandLine(String name) {
     CommandSpec spec = CommandSpec.wrapWithoutInspection(new OtherProgram(name)).name(name);

@@ -2,7 +2,6 @@ package dev.ordinal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.terminal.Verb;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -38,7 +37,7 @@ class OrdinalMainTest {
   @CsvSource({
     "gte, get",
     "staus, status",
-    "clsuter, cluster",
+    "bakcup, backup",
     "member lst, list",
     "get k --adresses=x, --addresses",
     "--jsno get k, --json",
@@ -78,12 +77,26 @@ class OrdinalMainTest {
                 .filter(line -> line.matches("  [a-z].*"))
                 .map(line -> line.replaceFirst("  ([a-z-]+).*", "$1")))
         .filteredOn(verb -> !verb.equals("help"))
-        .containsExactlyInAnyOrderElementsOf(OrdinalMain.commandLine().getSubcommands().keySet());
+        .containsAll(OrdinalMain.commandLine().getSubcommands().keySet());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "demo --qos",
+    "demo --watch",
+    "demo --policy least-fragmented",
+    "up --console-port 0"
+  })
+  void anOptionOfTheClusterManagerSaysWhichPackageItNeeds(String words) {
+    StringWriter said = new StringWriter();
+    int code =
+        OrdinalMain.commandLine().setErr(new PrintWriter(said, true)).execute(words.split(" "));
+    assertThat(code).isEqualTo(ExitCode.USAGE.code());
+    assertThat(said.toString()).contains("needs the cluster manager", "the package ordinal");
   }
 
   @Test
   void theVersionIsThatOfTheBuild() throws IOException {
-    assertThat(Verb.VERSION).startsWith("ordinal " + ClusterLevel.OWN_RELEASE);
     assertThat(Files.readString(Path.of("pom.xml")))
         .contains("<version>%s</version>".formatted(Verb.VERSION.substring("ordinal ".length())));
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.replay.play;
 
+import dev.ordinal.demo.engine.Strategies;
 import dev.ordinal.demo.run.DemoPolicy;
 import dev.ordinal.kit.Policy;
 import dev.ordinal.replay.trace.Resources;
@@ -66,7 +67,7 @@ public sealed interface Contender {
             largest(trace, Resources::memory),
             largest(trace, Resources::gpuMilli));
     try {
-      return DemoPolicy.named(name).strategy(scale);
+      return Strategies.of(DemoPolicy.named(name), scale);
     } catch (IllegalArgumentException unknown) {
       throw new IllegalArgumentException(
           "there is no shipped scheduler '%s'; use %s".formatted(name, SHIPPED), unknown);

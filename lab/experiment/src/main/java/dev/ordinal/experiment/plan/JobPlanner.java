@@ -1,5 +1,6 @@
 package dev.ordinal.experiment.plan;
 
+import dev.ordinal.demo.engine.Strategies;
 import dev.ordinal.demo.model.DeviceSet;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
@@ -22,7 +23,7 @@ public final class JobPlanner {
   /** Creates a planner. Equal seeds and equal calls give equal plans. */
   public JobPlanner(ClusterView view, DemoPolicy policy, RandomGenerator random) {
     this.view = view;
-    this.rules = new Rules("job", List.of(), false, List.of(policy.strategy(view.cluster())));
+    this.rules = new Rules("job", List.of(), false, List.of(Strategies.of(policy, view.cluster())));
     this.random = random;
   }
 

@@ -1,14 +1,14 @@
 package dev.ordinal.cli.demo;
 
+import dev.ordinal.demo.run.Schedulers;
+import dev.ordinal.cli.extension.ClusterExtension;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.demo.run.SchedulerGroup;
 import dev.ordinal.demo.run.SchedulerListener;
 import dev.ordinal.demo.run.SchedulerReport;
-import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.WorkloadWriter;
 import dev.ordinal.local.LocalCluster;
@@ -61,6 +61,7 @@ public final class DemoVerb extends Verb {
       throw new IllegalArgumentException(
           "--watch slows the demo down and does not end, so it has no --json; give one of them");
     }
+    ClusterExtension extension = ClusterExtension.neededBy("the demo");
     PlacementWorkload workload = options.workload();
     System.err.println(
         Story.opening(
@@ -72,22 +73,21 @@ public final class DemoVerb extends Verb {
       System.err.println(options.description());
     }
     Timeline timeline = new Timeline(System::nanoTime);
-    EcsRecords records = new EcsRecords(workload);
     try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data());
         OrdinalClient client = OrdinalClient.builder(cluster.addresses()).name("demo").build();
-        SchedulerGroup group = new SchedulerGroup(client, records, options.settings())) {
+        Schedulers group = extension.schedulers(client, workload, options.settings(), watch)) {
       Store store = new Store(cluster, client, group);
-      return watch ? watched(records, store, timeline) : print(run(records, store, timeline));
+      return watch ? watched(workload, store, timeline) : print(run(workload, store, timeline));
     }
   }
 
-  private int watched(EcsRecords records, Store store, Timeline timeline) throws Exception {
+  private int watched(PlacementWorkload workload, Store store, Timeline timeline) throws Exception {
     LocalCluster cluster = store.cluster();
-    try (LocalConsole console = LocalConsole.start(cluster.addresses(), LocalConsole.PORT)) {
+    try (LocalConsole console = ClusterExtension.neededBy("--watch").console(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
           "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
           console.url(), SlowMotion.HEAD_START.toSeconds());
-      int code = print(run(records, store, timeline));
+      int code = print(run(workload, store, timeline));
       return serve(
           "The console stays open: drag its time slider to see the past. End with Ctrl-C.",
           () -> stop(console, cluster, code));
@@ -113,20 +113,19 @@ public final class DemoVerb extends Verb {
         + (report.verified() && !report.classes().isEmpty() ? QosTally.text(report.classes()) : "");
   }
 
-  private DemoReport run(EcsRecords records, Store store, Timeline timeline) throws Exception {
+  private DemoReport run(PlacementWorkload workload, Store store, Timeline timeline) throws Exception {
     List<String> addresses = store.cluster().addresses();
     OrdinalClient client = store.client();
     long started = System.nanoTime();
     try (LeaderWatch leaders = new LeaderWatch(addresses)) {
       store.schedulers().register();
       if (watch) {
-        store.schedulers().publishFigures();
         Thread.sleep(SlowMotion.HEAD_START);
         started = System.nanoTime();
       }
       QosTally classes = new QosTally();
       List<SchedulerReport> members =
-          work(records.workload().tasks().size(), store, leaders, timeline, classes);
+          work(workload.tasks().size(), store, leaders, timeline, classes);
       double seconds = (System.nanoTime() - started) / 1e9;
       List<Placement> acknowledged =
           members.stream()
@@ -139,10 +138,10 @@ public final class DemoVerb extends Verb {
       }
       System.err.println("Comparing every placement with what each replica holds ...");
       Verification.Result verification =
-          new Verification(records, addresses).verify(client, acknowledged, classes.preempted());
+          new Verification(store.schedulers(), addresses).verify(client, acknowledged, classes.preempted());
       List<ReplicaStatus> statuses = addresses.stream().map(client::status).toList();
       return DemoReport.of(
-          new DemoReport.Work(members, classes.lines(records.workload().tasks())),
+          new DemoReport.Work(members, classes.lines(workload.tasks())),
           verification,
           leaders.changes(),
           new DemoReport.Times(seconds, timeline.parts()),
@@ -151,7 +150,7 @@ public final class DemoVerb extends Verb {
   }
 
   /** The replicas, the demo's client, and the schedulers that use it. */
-  private record Store(LocalCluster cluster, OrdinalClient client, SchedulerGroup schedulers) {}
+  private record Store(LocalCluster cluster, OrdinalClient client, Schedulers schedulers) {}
 
   private List<SchedulerReport> work(
       int tasks, Store store, LeaderWatch leaders, Timeline timeline, QosTally classes)

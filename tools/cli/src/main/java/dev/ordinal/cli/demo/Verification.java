@@ -1,5 +1,6 @@
 package dev.ordinal.cli.demo;
 
+import dev.ordinal.demo.run.Schedulers;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
@@ -13,8 +14,6 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.demo.stored.EcsRecords;
-import dev.ordinal.demo.stored.StoreCheck;
 import dev.ordinal.local.Digests;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 final class Verification {
   private static final Duration CATCH_UP_MAX = Duration.ofSeconds(60);
 
-  private final EcsRecords records;
+  private final Schedulers schedulers;
   private final List<String> addresses;
   private final List<String> faults = new ArrayList<>();
 
@@ -58,8 +57,8 @@ final class Verification {
     }
   }
 
-  Verification(EcsRecords records, List<String> addresses) {
-    this.records = records;
+  Verification(Schedulers schedulers, List<String> addresses) {
+    this.schedulers = schedulers;
     this.addresses = addresses;
   }
 
@@ -76,7 +75,7 @@ final class Verification {
     if (new LinkedHashSet<>(digests.values()).size() != 1) {
       faults.add("the replicas' digests differ at order ID %s: %s".formatted(order, digests));
     }
-    faults.addAll(StoreCheck.faults(records, sameRows(order), acknowledged));
+    faults.addAll(schedulers.faults(sameRows(order), acknowledged));
     checkPlacedOnce(client, order, preempted);
     return new Result(order, digests, faults);
   }
@@ -126,7 +125,7 @@ final class Verification {
             all.completeExceptionally(cause);
           }
         };
-    try (Subscription _ = client.subscribe(OrderId.NONE, List.of(StoreCheck.TASKS), count)) {
+    try (Subscription _ = client.subscribe(OrderId.NONE, List.of(schedulers.taskPrefix()), count)) {
       all.get(CATCH_UP_MAX.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       faults.add("the journal could not be replayed through order ID %s: %s".formatted(order, e));
@@ -134,7 +133,7 @@ final class Verification {
     }
     // A victim is told to stop, and then ends.
     preempted.forEach(task ->
-        writes.merge(Key.of(StoreCheck.TASKS.text() + EcsRecords.id(task)), -2, Integer::sum));
+        writes.merge(schedulers.key(task), -2, Integer::sum));
     writes.forEach((key, times) -> {
       if (times != 1) {
         faults.add("%s was written %,d times".formatted(key, times));

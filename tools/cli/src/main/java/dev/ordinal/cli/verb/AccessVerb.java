@@ -1,13 +1,13 @@
 package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.extension.RightOptions;
 import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessEntries;
 import dev.ordinal.client.AccessEntry;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.AllocateGrant;
 import dev.ordinal.client.Key;
-import dev.ordinal.manager.program.StoredRights;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,7 +125,7 @@ public final class AccessVerb {
         description = "Has all rights under PREFIX and may grant them. '' is the whole store.")
     private List<String> admin = List.of();
 
-    @Mixin private ClusterRightOptions clusters = new ClusterRightOptions();
+    @Mixin private RightOptions clusters = RightOptions.load();
 
     /** The rules that were named; {@code identities} have the role. */
     private List<AccessEntry> rules(@Nullable List<String> identities) {
@@ -184,9 +184,7 @@ public final class AccessVerb {
         role,
         access -> {
           AccessEntries.Change done = access.entries().apply(rules, List.of(), false);
-          if (role.clusters.namesTeam()) {
-            StoredRights.voiding(access).ofRole(role.role).forEach(role::say);
-          }
+          role.clusters.warnings(access, role.role).forEach(role::say);
           return done;
         });
   }

@@ -1,6 +1,6 @@
 package dev.ordinal.demo.model;
 
-/** A resource of a node that tasks share. Each is a separate counter in the store. */
+/** A resource of a node that tasks share. */
 public sealed interface NodeResource {
   /** In thousandths of a core. */
   record Cpu() implements NodeResource {}

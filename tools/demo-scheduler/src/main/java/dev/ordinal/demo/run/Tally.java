@@ -64,7 +64,7 @@ public final class Tally {
   }
 
   /** Nobody will read the answers to the transactions in flight. */
-  void abandoned() {
+  public void abandoned() {
     unknown += unanswered;
     unanswered = 0;
   }

@@ -1,4 +1,4 @@
-/** Competing schedulers, which give their tasks to the engine and count the results. */
+/** What the demo asks of its schedulers, and how it counts their results. */
 @NullMarked
 package dev.ordinal.demo.run;
 

@@ -7,7 +7,6 @@ import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Qos;
 import dev.ordinal.demo.model.ResourceRequest;
-import dev.ordinal.manager.placement.GpuRequirements;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +26,9 @@ import java.util.stream.Stream;
 public final class WorkloadReader {
   /** The most CPU or memory that the records of ECS hold. */
   static final long AMOUNT_MAX = Integer.MAX_VALUE;
+
+  /** The longest list of GPU models that the records of ECS hold. */
+  static final int MODELS_LENGTH_MAX = 512;
 
   public static final List<String> NODE_COLUMNS =
       List.of("sn", "cpu_milli", "memory_mib", "gpu", "model");
@@ -132,9 +134,8 @@ public final class WorkloadReader {
     if (models.stream().anyMatch(String::isBlank)) {
       throw row.malformed("gpu_spec", "empty, or models joined with | as in V100M16|V100M32");
     }
-    if (spec.length() > GpuRequirements.MODELS_LENGTH_MAX) {
-      throw row.malformed(
-          "gpu_spec", "at most %d characters".formatted(GpuRequirements.MODELS_LENGTH_MAX));
+    if (spec.length() > MODELS_LENGTH_MAX) {
+      throw row.malformed("gpu_spec", "at most %d characters".formatted(MODELS_LENGTH_MAX));
     }
     return models;
   }

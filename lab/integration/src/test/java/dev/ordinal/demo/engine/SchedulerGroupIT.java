@@ -1,4 +1,4 @@
-package dev.ordinal.demo.run;
+package dev.ordinal.demo.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -17,6 +17,10 @@ import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.demo.model.ResourceRequest;
+import dev.ordinal.demo.run.DemoPolicy;
+import dev.ordinal.demo.run.SchedulerListener;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.run.SchedulerSettings;
 import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.demo.stored.StoreCheck;
 import dev.ordinal.demo.workload.BuiltInWorkload;

@@ -1,4 +1,4 @@
-package dev.ordinal.demo.run;
+package dev.ordinal.demo.engine;
 
 import com.google.common.collect.Lists;
 import dev.ordinal.demo.stored.EcsRecords;

@@ -1,14 +1,17 @@
-package dev.ordinal.cli.verb;
+package dev.ordinal.extension;
 
+import dev.ordinal.cli.extension.RightOptions;
+import dev.ordinal.client.AccessControl;
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Key;
 import dev.ordinal.manager.access.ClusterRight;
+import dev.ordinal.manager.program.StoredRights;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The rights that cluster managers enforce: a picocli mixin. */
-final class ClusterRightOptions {
+final class ClusterRightOptions implements RightOptions {
   @Option(
       names = "--read-cluster",
       paramLabel = "CLUSTER",
@@ -93,11 +96,13 @@ final class ClusterRightOptions {
       description = "A team may join this namespace of Cloud Map, and add services to it.")
   private List<String> useNamespace = List.of();
 
-  boolean namesTeam() {
-    return !team.isEmpty();
+  @Override
+  public List<String> warnings(AccessControl access, String role) {
+    return team.isEmpty() ? List.of() : StoredRights.voiding(access).ofRole(role);
   }
 
-  List<AccessRule> grantsTo(String role) {
+  @Override
+  public List<AccessRule> grantsTo(String role) {
     List<AccessRule> grants = new ArrayList<>();
     for (ClusterRight right : ClusterRight.values()) {
       AccessRule.Right stored = right.needsWrite() ? AccessRule.Right.WRITE : AccessRule.Right.READ;

@@ -1,5 +1,6 @@
 package dev.ordinal.demo.workload;
 
+import dev.ordinal.demo.engine.Strategies;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.NodeShape;
 import dev.ordinal.demo.model.PendingTask;
@@ -43,7 +44,7 @@ public record Run(List<Placement> placements, Map<PendingTask, Failure> unplaced
     List<Instance> instances =
         cluster.nodes().stream().map(node -> empty(records.id(node), node.shape())).toList();
     Planner planner = new Planner(instances, new SplittableRandom(seed));
-    Rules rules = new Rules("", List.of(), false, List.of(policy.strategy(cluster)));
+    Rules rules = new Rules("", List.of(), false, List.of(Strategies.of(policy, cluster)));
     List<Placement> placements = new ArrayList<>();
     Map<PendingTask, Failure> unplaced = new LinkedHashMap<>();
     for (PendingTask task : tasks) {

@@ -1,13 +1,19 @@
-package dev.ordinal.demo.run;
+package dev.ordinal.demo.engine;
 
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.demo.model.CommitMode;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.demo.model.ResourceRequest;
+import dev.ordinal.demo.run.SchedulerListener;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.run.SchedulerSettings;
+import dev.ordinal.demo.run.Tally;
 import dev.ordinal.demo.stored.EcsRecords;
 import dev.ordinal.engine.Engine;
 import dev.ordinal.engine.Round;
@@ -15,6 +21,7 @@ import dev.ordinal.engine.RoundListener;
 import dev.ordinal.engine.preemption.Preemption;
 import dev.ordinal.engine.preemption.PreemptionRequest;
 import dev.ordinal.engine.preemption.plan.PreemptionOptions;
+import dev.ordinal.engine.work.EngineSettings;
 import dev.ordinal.engine.work.ItemResult;
 import dev.ordinal.engine.work.NewTask;
 import dev.ordinal.engine.work.NoPlace;
@@ -49,6 +56,11 @@ import java.util.SplittableRandom;
 final class DemoScheduler implements RoundListener {
   /** So many rounds in a row may fail without placing a task. */
   private static final int OUTAGES_MAX = 10;
+
+  /** With two transactions, a scheduler plans one while the store commits the other. */
+  private static final int IN_FLIGHT_MIN = 2;
+
+  private static final int ATTEMPTS_MAX = 1_000;
 
   private final ClusterStore store;
   private final EcsRecords records;
@@ -102,7 +114,7 @@ final class DemoScheduler implements RoundListener {
       hasSent = false;
       Catalog _ = store.currentAtStart();
       try {
-        offerAll(engine.round(EcsRecords.CLUSTER, settings.forEngine(), this));
+        offerAll(engine.round(EcsRecords.CLUSTER, forEngine(settings.shape()), this));
       } catch (EcsException failure) {
         tally.abandoned();
         if (!hasSent || ++outages > OUTAGES_MAX || Thread.currentThread().isInterrupted()) {
@@ -111,6 +123,22 @@ final class DemoScheduler implements RoundListener {
       }
     } while (hasSent && !open.isEmpty());
     return open.size() < before;
+  }
+
+  private static EngineSettings forEngine(PlanShape shape) {
+    EngineSettings.Detection detection =
+        switch (shape.detection()) {
+          case RESOURCE -> EngineSettings.Detection.RESOURCE;
+          case NODE -> EngineSettings.Detection.INSTANCE;
+          case JOURNAL -> EngineSettings.Detection.JOURNAL;
+        };
+    return new EngineSettings(
+        shape.batch(),
+        shape.alternatives(),
+        Math.max(IN_FLIGHT_MIN, SchedulerSettings.TASKS_IN_FLIGHT / shape.batch()),
+        ATTEMPTS_MAX,
+        detection,
+        shape.commit() == CommitMode.GANG);
   }
 
   /** Preempts for the waiting tasks, the highest first. Returns whether that changed anything. */
@@ -179,7 +207,7 @@ final class DemoScheduler implements RoundListener {
 
   private TaskTemplate template(Kind kind) {
     TaskDefinition definition = records.definition(kind.request());
-    Strategy strategy = settings.policy().strategy(records.workload().cluster());
+    Strategy strategy = Strategies.of(settings.policy(), records.workload().cluster());
     Rules rules = new Rules("family:" + definition.family(), List.of(), false, List.of(strategy));
     return TaskTemplate.of(EcsRecords.CLUSTER, definition, rules, settings.name())
         .with(

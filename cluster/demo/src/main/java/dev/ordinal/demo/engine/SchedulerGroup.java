@@ -1,9 +1,19 @@
-package dev.ordinal.demo.run;
+package dev.ordinal.demo.engine;
 
+import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Row;
 import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.Concurrently;
+import dev.ordinal.demo.run.SchedulerListener;
+import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.run.SchedulerSettings;
+import dev.ordinal.demo.run.Schedulers;
+import dev.ordinal.demo.run.StoreFailure;
 import dev.ordinal.demo.stored.ClusterSetup;
 import dev.ordinal.demo.stored.EcsRecords;
+import dev.ordinal.demo.stored.StoreCheck;
 import dev.ordinal.kit.SharingControl;
 import dev.ordinal.manager.catalog.Announcement;
 import dev.ordinal.manager.catalog.Catalog;
@@ -17,10 +27,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /** Competing schedulers. Each has its own thread and engine, and all read one mirror. */
-public final class SchedulerGroup implements AutoCloseable {
+public final class SchedulerGroup implements Schedulers {
   private static final long PUBLISH_MILLIS = 250;
 
   private final EcsRecords records;
@@ -31,14 +40,7 @@ public final class SchedulerGroup implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("figures").factory());
 
-  /** The store did not answer, or takes no more writes. */
-  public static final class StoreFailure extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    private StoreFailure(EcsException cause) {
-      super(cause.getMessage(), cause);
-    }
-  }
+  private boolean isWatched;
 
   /** A scheduler, with a store that labels and counts its transactions. */
   private record Member(SchedulerSettings settings, ClusterStore store) {}
@@ -57,18 +59,26 @@ public final class SchedulerGroup implements AutoCloseable {
     }
   }
 
+  /** Publishes each scheduler's statistics for the console, from the registration on. */
+  public void showInConsole() {
+    isWatched = true;
+  }
+
   /** Writes the instances and the task definitions, and loads them into the mirror. */
+  @Override
   public void register() {
     try {
       Catalog _ = store.currentAtStart();
       ClusterSetup.register(store, records);
     } catch (EcsException failure) {
-      throw new StoreFailure(failure);
+      throw new StoreFailure(failure.getMessage(), failure);
+    }
+    if (isWatched) {
+      publishFigures();
     }
   }
 
-  /** Publishes each scheduler's figures for the console, until the group is closed. */
-  public void publishFigures() {
+  private void publishFigures() {
     for (Member member : members) {
       String name = member.settings().name();
       Announcement announcement = member.store().announcement(name);
@@ -79,21 +89,14 @@ public final class SchedulerGroup implements AutoCloseable {
     }
   }
 
-  /**
-   * Deals the tasks to the schedulers in turn, and runs them until every task is placed or given
-   * up.
-   *
-   * @param listener is called by all their threads
-   * @return what each did, in their order
-   * @throws ExecutionException if one fails; the others are interrupted
-   */
+  @Override
   public List<SchedulerReport> work(SchedulerListener listener)
       throws InterruptedException, ExecutionException {
     List<DemoScheduler> schedulers = new ArrayList<>();
     for (Member member : members) {
+      List<PendingTask> share = records.workload().share(schedulers.size(), members.size());
       schedulers.add(
-          new DemoScheduler(
-              member.store(), records, member.settings(), listener, share(schedulers.size())));
+          new DemoScheduler(member.store(), records, member.settings(), listener, share));
     }
     boolean _ = any(schedulers, DemoScheduler::place);
     if (records.workload().hasQos()) {
@@ -116,7 +119,7 @@ public final class SchedulerGroup implements AutoCloseable {
         hasChanged |= any(schedulers, DemoScheduler::place);
       } while (hasChanged);
     } catch (EcsException failure) {
-      throw new StoreFailure(failure);
+      throw new StoreFailure(failure.getMessage(), failure);
     }
   }
 
@@ -129,17 +132,25 @@ public final class SchedulerGroup implements AutoCloseable {
           .contains(true);
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof EcsException cause) {
-        throw new StoreFailure(cause);
+        throw new StoreFailure(cause.getMessage(), cause);
       }
       throw failure;
     }
   }
 
-  private List<PendingTask> share(int member) {
-    List<PendingTask> tasks = records.workload().tasks();
-    return IntStream.iterate(member, index -> index < tasks.size(), index -> index + members.size())
-        .mapToObj(tasks::get)
-        .toList();
+  @Override
+  public Key taskPrefix() {
+    return StoreCheck.TASKS;
+  }
+
+  @Override
+  public Key key(PendingTask task) {
+    return Key.of(StoreCheck.TASKS.text() + EcsRecords.id(task));
+  }
+
+  @Override
+  public List<String> faults(List<Row> rows, List<Placement> acknowledged) {
+    return StoreCheck.faults(records, rows, acknowledged);
   }
 
   @Override
