@@ -1,9 +1,10 @@
 package dev.ordinal.bench.placement;
 
 import dev.ordinal.client.Value;
+import dev.ordinal.demo.scheduler.Scheduler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,8 +16,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scheduler with its own connection and cache. In each round it ends its oldest tasks and places
- * new ones, so that it keeps its part of a cluster that is 90 % full.
+ * A {@link Scheduler} with its own connection and cache. In each round it ends its oldest tasks and
+ * places new ones, so that it keeps its part of a cluster that is 90 % full.
  *
  * <p>A task that fits nowhere is skipped, as long as the {@link SkipBudget} allows that. Otherwise
  * it waits, and the next round ends one more task for it. So a list of tasks that cannot fill 90 %
@@ -44,8 +45,10 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   private final long share;
   private final Queue<Binding> running = new ArrayDeque<>();
 
-  /** The tasks that are not placed yet, with the time of their first attempt. */
-  private final Map<Long, Long> waiting = new LinkedHashMap<>();
+  private final Scheduler<Long, Integer> scheduler;
+
+  /** The time of the first attempt, for each waiting task. */
+  private final Map<Long, Long> firstAttempts = new HashMap<>();
 
   /** The waiting tasks that fitted nowhere in the last round. */
   private int unfit;
@@ -78,6 +81,7 @@ public final class CompetingScheduler implements PlacementStore.Listener {
   public CompetingScheduler(Run run, int index, PlacementStore store) {
     this.run = run;
     this.store = store;
+    this.scheduler = new Scheduler<>(run.batch);
     this.trace = run.scenario.trace();
     this.scarcest = trace.scarcest();
     this.cache = new ClusterCache(trace, run.present);
@@ -112,21 +116,17 @@ public final class CompetingScheduler implements PlacementStore.Listener {
     for (int i = 0; i < unfit && canEnd(ends); i++) {
       ends.add(endOldest());
     }
-    Resources[] free = cache.freeAfter(ends);
     List<Decision.Choice> choices = new ArrayList<>();
-    List.copyOf(waiting.keySet()).forEach(task -> choose(task, free, choices));
-    long now = run.tally.now();
-    for (int drawn = 0; waiting.size() < run.batch && drawn < trace.requests().size(); drawn++) {
-      long task = run.tasks.getAsLong();
-      waiting.put(task, now);
-      run.tally.skips().taskArrived();
-      choose(task, free, choices);
+    for (Scheduler.Choice<Long, Integer> each : scheduler.decide(new Batch(ends))) {
+      int placementsSeen = cache.placementsSeen(each.candidates().getFirst());
+      choices.add(
+          new Decision.Choice(each.task(), each.candidates(), placementsSeen, run.rows.get()));
     }
     if (choices.isEmpty() && ends.isEmpty() && !running.isEmpty()) {
       // A transaction must do something.
       ends.add(endOldest());
     }
-    unfit = waiting.size() - choices.size();
+    unfit = scheduler.waiting() - choices.size();
     return new Decision(position, ends, choices);
   }
 
@@ -140,31 +140,63 @@ public final class CompetingScheduler implements PlacementStore.Listener {
     return oldest;
   }
 
-  private void choose(long task, Resources[] free, List<Decision.Choice> choices) {
-    Resources need = trace.need(task);
-    List<Integer> nodes = policy.of(need, free);
-    if (nodes.isEmpty()) {
+  /** The tasks of one round, and the capacity that is free after its ends. */
+  private final class Batch implements Scheduler.Plan<Long, Integer> {
+    private final Resources[] free;
+    private final long now = run.tally.now();
+    private int drawn;
+
+    Batch(List<Binding> ends) {
+      this.free = cache.freeAfter(ends);
+    }
+
+    @Override
+    public @Nullable Long nextTask() {
+      if (drawn++ >= trace.requests().size()) {
+        return null;
+      }
+      Long task = run.tasks.getAsLong();
+      firstAttempts.put(task, now);
+      run.tally.skips().taskArrived();
+      return task;
+    }
+
+    @Override
+    public List<Integer> candidates(Long task) {
+      return policy.of(trace.need(task), free);
+    }
+
+    @Override
+    public void take(Long task, Integer node) {
+      free[node] = free[node].minus(trace.need(task));
+    }
+
+    @Override
+    public boolean givesUp(Long task) {
       // Without a task to end, waiting would not help.
-      if (run.tally.skips().trySkip() || running.isEmpty() || !trace.fitsAnEmptyNode(need)) {
-        waiting.remove(task);
+      boolean isSkipped =
+          run.tally.skips().trySkip()
+              || running.isEmpty()
+              || !trace.fitsAnEmptyNode(trace.need(task));
+      if (isSkipped) {
+        firstAttempts.remove(task);
         run.tally.skipped();
       }
-      return;
+      return isSkipped;
     }
-    int best = nodes.getFirst();
-    free[best] = free[best].minus(need);
-    choices.add(new Decision.Choice(task, nodes, cache.placementsSeen(best), run.rows.get()));
   }
 
   private synchronized CompletableFuture<Long> answered(PlacementStore.Answer answer) {
     long now = run.tally.now();
     long before = held;
     for (Binding binding : answer.placed()) {
-      run.tally.placed(now - Objects.requireNonNull(waiting.remove(binding.task())));
+      Long task = binding.task();
+      scheduler.placed(task);
+      run.tally.placed(now - Objects.requireNonNull(firstAttempts.remove(task)));
       hold(binding);
     }
     lastPlaced = held - before;
-    run.tally.refused(waiting.size() - unfit);
+    run.tally.refused(scheduler.waiting() - unfit);
     if (failure != null) {
       return CompletableFuture.failedFuture(failure);
     }
