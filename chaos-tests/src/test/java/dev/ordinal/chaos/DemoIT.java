@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -50,31 +50,43 @@ class DemoIT {
     assertThat(result.get("placed").asInt() + result.get("unplaced").asInt()).isEqualTo(400);
   }
 
+  @Test
+  void oneSchedulerPlacesTheTraceAsTheReferenceDoes() throws Exception {
+    JsonNode result = checkedOnTheTrace("--schedulers=1", "--policy=first-fit", "--replicas=1");
+
+    assertThat(result.get("placed").asInt()).isEqualTo(7_784);
+    assertThat(result.get("conflicts").asInt()).isZero();
+  }
+
+  @Tag("long")
+  @Test
+  void bestFitPlacesTheTraceAsTheReferenceDoes() throws Exception {
+    JsonNode result = checkedOnTheTrace("--schedulers=1", "--policy=best-fit");
+
+    assertThat(result.get("placed").asInt()).isEqualTo(7_669);
+  }
+
   @Tag("long")
   @ParameterizedTest
-  @CsvSource({"first-fit, 7784", "best-fit, 7669"})
-  void oneSchedulerPlacesTheTraceAsTheReferenceDoes(String policy, int placed) throws Exception {
+  @ValueSource(strings = {"fullest-of-8", "least-fragmented", "random", "first-fit", "best-fit"})
+  void theIndependentCheckerAcceptsCompetingSchedulersOfEveryPolicy(String policy)
+      throws Exception {
+    JsonNode result = checkedOnTheTrace("--policy=" + policy, "--batch=25", "--alternatives=3");
+
+    assertThat(result.get("placed").asInt() + result.get("unplaced").asInt()).isEqualTo(8_152);
+  }
+
+  /** Runs the demo on the real trace, and gives its placements to the trace's own checker. */
+  private JsonNode checkedOnTheTrace(String... options) throws Exception {
     Path trace = trace();
     String nodes = trace.resolve("openb_node_list_all_node.csv").toString();
     String pods = trace.resolve("openb_pod_list_default.csv").toString();
     String placements = folder.resolve("placements.csv").toString();
 
-    JsonNode result =
-        result(
-            Processors.TWO,
-            "--nodes",
-            nodes,
-            "--pods",
-            pods,
-            "--schedulers",
-            "1",
-            "--policy",
-            policy,
-            "--placements",
-            placements);
+    List<String> words = new ArrayList<>(List.of(options));
+    words.addAll(List.of("--nodes", nodes, "--pods", pods, "--placements", placements));
+    JsonNode result = result(Processors.TWO, words.toArray(String[]::new));
     assertThat(result.get("verified").asBoolean()).isTrue();
-    assertThat(result.get("placed").asInt()).isEqualTo(placed);
-    assertThat(result.get("conflicts").asInt()).isZero();
     String checker = trace.resolve("check_placement.py").toString();
     Program.run(
         0,
@@ -89,6 +101,7 @@ class DemoIT {
                 "--placements",
                 placements)
             .redirectErrorStream(true));
+    return result;
   }
 
   @Test
@@ -169,7 +182,9 @@ class DemoIT {
           .atMost(Duration.ofMinutes(3))
           .until(() -> !demo.isAlive() || Files.readString(output).contains("stays open"));
       String said = Files.readString(output);
-      assertThat(said).contains("4 schedulers placed 40 tasks").doesNotContain("Exception");
+      assertThat(said)
+          .contains("--watch needs the cluster manager", "4 schedulers placed 40 tasks")
+          .doesNotContain("Exception");
       String console = said.replaceAll("(?s).*The console is at (\\S+)#.*", "$1");
       assertThat(Http.get(console)).contains("<title>Ordinal");
     } finally {

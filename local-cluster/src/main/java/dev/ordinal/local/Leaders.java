@@ -49,4 +49,32 @@ public final class Leaders {
     }
     throw new IllegalStateException("no replica leads for " + patience);
   }
+
+  /**
+   * Waits until every replica knows a leader. Until then, a new store has no feature level that
+   * allows pools, and may not survive the loss of a replica.
+   *
+   * @throws IllegalStateException if one does not within {@code timeout}
+   */
+  public static void awaitFollowers(OrdinalClient client, Duration timeout)
+      throws InterruptedException {
+    long until = System.nanoTime() + timeout.toNanos();
+    for (String address : client.addresses()) {
+      while (!knowsLeader(client, address)) {
+        if (System.nanoTime() - until > 0) {
+          throw new IllegalStateException(
+              "%s knows no leader after %s".formatted(address, timeout));
+        }
+        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+      }
+    }
+  }
+
+  private static boolean knowsLeader(OrdinalClient client, String address) {
+    try {
+      return client.status(address).leader() != 0;
+    } catch (OrdinalException starting) {
+      return false;
+    }
+  }
 }

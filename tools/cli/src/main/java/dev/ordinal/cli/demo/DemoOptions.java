@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -45,7 +46,8 @@ final class DemoOptions {
       paramLabel = "POLICY",
       description =
           "fullest-of-8, least-fragmented, random, first-fit or best-fit; with the last two all"
-              + " schedulers want the same node, and conflict often (default: ${DEFAULT-VALUE}).")
+              + " schedulers want the same node, and conflict often. least-fragmented needs the"
+              + " cluster manager (default: ${DEFAULT-VALUE}).")
   private String policy = "fullest-of-8";
 
   @Option(
@@ -53,7 +55,7 @@ final class DemoOptions {
       paramLabel = "DETECTION",
       defaultValue = "resource",
       description =
-          "What makes placements conflict: resource (a counter would leave its bounds),"
+          "What makes placements conflict: resource (the node lacks the capacity),"
               + " node (the node changed) or journal (anything changed); default:"
               + " ${DEFAULT-VALUE}.")
   private Detection detection = Detection.RESOURCE;
@@ -81,8 +83,8 @@ final class DemoOptions {
       names = "--alternatives",
       paramLabel = "N",
       description =
-          "Most nodes named for a task, 1 to 10: what the policy chose, then others if a"
-              + " conflict is likely; the store takes the first that still fits"
+          "Most nodes named for a task, 1 to 10: what the policy chose, then others in case of a"
+              + " conflict over resources; the store takes the first that still fits"
               + " (default: ${DEFAULT-VALUE}).")
   private int alternatives = 1;
 
@@ -102,7 +104,8 @@ final class DemoOptions {
       names = "--qos",
       description =
           "Rank the tasks by their column qos: Guaranteed, LS, Burstable, BE."
-              + " Once the cluster is full, waiting tasks preempt lower ones.")
+              + " Once the cluster is full, waiting tasks preempt lower ones."
+              + " It needs the cluster manager.")
   private boolean qos;
 
   @ArgGroup(exclusive = false)
@@ -145,6 +148,16 @@ final class DemoOptions {
           "--placements must name a file in a folder that exists, was " + placements);
     }
     settings(0);
+  }
+
+  /** An option that was given, and that the schedulers on pools do not have. */
+  Optional<String> needingEngine() {
+    if (qos) {
+      return Optional.of("--qos");
+    }
+    return DemoPolicy.named(policy) == DemoPolicy.LEAST_FRAGMENTED
+        ? Optional.of("--policy " + policy)
+        : Optional.empty();
   }
 
   int replicas() {

@@ -1,14 +1,16 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.demo.run.Schedulers;
-import dev.ordinal.cli.extension.ClusterExtension;
+import dev.ordinal.local.Leaders;
 import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.extension.ClusterExtension;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.ReplicaStatus;
 import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.pool.PoolSchedulers;
 import dev.ordinal.demo.run.SchedulerListener;
 import dev.ordinal.demo.run.SchedulerReport;
+import dev.ordinal.demo.run.Schedulers;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.WorkloadWriter;
 import dev.ordinal.local.LocalCluster;
@@ -16,7 +18,9 @@ import dev.ordinal.local.LocalConsole;
 import dev.ordinal.terminal.Verb;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +35,7 @@ import picocli.CommandLine.Spec;
             + " checks that nothing was lost and no node was overbooked.")
 public final class DemoVerb extends Verb {
   private static final Duration DOWNTIME = Duration.ofSeconds(3);
+  private static final Duration START_MAX = Duration.ofMinutes(3);
 
   @Mixin private DemoOptions options = new DemoOptions();
 
@@ -44,7 +49,9 @@ public final class DemoVerb extends Verb {
 
   @Option(
       names = "--watch",
-      description = "Run slowly, and show it in the console, which stays open until Ctrl-C.")
+      description =
+          "Run slowly, and show it in the console, which stays open until Ctrl-C."
+              + " It needs the cluster manager.")
   private boolean watch;
 
   @SuppressWarnings("NullAway.Init") // picocli sets it before call()
@@ -61,7 +68,8 @@ public final class DemoVerb extends Verb {
       throw new IllegalArgumentException(
           "--watch slows the demo down and does not end, so it has no --json; give one of them");
     }
-    ClusterExtension extension = ClusterExtension.neededBy("the demo");
+    Optional<String> forEngine = watch ? Optional.of("--watch") : options.needingEngine();
+    Optional<ClusterExtension> engine = forEngine.map(ClusterExtension::neededBy);
     PlacementWorkload workload = options.workload();
     System.err.println(
         Story.opening(
@@ -69,13 +77,17 @@ public final class DemoVerb extends Verb {
             workload.cluster().size(),
             options.schedulers(),
             options.replicas()));
+    forEngine.map(Story::engine).ifPresent(System.err::println);
     if (verbose) {
       System.err.println(options.description());
     }
     Timeline timeline = new Timeline(System::nanoTime);
     try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data());
         OrdinalClient client = OrdinalClient.builder(cluster.addresses()).name("demo").build();
-        Schedulers group = extension.schedulers(client, workload, options.settings(), watch)) {
+        Schedulers group =
+            engine.isPresent()
+                ? engine.get().schedulers(client, workload, options.settings(), watch)
+                : new PoolSchedulers(client, workload, options.settings())) {
       Store store = new Store(cluster, client, group);
       return watch ? watched(workload, store, timeline) : print(run(workload, store, timeline));
     }
@@ -83,7 +95,8 @@ public final class DemoVerb extends Verb {
 
   private int watched(PlacementWorkload workload, Store store, Timeline timeline) throws Exception {
     LocalCluster cluster = store.cluster();
-    try (LocalConsole console = ClusterExtension.neededBy("--watch").console(cluster.addresses(), LocalConsole.PORT)) {
+    try (LocalConsole console =
+        ClusterExtension.neededBy("--watch").console(cluster.addresses(), LocalConsole.PORT)) {
       System.err.printf(
           "The console is at %s/#/cluster%nThe schedulers begin in %d s.%n",
           console.url(), SlowMotion.HEAD_START.toSeconds());
@@ -113,9 +126,11 @@ public final class DemoVerb extends Verb {
         + (report.verified() && !report.classes().isEmpty() ? QosTally.text(report.classes()) : "");
   }
 
-  private DemoReport run(PlacementWorkload workload, Store store, Timeline timeline) throws Exception {
+  private DemoReport run(PlacementWorkload workload, Store store, Timeline timeline)
+      throws Exception {
     List<String> addresses = store.cluster().addresses();
     OrdinalClient client = store.client();
+    Leaders.awaitFollowers(client, START_MAX);
     long started = System.nanoTime();
     try (LeaderWatch leaders = new LeaderWatch(addresses)) {
       store.schedulers().register();
@@ -138,7 +153,8 @@ public final class DemoVerb extends Verb {
       }
       System.err.println("Comparing every placement with what each replica holds ...");
       Verification.Result verification =
-          new Verification(store.schedulers(), addresses).verify(client, acknowledged, classes.preempted());
+          new Verification(store.schedulers(), addresses)
+              .verify(client, acknowledged, classes.preempted());
       List<ReplicaStatus> statuses = addresses.stream().map(client::status).toList();
       return DemoReport.of(
           new DemoReport.Work(members, classes.lines(workload.tasks())),
@@ -156,15 +172,17 @@ public final class DemoVerb extends Verb {
       int tasks, Store store, LeaderWatch leaders, Timeline timeline, QosTally classes)
       throws Exception {
     Progress progress = new Progress();
-    List<SchedulerListener> listeners =
-        watch
-            ? List.of(progress, timeline, classes, new SlowMotion(tasks))
-            : List.of(progress, timeline, classes);
+    List<SchedulerListener> listeners = new ArrayList<>(List.of(progress, timeline, classes));
+    if (watch) {
+      listeners.add(new SlowMotion(tasks));
+    }
     LiveLine line = new LiveLine(System.err, progress, leaders, tasks);
     try (line;
-        LeaderKill kill = new LeaderKill(watch ? SlowMotion.DOWNTIME : DOWNTIME, timeline)) {
+        LeaderKill kill = new LeaderKill(store.cluster(), leaders, timeline, line::say)) {
       if (options.killsLeader(!json)) {
-        kill.arm(store.cluster(), leaders, () -> progress.settled() >= tasks / 2, line::say);
+        listeners.add(
+            kill.when(
+                () -> progress.settled() >= tasks / 2, watch ? SlowMotion.DOWNTIME : DOWNTIME));
       }
       timeline.beginPlacing();
       List<SchedulerReport> reports = store.schedulers().work(new Listeners(listeners));

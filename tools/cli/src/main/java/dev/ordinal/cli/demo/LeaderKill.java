@@ -1,73 +1,96 @@
 package dev.ordinal.cli.demo;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.demo.model.PendingTask;
+import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.SchedulerListener;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.ReplicaProcess;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Kills the leader's process when half of the tasks are settled, and starts it again. */
+/** Kills the leader's process once, and starts it again. */
 final class LeaderKill implements AutoCloseable {
-  private static final long LOOK_MILLIS = 5;
+  private static final Duration LOOK = Duration.ofMillis(5);
+  private static final Duration FIRST_LEADER_MAX = Duration.ofSeconds(10);
 
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("leader-kill").factory());
 
-  private final long deadMillis;
+  private final LocalCluster cluster;
+  private final LeaderWatch leaders;
   private final Timeline timeline;
+  private final Consumer<String> say;
+  private final CountDownLatch runIsOver = new CountDownLatch(1);
+  private boolean isKilled;
 
-  /** The killed replica is started again after {@code downtime}. */
-  LeaderKill(Duration downtime, Timeline timeline) {
+  LeaderKill(LocalCluster cluster, LeaderWatch leaders, Timeline timeline, Consumer<String> say) {
+    this.cluster = cluster;
+    this.leaders = leaders;
     this.timeline = timeline;
-    this.deadMillis = downtime.toMillis();
+    this.say = say;
   }
 
-  /** Starts a thread that kills the leader once {@code now} is true. */
-  void arm(LocalCluster cluster, LeaderWatch leaders, BooleanSupplier now, Consumer<String> say) {
-    thread.execute(() -> run(cluster, leaders, now, say));
+  /**
+   * Returns a listener that kills the leader after the first task for which {@code isDue} is true.
+   * The schedulers wait for the kill, because they might otherwise finish before it.
+   *
+   * @param downtime the replica is started again after this time, or at the end of the run
+   */
+  SchedulerListener when(BooleanSupplier isDue, Duration downtime) {
+    return new SchedulerListener() {
+      @Override
+      public void onPlaced(Placement placement, OrderId order) {
+        killIf(isDue, downtime);
+      }
+
+      @Override
+      public void onUnplaced(PendingTask task) {
+        killIf(isDue, downtime);
+      }
+    };
   }
 
-  /** Waits until the killed replica is restarted; cancels the kill if it has not happened. */
+  /** Waits until the killed replica is started again. */
   @Override
   public void close() {
-    thread.shutdownNow();
+    runIsOver.countDown();
     thread.close();
   }
 
-  private void run(
-      LocalCluster cluster, LeaderWatch leaders, BooleanSupplier now, Consumer<String> say) {
-    try {
-      while (!now.getAsBoolean() || leaders.leader() == 0) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-      }
-    } catch (InterruptedException nothingToKill) {
+  private synchronized void killIf(BooleanSupplier isDue, Duration downtime) {
+    if (isKilled || !isDue.getAsBoolean() || !awaitLeaderOtherThan(0, FIRST_LEADER_MAX)) {
       return;
     }
-    int node = leaders.leader();
-    ReplicaProcess leader = cluster.replica(node);
-    long killed = System.nanoTime();
+    isKilled = true;
+    ReplicaProcess leader = cluster.replica(leaders.leader());
     timeline.leaderKilled();
     leader.kill();
-    say.accept("Half-way, the leader of the store is killed: node %d.".formatted(node));
-    try {
-      while (leaders.leader() == node && millisSince(killed) < deadMillis) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-      }
-      if (leaders.leader() != node) {
-        say.accept(
-            "Node %d leads now. Nothing that was placed is lost.".formatted(leaders.leader()));
-      }
-      TimeUnit.MILLISECONDS.sleep(Math.max(0, deadMillis - millisSince(killed)));
-    } catch (InterruptedException runIsOver) {
-      // It is started again at once.
-    }
-    leader.start();
+    say.accept("Half-way, the leader of the store is killed: node %d.".formatted(leader.node()));
+    thread.execute(() -> restart(leader, downtime));
   }
 
-  private static long millisSince(long nanos) {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+  private void restart(ReplicaProcess killed, Duration downtime) {
+    long since = System.nanoTime();
+    if (awaitLeaderOtherThan(killed.node(), downtime)) {
+      say.accept("Node %d leads now. Nothing that was placed is lost.".formatted(leaders.leader()));
+    }
+    boolean _ =
+        Uninterruptibles.awaitUninterruptibly(
+            runIsOver, downtime.minusNanos(System.nanoTime() - since));
+    killed.start();
+  }
+
+  private boolean awaitLeaderOtherThan(int node, Duration timeout) {
+    long since = System.nanoTime();
+    while (leaders.leader() == node && System.nanoTime() - since < timeout.toNanos()) {
+      Uninterruptibles.sleepUninterruptibly(LOOK);
+    }
+    return leaders.leader() != node;
   }
 }

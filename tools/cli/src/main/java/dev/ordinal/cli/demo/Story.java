@@ -21,6 +21,14 @@ final class Story {
             .formatted(count(replicas, "replica")));
   }
 
+  /** Says that {@code option} takes the demo off its usual path. */
+  static String engine(String option) {
+    return String.join(
+        System.lineSeparator(),
+        option + " needs the cluster manager.",
+        "Its engine places the tasks, on counters instead of pools.");
+  }
+
   /** The result in four sentences, or the faults that were found. */
   static String ending(DemoReport report) {
     if (!report.verified()) {
@@ -36,13 +44,13 @@ final class Story {
             count(report.placed(), "task"),
             report.placingSeconds()),
         otherTimes(report),
-        "%s refused, and no node was ever overbooked."
+        "%s detected, and no node was ever overbooked."
             .formatted(
                 report.conflicts() == 1
-                    ? "1 clash was"
-                    : "%s were".formatted(count(report.conflicts(), "clash"))),
+                    ? "1 conflict was"
+                    : "%s were".formatted(count(report.conflicts(), "conflict"))),
         report.unplaced() == 0
-            ? "Every task found room."
+            ? "Every task was placed."
             : "The cluster is full, so %s."
                 .formatted(
                     report.unplaced() == 1
@@ -61,7 +69,6 @@ final class Story {
   }
 
   private static String count(long number, String thing) {
-    String plural = thing.endsWith("h") ? "es" : "s";
-    return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : plural);
+    return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
   }
 }

@@ -29,7 +29,7 @@ final class Timeline implements SchedulerListener {
   /**
    * The parts of the time, in seconds.
    *
-   * @param setUp starting the replicas, registering the nodes and loading the mirror
+   * @param setUp starting the replicas, registering the nodes and loading the schedulers' copies
    * @param election the longest pause between two commits after the leader was killed; 0 if it was
    *     not
    * @param placing until every task was placed or given up, without the election

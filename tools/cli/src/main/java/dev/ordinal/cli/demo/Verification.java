@@ -1,6 +1,5 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.demo.run.Schedulers;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
@@ -14,6 +13,7 @@ import dev.ordinal.client.Row;
 import dev.ordinal.client.Subscription;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
+import dev.ordinal.demo.run.Schedulers;
 import dev.ordinal.local.Digests;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,6 +69,8 @@ final class Verification {
   Result verify(OrdinalClient client, List<Placement> acknowledged, Set<PendingTask> preempted)
       throws InterruptedException {
     OrderId order = client.snapshot(Consistency.linearizable()).order();
+    // This comes first, because the killed replica is still starting.
+    checkPlacedOnce(client, order, preempted);
     Map<String, String> digests = new LinkedHashMap<>();
     Digests.at(client, addresses, order, CATCH_UP_MAX)
         .forEach((address, digest) -> digests.put(address, Shown.hex(digest)));
@@ -76,7 +78,6 @@ final class Verification {
       faults.add("the replicas' digests differ at order ID %s: %s".formatted(order, digests));
     }
     faults.addAll(schedulers.faults(sameRows(order), acknowledged));
-    checkPlacedOnce(client, order, preempted);
     return new Result(order, digests, faults);
   }
 
@@ -132,8 +133,7 @@ final class Verification {
       return;
     }
     // A victim is told to stop, and then ends.
-    preempted.forEach(task ->
-        writes.merge(schedulers.key(task), -2, Integer::sum));
+    preempted.forEach(task -> writes.merge(schedulers.key(task), -2, Integer::sum));
     writes.forEach((key, times) -> {
       if (times != 1) {
         faults.add("%s was written %,d times".formatted(key, times));

@@ -22,7 +22,7 @@ class StoryTest {
         .containsExactly(
             "2 schedulers placed 7,845 tasks in 2.5 s, without a single lock.",
             "Setting up the store took another 3.1 s, and the election 0.4 s.",
-            "1,583 clashes were refused, and no node was ever overbooked.",
+            "1,583 conflicts were detected, and no node was ever overbooked.",
             "The cluster is full, so 307 tasks wait.");
   }
 
@@ -61,11 +61,25 @@ class StoryTest {
     assertThat(options.description()).endsWith(used);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--qos, --qos",
+    "--policy=least-fragmented, --policy least-fragmented",
+    "--policy=best-fit, ''",
+    "--detection=node, ''"
+  })
+  void onlySomeOptionsNeedTheEngine(String option, String named) {
+    DemoOptions options = new DemoOptions();
+    var _ = new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs(option);
+
+    assertThat(options.needingEngine().orElse("")).isEqualTo(named);
+  }
+
   @Test
   void oneOfSomethingReadsRightToo() {
     assertThat(Story.ending(report(1, 1, 1)))
-        .contains("placed 1 task in", "1 clash was refused", "so 1 task waits");
-    assertThat(Story.ending(report(5, 0, 0))).endsWith("Every task found room.");
+        .contains("placed 1 task in", "1 conflict was detected", "so 1 task waits");
+    assertThat(Story.ending(report(5, 0, 0))).endsWith("Every task was placed.");
   }
 
   @Test
@@ -80,11 +94,11 @@ class StoryTest {
     assertThat(Story.ending(broken)).startsWith("NOT VERIFIED:").endsWith("over its capacity");
   }
 
-  private static DemoReport report(long placed, long waiting, long clashes) {
-    return report(placed, waiting, clashes, List.of());
+  private static DemoReport report(long placed, long waiting, long conflicts) {
+    return report(placed, waiting, conflicts, List.of());
   }
 
-  private static DemoReport report(long placed, long waiting, long clashes, List<String> faults) {
+  private static DemoReport report(long placed, long waiting, long conflicts, List<String> faults) {
     SchedulerReport.Latency latency = new SchedulerReport.Latency(1, 2, 3);
     DemoReport.Scheduler scheduler =
         new DemoReport.Scheduler(
@@ -99,8 +113,8 @@ class StoryTest {
     return new DemoReport(
         placed,
         waiting,
-        placed + clashes,
-        clashes,
+        placed + conflicts,
+        conflicts,
         Map.of(),
         1,
         placed,

@@ -2,7 +2,7 @@ package dev.ordinal.demo.model;
 
 /** The granularity of conflict detection between placements. */
 public enum Detection {
-  /** A resource of a node would be overcommitted: bounded counters, no versions. */
+  /** A resource of a node would be overcommitted. Nothing is read. */
   RESOURCE,
   /** The node got another placement since it was looked at: its version. */
   NODE,

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
  */
 public interface Schedulers extends AutoCloseable {
   /** Writes the nodes into a new store, and loads the schedulers' copy of them. */
-  void register();
+  void register() throws InterruptedException;
 
   /**
    * Deals the tasks to the schedulers in turn, and runs them until every task is placed or given

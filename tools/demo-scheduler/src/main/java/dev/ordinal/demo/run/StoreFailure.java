@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  public StoreFailure(@Nullable String message, Throwable cause) {
+  public StoreFailure(@Nullable String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }
