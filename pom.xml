@@ -14,7 +14,10 @@
     </license>
   </licenses>
 
-  <!-- Modules that become ready together start in this order: first those that most others wait for. -->
+  <!--
+    The store, and `cluster`, which lists all other modules unless -Pstore is given.
+    Modules that become ready together start in this order: first those that most others wait for.
+  -->
   <modules>
     <module>lab/style</module>
     <module>proto</module>
@@ -24,43 +27,18 @@
     <module>consensus</module>
     <module>client</module>
     <module>journal</module>
-    <module>cluster/model</module>
     <module>base/terminal</module>
     <module>base/http</module>
     <module>store-server</module>
     <module>lab/simulation</module>
     <module>tools/demo-scheduler</module>
-    <module>cluster/engine</module>
-    <module>cluster/demo</module>
-    <module>cluster/api</module>
-    <module>cluster/manager</module>
-    <module>cluster/agent</module>
-    <module>cluster/schedulers</module>
-    <module>packaging/scheduler-kit</module>
+    <module>cluster</module>
     <module>local-cluster</module>
     <module>store-embedded</module>
-    <module>cluster/testkit</module>
-    <module>cluster/console</module>
-    <module>cluster/node</module>
-    <module>cluster/cloud</module>
-    <module>cluster/ecs-cli</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
-    <module>cluster/extension</module>
-    <module>cluster/replay</module>
-    <module>lab/architecture</module>
-    <module>lab/ci</module>
     <module>lab/testbed</module>
-    <module>lab/browser</module>
-    <module>lab/bench</module>
-    <module>lab/bench-systems</module>
-    <module>lab/microbench</module>
-    <module>lab/experiment</module>
     <module>chaos-tests</module>
-    <module>packaging/distribution</module>
-    <module>packaging/bom</module>
-    <module>lab/integration</module>
-    <module>lab/compatibility</module>
   </modules>
 
   <properties>
@@ -924,8 +902,8 @@
       <!-- The shaded client, the archives and the Debian package. -->
       <id>packages</id>
       <modules>
-        <module>packaging/client-shaded</module>
-        <module>packaging/release</module>
+        <module>packaging/store</module>
+        <module>packaging</module>
       </modules>
     </profile>
     <profile>

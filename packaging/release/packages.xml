@@ -1,16 +1,18 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Makes ordinal-VERSION.tar.gz, ordinal-lab-VERSION.tar.gz and the Debian package, in target/. -->
+<!-- Makes ordinal-VERSION.tar.gz, ordinal-lab-VERSION.tar.gz and the Debian package, in target/.
+     For packaging/store, the target `archive` makes ordinal-store-VERSION.tar.gz in the same folder. -->
 <project default="all">
   <property name="root" location="${basedir}/../.."/>
   <property name="scripts" location="${root}/packaging/scripts"/>
-  <property name="out" location="${basedir}/target"/>
+  <property name="out" location="${root}/packaging/release/target"/>
   <property name="name" value="ordinal-${package.version}"/>
-  <property name="product" location="${out}/product"/>
+  <property name="product" location="${basedir}/target/product"/>
 
   <!-- An archive has the runtime of the system that builds it, so it needs that system's RocksDB and LZ4. -->
   <condition property="on.mac"><os family="mac"/></condition>
   <condition property="mac.processor" value="arm64" else="x86_64"><os arch="aarch64"/></condition>
-  <condition property="rocksdb.library" value="librocksdbjni-osx-${mac.processor}.jnilib" else="${native.library}">
+  <condition property="linux.system" value="linux-aarch64" else="linux64"><os arch="aarch64"/></condition>
+  <condition property="rocksdb.library" value="librocksdbjni-osx-${mac.processor}.jnilib" else="librocksdbjni-${linux.system}.so">
     <isset property="on.mac"/>
   </condition>
   <condition property="lz4.library" value="darwin/${os.arch}/liblz4-java.dylib" else="linux/${os.arch}/liblz4-java.so">
@@ -28,7 +30,9 @@
     </sequential>
   </macrodef>
 
-  <target name="all">
+  <!-- The libraries of the calling module, with the launcher and a runtime. -->
+  <target name="archive">
+    <mkdir dir="${out}"/>
     <!-- It takes some seconds, and is linked again only for another JDK. -->
     <exec executable="bash" failonerror="true">
       <arg value="${scripts}/link-runtime"/>
@@ -80,7 +84,7 @@
       <tarfileset dir="${root}" prefix="${name}" username="root" group="root" includes="LICENSE"/>
       <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="help.txt,launcher/*,jvm/*"/>
       <tarfileset dir="${scripts}" prefix="${name}/config" filemode="755" username="root" group="root" includes="learn"/>
-      <tarfileset dir="${basedir}" prefix="${name}/release" username="root" group="root" includes="kubernetes/*.yaml,monitoring/*"/>
+      <tarfileset dir="${root}/packaging/release" prefix="${name}/release" username="root" group="root" includes="kubernetes/*.yaml,monitoring/*"/>
       <tarfileset dir="${root}/proto/src/main/protobuf" prefix="${name}/protobuf" username="root" group="root"
                   includes="ordinal/store/**,ordinal/admin/**,ordinal/backup/**"/>
       <tarfileset dir="${product}" prefix="${name}" username="root" group="root"/>
@@ -89,7 +93,9 @@
       <tarfileset dir="${out}/runtime" prefix="${name}/runtime" filemode="755" username="root" group="root"
                   includes="bin/*,lib/jspawnhelper,lib/jexec"/>
     </tar>
+  </target>
 
+  <target name="all" depends="archive">
     <!-- Unpacked over the other, it adds the verbs that test and measure the store. -->
     <tar destfile="${out}/ordinal-lab-${package.version}.tar.gz" compression="gzip" longfile="posix">
       <tarfileset dir="${scripts}" prefix="${name}/config" username="root" group="root" includes="lab"/>

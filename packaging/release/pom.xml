@@ -14,7 +14,6 @@
   <description>The archives and the Debian package that people install</description>
 
   <properties>
-    <native.library>librocksdbjni-linux64.so</native.library>
     <debian.architecture>amd64</debian.architecture>
     <!-- Another version than the project's, to try an upgrade. -->
     <package.version>${project.version}</package.version>
@@ -76,6 +75,19 @@
       <artifactId>ordinal-scheduler-kit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Only so that it is built first: both archives have the runtime that it links. -->
+    <dependency>
+      <groupId>dev.ordinal</groupId>
+      <artifactId>ordinal-store</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Only so that its folder is there first: the second archive has the tools of the laboratory from it. -->
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -129,7 +141,6 @@
         </os>
       </activation>
       <properties>
-        <native.library>librocksdbjni-linux-aarch64.so</native.library>
         <debian.architecture>arm64</debian.architecture>
       </properties>
     </profile>

@@ -41,6 +41,15 @@ move_verb_first() {
   arguments=("${@:1:1}" ${options[@]+"${options[@]}"} "${@:2}")
 }
 
+# require_cluster_manager VERB: exits with 2 in an installation that has only the store. A checkout builds what it lacks.
+require_cluster_manager() {
+  local cli=("$root"/lib/ordinal-cli-*.jar) engine=("$root"/lib/ordinal-cluster-engine-*.jar)
+  if [ -e "${cli[0]}" ] && [ ! -e "${engine[0]}" ]; then
+    echo "ordinal: $1 needs the cluster manager, which is not installed; it comes with the package ordinal" >&2
+    exit 2
+  fi
+}
+
 is_utf8() {
   local letter=$'\xc3\xbc'
   [ ${#letter} = 1 ]

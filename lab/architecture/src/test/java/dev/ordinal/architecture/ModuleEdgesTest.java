@@ -71,7 +71,8 @@ class ModuleEdgesTest {
 
   @Test
   void theLowerLayersNeedNoToolsEvenForTheirTests() {
-    String upper = "(tools|lab|packaging)/.*|chaos-tests|cluster/(node|cloud|ecs-cli|replay|demo|extension)";
+    String upper =
+        "(tools|lab|packaging)/.*|chaos-tests|cluster/(node|cloud|ecs-cli|replay|demo|extension)";
     assertThat(modules)
         .filteredOn(module -> !module.folder().matches(upper))
         .isNotEmpty()
@@ -100,6 +101,24 @@ class ModuleEdgesTest {
     for (String folder : store) {
       assertThat(builtWith(folder)).as(folder).noneMatch(to -> to.startsWith("cluster/"));
     }
+  }
+
+  /** With {@code -Pstore}, Maven has only the modules that the parent POM lists itself. */
+  @Test
+  void theProfileOfTheStoreHasAllThatItNeeds() throws IOException {
+    String parent = Files.readString(Path.of("../../pom.xml"));
+    String list = parent.substring(0, parent.indexOf("</modules>"));
+    List<String> listed =
+        modules.stream()
+            .map(MavenModule::folder)
+            .filter(folder -> list.contains("<module>" + folder + "</module>"))
+            .toList();
+
+    assertThat(listed).contains("chaos-tests").noneMatch(folder -> folder.startsWith("cluster/"));
+    listed.forEach(folder -> assertThat(builtWith(folder)).as(folder).isSubsetOf(listed));
+    assertThat(builtWith("packaging/store"))
+        .filteredOn(folder -> !folder.equals("packaging/store"))
+        .isSubsetOf(listed);
   }
 
   @Test

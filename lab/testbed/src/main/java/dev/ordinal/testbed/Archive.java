@@ -36,6 +36,11 @@ public final class Archive {
     return built("ordinal-", ".tar.gz");
   }
 
+  /** Returns the archive without the cluster manager. */
+  public static Path store() throws IOException {
+    return built("ordinal-store-", ".tar.gz");
+  }
+
   /** Returns the archive that adds the verbs of the lab. */
   public static Path lab() throws IOException {
     return built("ordinal-lab-", ".tar.gz");

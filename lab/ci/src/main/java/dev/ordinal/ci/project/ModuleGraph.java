@@ -21,6 +21,7 @@ import org.xml.sax.SAXException;
 
 /** The modules of all profiles of the build, and their dependencies on each other. */
 public final class ModuleGraph {
+  private static final String MODULES = "//modules/module";
   private static final String OURS =
       "(/project|//profile)/dependencies/dependency[groupId='dev.ordinal']";
 
@@ -34,11 +35,9 @@ public final class ModuleGraph {
     Document parent = parse(root.resolve("pom.xml"));
     Map<String, Document> poms = new LinkedHashMap<>();
     Map<String, String> folders = new HashMap<>();
-    for (String folder : texts(parent, "//modules/module")) {
-      Document pom = parse(root.resolve(folder).resolve("pom.xml"));
-      poms.put(folder, pom);
-      folders.put(texts(pom, "/project/artifactId").getFirst(), folder);
-    }
+    readModules(root, Path.of(""), parent, poms);
+    poms.forEach(
+        (folder, pom) -> folders.put(texts(pom, "/project/artifactId").getFirst(), folder));
     ofAllTests = declared(parent, "scope='test'", folders);
     poms.forEach((folder, pom) ->
         modules.put(
@@ -48,6 +47,20 @@ public final class ModuleGraph {
                 declared(pom, "not(scope='test')", folders),
                 declared(pom, "scope='test'", folders),
                 declared(pom, "type='test-jar'", folders))));
+  }
+
+  /** A POM that lists modules stands for those. */
+  private static void readModules(
+      Path root, Path parentFolder, Document parent, Map<String, Document> into) {
+    for (String name : texts(parent, MODULES)) {
+      Path folder = parentFolder.resolve(name).normalize();
+      Document pom = parse(root.resolve(folder).resolve("pom.xml"));
+      if (texts(pom, MODULES).isEmpty()) {
+        into.put(folder.toString(), pom);
+      } else {
+        readModules(root, folder, pom, into);
+      }
+    }
   }
 
   /** Returns each module after those that it depends on. */
