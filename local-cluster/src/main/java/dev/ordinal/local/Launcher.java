@@ -56,6 +56,11 @@ public record Launcher(List<String> words, List<String> serverOptions) {
     return new Launcher(wrapped, serverOptions);
   }
 
+  /** Whether it starts the very programs that this JVM has on its class path. */
+  boolean isOfThisProgram() {
+    return words.size() == 1 && words.getFirst().equals(System.getenv(VARIABLE));
+  }
+
   /** The whole command for a verb and its arguments. */
   public List<String> command(List<String> arguments) {
     List<String> command = new ArrayList<>(words);

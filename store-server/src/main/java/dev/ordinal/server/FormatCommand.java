@@ -6,11 +6,14 @@ import dev.ordinal.server.config.ServerConfig;
 import dev.ordinal.server.data.AdminNomination;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.net.NodeAddress;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Makes the data directory of a new node. */
 @Command(
@@ -21,6 +24,8 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 final class FormatCommand implements Runnable {
+  @Spec private @Nullable CommandSpec spec;
+
   @Mixin private ClusterOptions cluster = new ClusterOptions();
 
   @Option(
@@ -85,7 +90,10 @@ final class FormatCommand implements Runnable {
     if (administrator != null) {
       new AdminNomination(administrator, true).leaveIn(node.dir());
     }
-    System.out.printf("formatted %s for node %d of cluster %s%n", node.dir(), node.number(), id);
+    Objects.requireNonNull(spec)
+        .commandLine()
+        .getOut()
+        .printf("formatted %s for node %d of cluster %s%n", node.dir(), node.number(), id);
   }
 
   private Members founders() {

@@ -1,6 +1,5 @@
 package dev.ordinal.cli.demo;
 
-import dev.ordinal.local.Leaders;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.extension.ClusterExtension;
 import dev.ordinal.cli.print.Printer;
@@ -13,8 +12,10 @@ import dev.ordinal.demo.run.SchedulerReport;
 import dev.ordinal.demo.run.Schedulers;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.WorkloadWriter;
+import dev.ordinal.local.Leaders;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalConsole;
+import dev.ordinal.local.ReplicaProcess;
 import dev.ordinal.terminal.Verb;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,7 +90,15 @@ public final class DemoVerb extends Verb {
                 ? engine.get().schedulers(client, workload, options.settings(), watch)
                 : new PoolSchedulers(client, workload, options.settings())) {
       Store store = new Store(cluster, client, group);
-      return watch ? watched(workload, store, timeline) : print(run(workload, store, timeline));
+      if (watch) {
+        return watched(workload, store, timeline);
+      }
+      int code = print(run(workload, store, timeline));
+      if (options.data() == null) {
+        // Their folder is deleted next, so they need not save their state.
+        cluster.replicas().forEach(ReplicaProcess::kill);
+      }
+      return code;
     }
   }
 
