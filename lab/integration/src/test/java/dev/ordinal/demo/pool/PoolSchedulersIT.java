@@ -64,7 +64,7 @@ class PoolSchedulersIT {
   @CsvSource({
     "RESOURCE, INCREMENTAL, 3, BOUND",
     "RESOURCE, GANG, 1, BOUND",
-    "NODE, INCREMENTAL, 1, WRITE",
+    "NODE, INCREMENTAL, 3, WRITE",
     "JOURNAL, GANG, 1, JOURNAL_MOVED",
   })
   void competingSchedulersConflictAndOverbookNothing(

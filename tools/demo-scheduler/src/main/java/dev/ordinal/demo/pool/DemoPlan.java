@@ -1,11 +1,9 @@
 package dev.ordinal.demo.pool;
 
 import dev.ordinal.client.Pool;
-import dev.ordinal.demo.model.Detection;
 import dev.ordinal.demo.model.NodePool;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
-import dev.ordinal.demo.model.PlanShape;
 import dev.ordinal.demo.model.ResourceRequest;
 import dev.ordinal.demo.run.SchedulerSettings;
 import dev.ordinal.demo.run.Tally;
@@ -30,11 +28,9 @@ final class DemoPlan {
   private final Set<ResourceRequest> tooLarge = new HashSet<>();
 
   DemoPlan(NodePool cluster, SchedulerSettings settings) {
-    PlanShape shape = settings.shape();
     this.cluster = cluster;
     this.ranking = new NodeRanking(cluster, settings.policy(), settings.seed());
-    // With the other kinds of detection, a conflict refuses all candidates alike.
-    this.candidatesMax = shape.detection() == Detection.RESOURCE ? shape.alternatives() : 1;
+    this.candidatesMax = settings.shape().alternatives();
     this.stored = new FreeCapacity[cluster.size()];
   }
 

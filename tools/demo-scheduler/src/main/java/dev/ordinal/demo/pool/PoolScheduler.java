@@ -111,7 +111,7 @@ final class PoolScheduler implements AutoCloseable {
       Key task = PoolRows.key(choice.task());
       Group.Builder group = NodePools.placement(task, RUNNING, demands(choice.candidates()));
       if (shape.detection() == Detection.NODE) {
-        group.read(NodePools.key(choice.candidates().getFirst().node().position()));
+        choice.candidates().forEach(each -> group.read(NodePools.key(each.node().position())));
       }
       // With this guard, the transaction can be sent again if its answer is lost.
       transaction.group(group.require(Guard.absent(task)).build());

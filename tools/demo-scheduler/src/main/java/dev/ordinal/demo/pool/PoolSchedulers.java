@@ -3,6 +3,7 @@ package dev.ordinal.demo.pool;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.OrdinalException;
 import dev.ordinal.client.Row;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
@@ -62,6 +63,8 @@ public final class PoolSchedulers implements Schedulers {
       return Concurrently.run(runs);
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof StoreFailure cause) {
+        throw cause;
+      } else if (failure.getCause() instanceof OrdinalException cause) {
         throw cause;
       }
       throw failure;
