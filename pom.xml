@@ -209,17 +209,17 @@
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-demo</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
         <artifactId>ordinal-scheduler</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-cluster-demo</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.ordinal</groupId>
-        <artifactId>ordinal-cluster-demo</artifactId>
+        <artifactId>ordinal-scheduler</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>

@@ -8,7 +8,7 @@
     <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ordinal-cluster-demo</artifactId>
+  <artifactId>ordinal-scheduler</artifactId>
   <name>Ordinal: demo on the engine</name>
   <description>The demo's workloads as records of ECS, and schedulers that place them with the engine</description>
 
@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

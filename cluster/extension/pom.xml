@@ -23,7 +23,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-demo</artifactId>
+      <artifactId>ordinal-scheduler</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
@@ -43,7 +43,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

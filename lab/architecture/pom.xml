@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-demo</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -81,12 +81,12 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-demo</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-demo</artifactId>
+      <artifactId>ordinal-scheduler</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

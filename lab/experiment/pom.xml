@@ -35,11 +35,11 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-cluster-demo</artifactId>
+      <artifactId>ordinal-scheduler</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -27,7 +27,7 @@
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>
-      <artifactId>ordinal-scheduler</artifactId>
+      <artifactId>ordinal-demo</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.ordinal</groupId>

@@ -8,7 +8,7 @@
     <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>ordinal-scheduler</artifactId>
+  <artifactId>ordinal-demo</artifactId>
   <name>Ordinal: demo</name>
   <description>The demo's workloads and schedulers</description>
 
