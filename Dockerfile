@@ -9,6 +9,7 @@ COPY packaging/scripts/launcher /ordinal/config/launcher
 COPY packaging/scripts/jvm /ordinal/config/jvm
 COPY ordinal /ordinal/
 COPY packaging/distribution/target/ordinal/lib /ordinal/lib
+COPY packaging/distribution/target/ordinal/kubernetes /ordinal/kubernetes
 COPY packaging/distribution/target/ordinal/native /ordinal/native
 
 # As they are where this is built, perhaps for their owner alone.

@@ -37,6 +37,7 @@
     <module>store-embedded</module>
     <module>tools/backup</module>
     <module>tools/cli</module>
+    <module>tools/kubernetes</module>
     <module>lab/testbed</module>
     <module>chaos-tests</module>
   </modules>
@@ -76,6 +77,7 @@
     <!-- The versions that docker-java asks for have security advisories. -->
     <jackson2.version>2.22.4</jackson2.version>
     <httpclient.version>5.6.5</httpclient.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <jline.version>3.30.6</jline.version>
     <!-- The newest whose parts are all published. -->
     <awssdk.version>2.59.7</awssdk.version>
@@ -243,6 +245,11 @@
         <artifactId>ordinal-backup</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.ordinal</groupId>
+        <artifactId>ordinal-kubernetes</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.ordinal</groupId>

@@ -3,7 +3,7 @@
 ordinal=${ORDINAL:-$lab/../ordinal}
 MEMBERS=${MEMBERS:-3}
 [[ $MEMBERS == [13] ]] || refuse "MEMBERS must be 1 or 3, not '$MEMBERS'"
-endpoints='' scheme=http
+endpoints='' scheme=http store_name=store
 # For Ordinal's replicas. They get etcd's default election timeout, since their clients compete for the same cores.
 profile=small memory=512m server_options=(--election-ticks-min 100 --election-ticks-max 200)
 
@@ -32,7 +32,7 @@ start_members() {
 
 stop_members() {
   local node
-  for node in $(seq "$MEMBERS"); do stop "store-$node"; done
+  for node in $(seq "$MEMBERS"); do stop "$store_name-$node"; done
 }
 
 leader() {
@@ -43,7 +43,7 @@ leader() {
 kill_leader() {
   local node
   node=$(leader)
-  stop "store-$node"
+  stop "$store_name-$node"
   echo "       killed the leader, node $node"
   "$start_member" "$node"
 }
@@ -52,7 +52,7 @@ start_etcd_member() {
   local node members='' client peer
   for node in $(seq "$MEMBERS"); do members+="${members:+,}node-$node=http://127.0.0.1:$(port 1 "$node")"; done
   client=http://127.0.0.1:$(port 0 "$1") peer=http://127.0.0.1:$(port 1 "$1")
-  start "store-$1" "$ETCD_BIN/etcd" --name="node-$1" --data-dir="$work/etcd-$1" --initial-cluster="$members" \
+  start "$store_name-$1" "$ETCD_BIN/etcd" --name="node-$1" --data-dir="$work/etcd-$1" --initial-cluster="$members" \
     --listen-client-urls="$client" --advertise-client-urls="$client" \
     --listen-peer-urls="$peer" --initial-advertise-peer-urls="$peer"
 }
@@ -104,7 +104,7 @@ check_memory() {
 }
 
 start_replica() {
-  start "store-$1" "$ordinal" server --dir "$work/ordinal/node-$1" --node "$1" --memory "${MEMORY:-$memory}" \
+  start "$store_name-$1" "$ordinal" server --dir "$work/ordinal/node-$1" --node "$1" --memory "${MEMORY:-$memory}" \
     --listen-metrics off --listen-etcd "127.0.0.1:$(port 0 "$1")" "${server_options[@]}"
 }
 
@@ -112,7 +112,7 @@ start_replica() {
 start_ordinal() {
   require_ports
   local node cluster
-  cluster=$(python3 -c 'import uuid; print(uuid.uuid4())')
+  cluster=${cluster_id:-$(python3 -c 'import uuid; print(uuid.uuid4())')}
   for node in $(seq "$MEMBERS"); do
     "$ordinal" format --dir "$work/ordinal/node-$node" --node "$node" --profile "$profile" --cluster "$cluster" \
       --members "$(ordinal_members)" "$@" >>"$work/format.log"

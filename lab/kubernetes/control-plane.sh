@@ -72,3 +72,19 @@ start_controllers() {
 start_scheduler() {
   start "$1" "$K8S_BIN/kube-scheduler" --bind-address=127.0.0.1 --secure-port=0 "${@:2}"
 }
+
+# start_schedulers COUNT
+# Each binds the pods that name it, from scheduler-0 on, and does not know the others' plans.
+start_schedulers() {
+  local i
+  for ((i = 0; i < $1; i++)); do
+    cat >"$work/scheduler-$i.yaml" <<END
+apiVersion: kubescheduler.config.k8s.io/v1
+kind: KubeSchedulerConfiguration
+clientConnection: {kubeconfig: "$work/kubeconfig", qps: 5000, burst: 5000}
+leaderElection: {leaderElect: false}
+profiles: [{schedulerName: scheduler-$i}]
+END
+    start_scheduler "scheduler-$i" --config="$work/scheduler-$i.yaml"
+  done
+}

@@ -6,6 +6,10 @@ import api
 import checks
 import large
 import placement
+import webhook
+import webhook_cases
+import webhook_shapes
+import webhook_stream
 
 VERBS = {
     "ready": api.ready,
@@ -16,6 +20,17 @@ VERBS = {
     "load": placement.load,
     "appears": placement.appears,
     "measure": placement.measure,
+    "install": webhook.install,
+    "namespace": webhook.namespace,
+    "register": webhook.register,
+    "serving": webhook.serving,
+    "balance": webhook.balance,
+    "cases": webhook_cases.cases,
+    "outage": webhook_cases.outage,
+    "recovered": webhook_cases.recovered,
+    "shapes": webhook_shapes.shapes,
+    "stream": webhook_stream.stream,
+    "progress": webhook_stream.progress,
 }
 
 if __name__ == "__main__":

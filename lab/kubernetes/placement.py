@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from api import (
     CORE, WORK, Fatal, connect, do, get, make_namespace, make_node, pod_spec, resource, same, send, stat, until, version)
+from webhook import reviews
 
 GPU = "example.com/gpu-milli"
 
@@ -145,7 +146,10 @@ def bookings(bound, room, wants):
         taken[node] = [a + b for a, b in zip(taken[node], wants[pod["metadata"]["name"]])]
     over = [[node for node in taken if taken[node][i] > room[node][i]] for i in range(3)]
     by_scheduler = collections.Counter(pod["spec"]["schedulerName"] for pod in bound)
+    free = [[a - b for a, b in zip(room[node], taken[node])] for node in room]
+    pending = wants.keys() - {pod["metadata"]["name"] for pod in bound}
     return {
+        "pending_that_fit": sum(any(all(w <= max(f, 0) for w, f in zip(wants[pod], each)) for each in free) for pod in pending),
         "nodes_overbooked": len(set().union(*over)),
         "overbooked_by": dict(zip(("cpu", "memory", "gpu"), map(len, over))),
         "bound_by_scheduler": [by_scheduler[name] for name in sorted(by_scheduler)],
@@ -166,12 +170,14 @@ def measure():
     bound = get(CORE + "/pods", fieldSelector="spec.nodeName!=")["items"]
     same(len(bound), len(binds), "pods that are bound, against binds that were seen")
     seconds = binds[-1] - binds[0]
+    has_webhook = any(name == "webhook" for name, _ in processes)
+    programs = ["scheduler", "apiserver", "store", "controllers", "measure"] + (["webhook", "pools"] if has_webhook else [])
     print(json.dumps({
         "kubernetes": get("/version")["gitVersion"], "schedulers": sum(name == "scheduler" for name, _ in processes),
         "nodes": len(room), "pods": len(wants), "bound": len(bound), "unschedulable": len(wants) - len(bound),
         "seconds": round(seconds, 2), "pods_per_second": round(len(bound) / seconds, 1),
         "seconds_to_99_percent": round(binds[(len(binds) - 1) * 99 // 100] - binds[0], 2),
-        "processor_seconds": {name: round(use.at(binds[-1], name) - use.at(binds[0], name), 2)
-                              for name in ("scheduler", "apiserver", "store", "controllers", "measure")},
+        "processor_seconds": {name: round(use.at(binds[-1], name) - use.at(binds[0], name), 2) for name in programs},
+        **({"reviews": reviews(1)} if has_webhook else {}),
         **bookings(bound, room, wants),
         "seconds_to_create": creating, "watch_resumed": watch.opened - 1}))

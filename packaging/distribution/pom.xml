@@ -18,6 +18,8 @@
     <bench.artifacts>ordinal-bench-systems,zookeeper,zookeeper-jute,audience-annotations,metrics-core,snappy-java</bench.artifacts>
     <!-- What tests and measures the store, and is in no production: ./ordinal puts it behind the product (packaging/scripts/lab). -->
     <lab.artifacts>ordinal-simulation,ordinal-chaos-tests,ordinal-bench,ordinal-experiment,testcontainers,duct-tape,awaitility,hamcrest</lab.artifacts>
+    <!-- The libraries that only `webhook` needs, likewise in a folder of their own. -->
+    <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
   </properties>
 
   <!-- The store and its commands, which every other program needs too. -->
@@ -47,6 +49,7 @@
               <outputDirectory>${project.build.directory}/ordinal/lib</outputDirectory>
               <includeScope>runtime</includeScope>
               <excludeArtifactIds>${bench.artifacts},${lab.artifacts}</excludeArtifactIds>
+              <excludeGroupIds>${kubernetes.groups}</excludeGroupIds>
             </configuration>
           </execution>
           <execution>
@@ -71,6 +74,18 @@
               <outputDirectory>${project.build.directory}/ordinal/bench</outputDirectory>
               <includeScope>runtime</includeScope>
               <includeArtifactIds>${bench.artifacts}</includeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>kubernetes</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ordinal/kubernetes</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <includeGroupIds>${kubernetes.groups}</includeGroupIds>
             </configuration>
           </execution>
           <!-- RocksDB would unpack its library at every start, and each process that was killed would leave a copy. -->
@@ -134,6 +149,20 @@
         <dependency>
           <groupId>dev.ordinal</groupId>
           <artifactId>ordinal-backup</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>kubernetes</id>
+      <activation>
+        <property>
+          <name>!only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.ordinal</groupId>
+          <artifactId>ordinal-kubernetes</artifactId>
         </dependency>
       </dependencies>
     </profile>

@@ -49,6 +49,12 @@
         </rsel:and>
       </restrict>
     </copy>
+    <!-- Only `webhook` has these on its class path. -->
+    <move todir="${product}/kubernetes" preservelastmodified="true">
+      <fileset dir="${product}/lib">
+        <present targetdir="${root}/packaging/distribution/target/ordinal/kubernetes"/>
+      </fileset>
+    </move>
     <!-- RocksDB's jar has its library for fifteen systems; this one needs its own, and beside the jar it is never unpacked. -->
     <pathconvert property="rocksdb">
       <restrict>

@@ -30,7 +30,7 @@ final class PresentImage {
             "packaging/scripts/supervise")) {
       image.withFileFromPath(file, PROJECT.resolve(file));
     }
-    for (String folder : List.of("lib", "lab", "native")) {
+    for (String folder : List.of("lib", "kubernetes", "lab", "native")) {
       image.withFileFromPath(DISTRIBUTION + folder, Archive.home().resolve(folder));
     }
     String base = System.getenv(BASE);

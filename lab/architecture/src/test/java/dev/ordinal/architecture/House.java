@@ -45,6 +45,7 @@ final class House {
     "dev.ordinal.journal.state..",
     "dev.ordinal.journal.transaction..",
     "dev.ordinal.journal.validation..",
+    "dev.ordinal.kubernetes.plan..",
     "dev.ordinal.manager.access..",
     "dev.ordinal.manager.attempt..",
     "dev.ordinal.manager.audit..",

@@ -195,6 +195,7 @@ class ImportDirectionTest {
         .resideOutsideOfPackages(
             "dev.ordinal.server.metrics..",
             "dev.ordinal.backup.metrics..",
+            "dev.ordinal.kubernetes.metrics..",
             "dev.ordinal.manager.metrics..")
         .should()
         .dependOnClassesThat()

@@ -37,6 +37,7 @@ public final class Commands {
     PROGRAMS.put("unsafe-recover", "dev.ordinal.server.UnsafeRecoverCommand");
     PROGRAMS.put("backup", "dev.ordinal.backup.BackupMain");
     PROGRAMS.put("etcd", "dev.ordinal.backup.EtcdMain");
+    PROGRAMS.put("webhook", "dev.ordinal.kubernetes.WebhookMain");
     PROGRAMS.put("console", "dev.ordinal.console.ConsoleMain");
     PROGRAMS.put("cluster", "dev.ordinal.manager.ClusterMain");
     PROGRAMS.put("node", "dev.ordinal.node.NodeMain");

@@ -17,6 +17,28 @@ class KubernetesIT {
   }
 
   @Test
+  void theWebhookChargesWhatTheSchedulerNeeds() throws Exception {
+    assertThat(webhook("requests")).contains("the scheduler agrees on 60 shapes");
+  }
+
+  @Test
+  void noNodeIsOverbookedWhileProgramsAreKilled() throws Exception {
+    assertThat(webhook("faults")).contains("no node was overbooked");
+  }
+
+  @Test
+  @Tag("long")
+  void noNodeIsOverbookedWhenTheStoreLosesItsData() throws Exception {
+    assertThat(webhook("faults --long")).contains("no node was overbooked");
+  }
+
+  private static String webhook(String arguments) throws Exception {
+    LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");
+    LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
+    return LabScript.run("-c", "lab/kubernetes/webhook.sh " + arguments);
+  }
+
+  @Test
   @Tag("long")
   void aLargeClusterComesBackAfterARestartAndAKilledLeader() throws Exception {
     LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");

@@ -154,6 +154,8 @@ class PackagesIT {
         .containsPattern("/python/ordinal-\\S+\\.whl")
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
         .contains("config/launcher/jvm.sh", "config/jvm/replica.args")
+        .contains("/kubernetes/kubernetes-client-")
+        .doesNotContain("/lib/kubernetes-")
         .doesNotContain("config/lab", "ordinal-bench", "ordinal-experiment");
     assertThat(Files.readString(Page.PROJECT.resolve("ordinal"))).doesNotContain("ORDINAL_PATCH");
     assertThat(names(Archive.lab()))

@@ -21,6 +21,7 @@ record OtherProgram(String name) implements Runnable {
           "backup",
           "etcd",
           "unsafe-recover",
+          "webhook",
           "run",
           "chaos",
           "sim",

@@ -1,0 +1,35 @@
+# Makes the API server ask the webhook of webhook.yaml. Replace the value of caBundle with the authority of the webhook's
+# certificate, in base64: see docs/operate/kubernetes.md. Deleting this object switches the webhook off.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: ordinal-webhook
+webhooks:
+  - name: capacity.ordinal.dev
+    admissionReviewVersions: [v1]
+    sideEffects: NoneOnDryRun
+    failurePolicy: Fail
+    timeoutSeconds: 10
+    clientConfig:
+      service: {namespace: ordinal, name: ordinal-webhook}
+      caBundle: CA_BUNDLE
+    rules:
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [CREATE]
+        resources: [pods, pods/binding, bindings]
+      - apiGroups: [""]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [pods/resize]
+    # List every namespace that the webhook and the store need in order to start. A binding has no labels, so labels of
+    # pods cannot exempt them.
+    namespaceSelector:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: [ordinal, kube-system]}
+    matchConditions:
+      # Pods without a node, and static pods, can be created while the webhook is down.
+      - name: takes-capacity
+        expression: >-
+          request.kind.kind != 'Pod' || request.operation != 'CREATE' || (has(object.spec.nodeName) &&
+          !(has(object.metadata.annotations) && 'kubernetes.io/config.mirror' in object.metadata.annotations))

@@ -1,0 +1,124 @@
+package dev.ordinal.kubernetes;
+
+import dev.ordinal.http.HttpListener;
+import dev.ordinal.kubernetes.Reviewer.Denial;
+import dev.ordinal.kubernetes.metrics.WebhookMetrics;
+import dev.ordinal.terminal.Complaint;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What the two ports answer: reviews on one, and metrics and probes on the other. */
+final class Routes {
+  private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
+
+  private final Reviewer reviewer;
+  private final WebhookMetrics metrics;
+  private final LongConsumer admitted;
+  private final LongConsumer refused;
+  private final LongConsumer failed;
+
+  Routes(Reviewer reviewer, WebhookMetrics metrics) {
+    this.reviewer = reviewer;
+    this.metrics = metrics;
+    this.admitted = metrics.reviews("admitted");
+    this.refused = metrics.reviews("refused");
+    this.failed = metrics.reviews("failed");
+  }
+
+  ChannelHandler reviews(Executor workers) {
+    return new Handler(workers, (_, body) -> review(body));
+  }
+
+  ChannelHandler monitoring(Executor workers) {
+    return new Handler(workers, (path, _) -> monitor(path));
+  }
+
+  private FullHttpResponse review(String body) {
+    JsonNode request;
+    try {
+      request = JsonMapper.shared().readTree(body).required("request");
+      var _ = request.required("uid");
+    } catch (JacksonException e) {
+      String why = "send an AdmissionReview of admission.k8s.io/v1: " + e.getOriginalMessage();
+      return HttpListener.text(HttpResponseStatus.BAD_REQUEST, why);
+    }
+    long began = System.nanoTime();
+    try {
+      Optional<Denial> denial = reviewer.review(request);
+      (denial.isEmpty() ? admitted : refused).accept(System.nanoTime() - began);
+      return answer(request, denial);
+    } catch (RuntimeException e) {
+      failed.accept(System.nanoTime() - began);
+      LOG.warn("cannot review a request: {}", Complaint.words(e));
+      // The API server passes on the text of this status, but not that of 503.
+      return HttpListener.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, Complaint.words(e));
+    }
+  }
+
+  private static FullHttpResponse answer(JsonNode request, Optional<Denial> denial) {
+    ObjectNode review = JsonMapper.shared().createObjectNode();
+    review.put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
+    ObjectNode response = review.putObject("response").put("allowed", denial.isEmpty());
+    response.set("uid", request.path("uid"));
+    denial.ifPresent(why ->
+        response
+            .putObject("status")
+            .put("code", why.code())
+            .put("reason", why.reason())
+            .put("message", why.message()));
+    return HttpListener.answer(HttpResponseStatus.OK, "application/json", review.toString());
+  }
+
+  private FullHttpResponse monitor(String path) {
+    Reconciler reconciler = reviewer.reconciler();
+    return switch (path) {
+      case "/metrics" -> HttpListener.metrics(metrics.scrape());
+      case "/health" -> HttpListener.text(HttpResponseStatus.OK, "alive");
+      case "/ready" ->
+          reconciler.isReady()
+              ? HttpListener.text(HttpResponseStatus.OK, "ready")
+              : HttpListener.text(HttpResponseStatus.SERVICE_UNAVAILABLE, reconciler.whyNotReady());
+      default -> HttpListener.text(HttpResponseStatus.NOT_FOUND, "try /metrics, /health or /ready");
+    };
+  }
+
+  /** Answers the requests of one connection by their path and body, off the event loop. */
+  private static final class Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
+    private final Executor workers;
+    private final BiFunction<String, String, FullHttpResponse> route;
+
+    Handler(Executor workers, BiFunction<String, String, FullHttpResponse> route) {
+      this.workers = workers;
+      this.route = route;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+      String path = request.uri().split("\\?", 2)[0];
+      String body = request.content().toString(StandardCharsets.UTF_8);
+      boolean keepAlive = HttpUtil.isKeepAlive(request);
+      workers.execute(() -> HttpListener.send(context, route.apply(path, body), keepAlive));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      var _ = context.close();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package dev.ordinal.kubernetes;
+
+import dev.ordinal.client.Key;
+import dev.ordinal.client.Mirror;
+import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
+import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Outcome;
+import dev.ordinal.client.StoreException;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.kubernetes.plan.Ledger;
+import dev.ordinal.kubernetes.plan.Ledger.Moment;
+import dev.ordinal.kubernetes.plan.Subject;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The ledger in Ordinal: a mirror to plan on, and a client to commit with. */
+final class Store implements AutoCloseable {
+  /** How often a caller plans again after a conflict. */
+  static final int ATTEMPTS_MAX = 8;
+
+  /** Below the 10 s for which the API server waits, so that it can report the cause. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(8);
+
+  private final List<String> addresses;
+  private final String prefix;
+  private volatile Connection connection;
+  private volatile Consumer<Subject> changed = _ -> {};
+
+  private record Connection(OrdinalClient client, Mirror mirror) {}
+
+  Store(List<String> addresses, String prefix) {
+    this.addresses = addresses;
+    this.prefix = prefix;
+    this.connection = connect();
+  }
+
+  private Connection connect() {
+    OrdinalClient client =
+        OrdinalClient.builder(addresses).commitTimeout(TIMEOUT).readTimeout(TIMEOUT).build();
+    Mirror mirror = client.mirror(List.of(Key.of(prefix)));
+    var _ =
+        mirror.listen(event -> {
+          if (event instanceof MirrorEvent.Changed commit) {
+            Ledger ledger = new Ledger(prefix, commit.view());
+            commit.changes().forEach(change -> ledger.subjectOf(change.key()).ifPresent(changed));
+          }
+        });
+    return new Connection(client, mirror);
+  }
+
+  /** Reports each pod and node whose rows change. {@code listener} must not block. */
+  void follow(Consumer<Subject> listener) {
+    changed = listener;
+  }
+
+  /**
+   * Starts afresh if the mirror shows another epoch than the store. A store that was formatted
+   * again with its old cluster ID repeats its order IDs, and a mirror never follows it back.
+   */
+  void reconnectIfReplaced() {
+    Connection old = connection;
+    Moment before = cached().moment();
+    Moment now = new Ledger(prefix, old.client().snapshot()).moment();
+    boolean isLoaded = !before.order().equals(OrderId.NONE);
+    if (isLoaded && (now.order().isBefore(before.order()) || !now.epoch().equals(before.epoch()))) {
+      connection = connect();
+      old.client().close();
+    }
+  }
+
+  /** The ledger as the mirror has it, without waiting. */
+  Ledger cached() {
+    return new Ledger(prefix, connection.mirror().view());
+  }
+
+  /** The ledger with every commit so far. */
+  Ledger current() {
+    try {
+      CompletableFuture<Mirror.View> view = connection.mirror().awaitCurrent();
+      return new Ledger(prefix, view.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());
+    } catch (CompletionException e) {
+      String why = e.getCause() instanceof StoreException cause ? cause.getMessage() : "no answer";
+      throw new IllegalStateException(
+          "cannot read the store at %s: %s".formatted(addresses, why), e);
+    }
+  }
+
+  CompletableFuture<Outcome> commit(Transaction transaction) {
+    return connection.client().commitAsync(transaction);
+  }
+
+  /**
+   * Whether the transaction was planned on a ledger that has changed since.
+   *
+   * @throws dev.ordinal.client.NotCommittedException if it failed for another reason
+   */
+  static boolean isOutdated(Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Refused _, Outcome.TooOld _, Outcome.OutOfRange _ -> true;
+      case Outcome.Committed _, Outcome.Invalid _, Outcome.NotAccepted _, Outcome.Unknown _ -> {
+        outcome.orThrow();
+        yield false;
+      }
+    };
+  }
+
+  @Override
+  public void close() {
+    connection.client().close();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.ordinal.kubernetes.plan;
+
+import dev.ordinal.client.Amounts;
+import dev.ordinal.kubernetes.plan.Observation.PodState;
+import dev.ordinal.kubernetes.plan.Subject.PodName;
+import java.util.Optional;
+
+/**
+ * What one pod holds of one node: a row with an allocation. While bindings race, a pod has a charge
+ * on each of their nodes.
+ *
+ * @param node empty for a pod that grew before it was bound. That charge allocates nothing, but
+ *     tells a copy with a stale cache the pod's size
+ * @param basis the newest version of the pod to which an admitted resize may still apply; or {@link
+ *     #CREATING}, or {@link #SETTLED}
+ */
+public record Charge(PodName pod, String uid, String node, Amounts amounts, long basis) {
+  /** The pod was admitted, and may not exist yet. */
+  static final long CREATING = 0;
+
+  /** The pod has existed, and no resize is under way. A binding may be. */
+  static final long SETTLED = -1;
+
+  /** For binding a pod to {@code node}, or for a pod that is there. */
+  public static Charge on(String node, PodState pod) {
+    return new Charge(pod.subject(), pod.uid(), node, pod.request(), SETTLED);
+  }
+
+  /** For creating a pod that names its node. */
+  public static Charge creating(PodState pod) {
+    return new Charge(pod.subject(), pod.uid(), pod.node(), pod.request(), CREATING);
+  }
+
+  /** For giving a pod another size. */
+  public static Charge resizing(PodState pod, Amounts size) {
+    return new Charge(pod.subject(), pod.uid(), pod.node(), size, pod.version());
+  }
+
+  boolean hasNode() {
+    return !node.isEmpty();
+  }
+
+  /** A charge on the same node that suffices whichever of the two requests takes effect. */
+  Charge covering(Charge other) {
+    return new Charge(
+        pod, uid, node, Resources.max(amounts, other.amounts), Math.max(basis, other.basis));
+  }
+
+  /**
+   * Whether the API server could still carry out a request that this was made for.
+   *
+   * @param owner the pod with this UID, if it exists
+   */
+  boolean isOpen(Optional<PodState> owner) {
+    return owner
+        .map(now -> now.version() <= basis || (hasNode() && !now.isBound()))
+        .orElse(basis == CREATING);
+  }
+}
