@@ -23,10 +23,10 @@ def bind(name: str, node: str, **query: str) -> Answer:
     return call("POST", f"{PODS}/{name}/binding", binding(name, node, uid=uid), **query)
 
 
-def resize(name: str, cpu: int) -> Answer:
+def resize(name: str, cpu: int, **query: str) -> Answer:
     resized = get(f"{PODS}/{name}")
     resized["spec"]["containers"][0]["resources"]["requests"]["cpu"] = str(cpu)
-    return call("PUT", f"{PODS}/{name}/resize", resized)
+    return call("PUT", f"{PODS}/{name}/resize", resized, **query)
 
 
 def admitted(answer: Answer) -> None:
@@ -73,6 +73,8 @@ def bindings() -> None:
 
 def resizes() -> None:
     refused(resize("a", 5), 403, "the pod requests 5, and other pods leave 4")
+    refused(resize("a", 5, dryRun="All"), 403, "the pod requests 5, and other pods leave 4")
+    admitted(call("POST", PODS, pod("d", 1, nodeName="n1"), dryRun="All"))
     admitted(resize("a", 4))
     admitted(resize("c", 2))
     admitted(bind("c", "n2"))
@@ -80,6 +82,8 @@ def resizes() -> None:
     admitted(resize("a", 1))
     do("PATCH", PODS + "/c/status", {"status": {"phase": "Succeeded"}})
     expect("pods that shrink or finish free their capacity", n1=(1, 4), n2=(0, 4))
+    do("DELETE", PODS + "/a")
+    admitted(call("POST", PODS, pod("a", 4, nodeName="n1")))
     do("DELETE", PODS + "/a")
     admitted(call("POST", PODS, pod("a", 2, nodeName="n2")))
     refused(call("POST", PODS, pod("a", 2, nodeName="n2")), 409, "already exists")

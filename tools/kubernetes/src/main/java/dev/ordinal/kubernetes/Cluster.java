@@ -72,10 +72,6 @@ final class Cluster implements AutoCloseable {
     return !informers.isEmpty() && informers.stream().allMatch(SharedIndexInformer::hasSynced);
   }
 
-  boolean isWatching() {
-    return isLoaded() && informers.stream().allMatch(SharedIndexInformer::isWatching);
-  }
-
   Set<Subject> cachedSubjects() {
     return cache.keySet();
   }

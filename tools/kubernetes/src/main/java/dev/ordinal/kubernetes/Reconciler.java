@@ -61,6 +61,7 @@ final class Reconciler implements AutoCloseable {
   private long sweptNanos = System.nanoTime();
   private volatile Moment lapsed = Moment.NONE;
   private volatile boolean hasComparedAll;
+  private volatile boolean reachesStore = true;
   private volatile String activity = "starting";
 
   private record Sample(Moment moment, long nanos) {}
@@ -74,7 +75,6 @@ final class Reconciler implements AutoCloseable {
     this.countFailure = metrics.counter("failures", "Corrections that failed and are repeated");
     metrics.gauge("queued", "Pods and nodes that wait for a correction", queued::size);
     metrics.gauge("ready", "1 if this copy admits pods", () -> isReady() ? 1 : 0);
-    metrics.gauge("watching", "1 if it follows Kubernetes", () -> cluster.isWatching() ? 1 : 0);
   }
 
   void start() {
@@ -84,7 +84,7 @@ final class Reconciler implements AutoCloseable {
   }
 
   boolean isReady() {
-    return hasComparedAll && store.cached().isReady();
+    return hasComparedAll && reachesStore && store.cached().isReady();
   }
 
   String whyNotReady() {
@@ -98,7 +98,7 @@ final class Reconciler implements AutoCloseable {
       while (!samples.isEmpty() && now - samples.getFirst().nanos() >= hold.toNanos()) {
         lapsed = samples.removeFirst().moment();
       }
-      store.reconnectIfReplaced();
+      checkStore();
       if (!isReady()) {
         becomeReady();
       } else if (now - sweptNanos >= hold.toNanos() / 4) {
@@ -107,6 +107,18 @@ final class Reconciler implements AutoCloseable {
     } catch (RuntimeException e) {
       countFailure.run();
       report(Complaint.words(e));
+    }
+  }
+
+  /** A copy that has lost the store must leave the reviews to the others. */
+  private void checkStore() {
+    boolean hasAnswered = false;
+    try {
+      store.reconnectIfReplaced();
+      Ledger _ = store.current();
+      hasAnswered = true;
+    } finally {
+      reachesStore = hasAnswered;
     }
   }
 

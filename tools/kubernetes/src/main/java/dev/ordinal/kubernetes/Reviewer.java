@@ -53,6 +53,9 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
 
   private Optional<Denial> bind(String namespace, JsonNode binding, boolean isDryRun) {
     PodName name = new PodName(namespace, text(binding, "/metadata/name"));
+    if (!name.isValid()) {
+      return Optional.of(new Denial(404, "NotFound", name + " does not exist"));
+    }
     String uid = text(binding, "/metadata/uid");
     Observation seen = cluster.cached(name);
     if (!(seen instanceof PodState cached && cached.uid().equals(uid))) {
@@ -86,6 +89,10 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
     if (cluster.cached(name) instanceof PodState && cluster.read(name) instanceof PodState) {
       return Optional.of(new Denial(409, "AlreadyExists", name + " already exists"));
     }
+    if (name.isValid() && store.cached().hasCharges(name)) {
+      // An earlier pod of this name may just have been deleted, and must not count any more.
+      reconciler.correct(name);
+    }
     return admit(Charge.creating(pod), isDryRun);
   }
 
@@ -98,6 +105,9 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
   }
 
   private Optional<Denial> admit(Charge claim, boolean isDryRun) {
+    if (!claim.isValid()) {
+      return Optional.of(Denial.forbidden(claim.pod() + " has an invalid name, UID or node"));
+    }
     Ledger ledger = ready(isDryRun ? store.current() : store.cached());
     if (!claim.node().isEmpty() && ledger.pool(claim.node()).isEmpty()) {
       // The node may just have joined.

@@ -36,6 +36,11 @@ public record Charge(PodName pod, String uid, String node, Amounts amounts, long
     return new Charge(pod.subject(), pod.uid(), pod.node(), size, pod.version());
   }
 
+  /** Whether its names are valid. No correction would find the row of any other charge. */
+  public boolean isValid() {
+    return pod.isValid() && Subject.isName(uid) && (!hasNode() || Subject.isName(node));
+  }
+
   boolean hasNode() {
     return !node.isEmpty();
   }

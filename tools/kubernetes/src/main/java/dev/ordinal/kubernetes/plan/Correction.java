@@ -54,9 +54,10 @@ public record Correction(Ledger ledger, Ledger.Moment lapsed) {
         changes.add(ledger.write(due.orElseThrow(), true));
       }
     }
-    if (!isRecorded && due.isPresent() && due.get().hasNode()) {
-      // It was bound without an admission, perhaps even to a node that does not exist.
-      if (ledger.pool(due.get().node()).isEmpty()) {
+    boolean mayHaveGrown = pod.filter(PodState::isModified).isPresent();
+    if (!isRecorded && due.isPresent() && (due.get().hasNode() || mayHaveGrown)) {
+      // It was bound or resized without an admission, or its row was lost. Its node may not exist.
+      if (due.get().hasNode() && ledger.pool(due.get().node()).isEmpty()) {
         changes.add(Operation.createPool(ledger.poolKey(due.get().node()), Amounts.NONE));
       }
       changes.add(ledger.write(due.get(), true));

@@ -119,6 +119,11 @@ public record Ledger(String prefix, ReadView view) {
     return prefix + "pod/" + pod.namespace() + "/" + pod.name() + "/";
   }
 
+  /** Whether any pod of this name is charged. */
+  public boolean hasCharges(PodName pod) {
+    return !entries(pod).isEmpty();
+  }
+
   /** The charges of all pods that have had this name. */
   List<Entry> entries(PodName pod) {
     String start = rowsOf(pod);

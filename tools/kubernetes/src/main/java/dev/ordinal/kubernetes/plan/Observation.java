@@ -28,9 +28,10 @@ public sealed interface Observation {
    * @param version its resource version; 0 if it is not stored yet
    * @param node empty until it is bound, and then never changes
    * @param isActive false if it will never run again
+   * @param isModified whether its specification has changed since its creation
    */
   record PodState(
-      PodName subject, String uid, long version, String node, Amounts request, boolean isActive)
+      PodName subject, String uid, long version, String node, Amounts request, boolean isActive, boolean isModified)
       implements Observation {
     public static PodState of(Pod pod) {
       ObjectMeta meta = pod.getMetadata();
@@ -44,7 +45,8 @@ public sealed interface Observation {
           version.isEmpty() ? 0 : Long.parseLong(version),
           node,
           Resources.request(pod),
-          !isFinished && (node.isEmpty() || new NodeName(node).isValid()));
+          !isFinished && (node.isEmpty() || new NodeName(node).isValid()),
+          meta.getGeneration() != null && meta.getGeneration() > 1);
     }
 
     public boolean isBound() {

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -42,11 +43,16 @@ public final class Resources {
 
   /** What a pod takes of its node. */
   public static Amounts request(Pod pod) {
-    boolean isInfeasible =
-        status(pod).getConditions().stream()
-            .anyMatch(each ->
-                "PodResizePending".equals(each.getType()) && "Infeasible".equals(each.getReason()));
-    return request(pod, isInfeasible);
+    return request(
+        pod, status(pod).getConditions().stream().anyMatch(each -> rejectsSize(each, pod)));
+  }
+
+  /** Unlike the scheduler, this ignores a verdict on an earlier size. The present one may fit. */
+  private static boolean rejectsSize(PodCondition verdict, Pod pod) {
+    Long judged = verdict.getObservedGeneration();
+    return "PodResizePending".equals(verdict.getType())
+        && "Infeasible".equals(verdict.getReason())
+        && (judged == null || judged.equals(pod.getMetadata().getGeneration()));
   }
 
   /** What it takes with a new size. The verdict in its status is about an earlier one. */

@@ -2,8 +2,18 @@ package dev.ordinal.kubernetes.plan;
 
 /** The name of an object in Kubernetes. Several objects may have it, one after another. */
 public sealed interface Subject {
+  /** Whether {@code text} can be the name of an object or a UID, and so a part of a key. */
+  static boolean isName(String text) {
+    return text.length() <= 253 && text.matches("[A-Za-z0-9][A-Za-z0-9.-]*");
+  }
+
   /** The name of a pod. */
   record PodName(String namespace, String name) implements Subject {
+    /** Whether a pod could have this name. */
+    public boolean isValid() {
+      return isName(namespace) && isName(name);
+    }
+
     @Override
     public String toString() {
       return "pod " + namespace + "/" + name;
@@ -14,13 +24,7 @@ public sealed interface Subject {
   record NodeName(String name) implements Subject {
     /** Whether a node could have this name. Kubernetes does not check that in a binding. */
     public boolean isValid() {
-      return !name.isEmpty()
-          && name.length() <= 253
-          && name.chars().allMatch(c -> c < 0x80 && (Character.isLetterOrDigit(c) || isMark(c)));
-    }
-
-    private static boolean isMark(int character) {
-      return character == '-' || character == '.';
+      return isName(name);
     }
 
     @Override

@@ -147,7 +147,7 @@ final class Interleaving {
 
   private void create() {
     String node = random.nextInt(3) == 0 ? pick(NODES) : "";
-    PodState pod = new PodState(pick(NAMES), "uid" + ++ids, 0, node, size(), true);
+    PodState pod = new PodState(pick(NAMES), "uid" + ++ids, 0, node, size(), true, false);
     Runnable write =
         () -> {
           if (!cluster().containsKey(pod.subject())) {
@@ -167,7 +167,7 @@ final class Interleaving {
   private void end(PodState pod) {
     change(
         pod.isActive() && random.nextInt(4) == 0
-            ? new PodState(pod.subject(), pod.uid(), version(), pod.node(), pod.request(), false)
+            ? new PodState(pod.subject(), pod.uid(), version(), pod.node(), pod.request(), false, pod.isModified())
             : new Missing(pod.subject()));
   }
 
@@ -264,6 +264,11 @@ final class Interleaving {
   private void checkEquality() {
     assertThat(NAMES.stream().flatMap(this::charges).filter(Charge::hasNode))
         .containsExactlyInAnyOrderElementsOf(running().map(p -> Charge.on(p.node(), p)).toList());
+    for (Observation seen : cluster().values()) {
+      if (seen instanceof PodState pod && pod.isActive() && pod.isModified() && !pod.isBound()) {
+        assertThat(charges(pod.subject())).as("size for stale caches").contains(Charge.on("", pod));
+      }
+    }
     for (String node : NODES) {
       Amounts capacity =
           seen(cluster(), new NodeName(node)) instanceof NodeState now
@@ -320,7 +325,8 @@ final class Interleaving {
   }
 
   private PodState with(PodState pod, String node, Amounts request) {
-    return new PodState(pod.subject(), pod.uid(), version(), node, request, pod.isActive());
+    boolean isModified = pod.isModified() || !request.equals(pod.request());
+    return new PodState(pod.subject(), pod.uid(), version(), node, request, pod.isActive(), isModified);
   }
 
   private void withPod(Map<Subject, Observation> cluster, Consumer<PodState> action) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -104,6 +105,13 @@ class ResourcesTest {
     pod.getStatus().setConditions(List.of(verdict));
     assertThat(Resources.request(pod)).hasToString("cpu=2000 memory=30 pods=1");
     assertThat(Resources.resizedRequest(pod)).hasToString("cpu=4000 memory=30 pods=1");
+
+    verdict.setObservedGeneration(2L);
+    pod.setMetadata(new ObjectMeta());
+    pod.getMetadata().setGeneration(2L);
+    assertThat(Resources.request(pod)).hasToString("cpu=2000 memory=30 pods=1");
+    pod.getMetadata().setGeneration(3L);
+    assertThat(Resources.request(pod)).hasToString("cpu=4000 memory=30 pods=1");
   }
 
   @Test
