@@ -52,6 +52,7 @@ class StorePackageIT {
       assertThat(Program.run(2, ordinal(command, "--help")))
           .contains(command + " needs the cluster manager", "the package ordinal");
     }
+    assertThat(Program.run(2, ordinal("webhook", "--help"))).contains("the package ordinal");
     assertThat(Program.run(0, ordinal("access", "grant", "--help")))
         .contains("The rights for clusters come with the package ordinal");
   }
