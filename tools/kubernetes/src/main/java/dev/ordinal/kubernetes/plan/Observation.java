@@ -31,7 +31,13 @@ public sealed interface Observation {
    * @param isModified whether its specification has changed since its creation
    */
   record PodState(
-      PodName subject, String uid, long version, String node, Amounts request, boolean isActive, boolean isModified)
+      PodName subject,
+      String uid,
+      long version,
+      String node,
+      Amounts request,
+      boolean isActive,
+      boolean isModified)
       implements Observation {
     public static PodState of(Pod pod) {
       ObjectMeta meta = pod.getMetadata();

@@ -167,7 +167,14 @@ final class Interleaving {
   private void end(PodState pod) {
     change(
         pod.isActive() && random.nextInt(4) == 0
-            ? new PodState(pod.subject(), pod.uid(), version(), pod.node(), pod.request(), false, pod.isModified())
+            ? new PodState(
+                pod.subject(),
+                pod.uid(),
+                version(),
+                pod.node(),
+                pod.request(),
+                false,
+                pod.isModified())
             : new Missing(pod.subject()));
   }
 
@@ -326,7 +333,8 @@ final class Interleaving {
 
   private PodState with(PodState pod, String node, Amounts request) {
     boolean isModified = pod.isModified() || !request.equals(pod.request());
-    return new PodState(pod.subject(), pod.uid(), version(), node, request, pod.isActive(), isModified);
+    return new PodState(
+        pod.subject(), pod.uid(), version(), node, request, pod.isActive(), isModified);
   }
 
   private void withPod(Map<Subject, Observation> cluster, Consumer<PodState> action) {
