@@ -3,7 +3,6 @@ package dev.ordinal.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -16,8 +15,8 @@ class ConsoleOptionsTest {
   }
 
   @Test
-  void noConsoleStartsNone() {
-    assertThat(parse("--no-console").start(List.of("127.0.0.1:1"))).isEmpty();
+  void noConsoleHasNoPort() {
+    assertThat(parse("--no-console").port()).isEmpty();
   }
 
   @Test
