@@ -162,12 +162,14 @@ class PoolUpgradeIT {
   }
 
   private static void useAnOldClient(String store, OrdinalClient client) throws Exception {
-    Program.run(1, old(OrdinalMain.class, "put", "node", "x", store));
-    Program.run(1, old(OrdinalMain.class, "delete", "node", store));
-    Program.run(0, old(OrdinalMain.class, "put", "task", "running", store));
-    assertThat(Program.run(0, old(OrdinalMain.class, "export", "node", store)))
+    // On a busy machine, a new JVM needs more than the default of ten seconds.
+    String timeout = "--timeout=120";
+    Program.run(1, old(OrdinalMain.class, "put", "node", "x", store, timeout));
+    Program.run(1, old(OrdinalMain.class, "delete", "node", store, timeout));
+    Program.run(0, old(OrdinalMain.class, "put", "task", "running", store, timeout));
+    assertThat(Program.run(0, old(OrdinalMain.class, "export", "node", store, timeout)))
         .contains("\"value\":{\"text\":\"cpu=3/4 allocations=1\"}");
-    Program.run(0, old(OrdinalMain.class, "delete", "task", store));
+    Program.run(0, old(OrdinalMain.class, "delete", "task", store, timeout));
     assertThat(client.snapshot().get(POOL).orElseThrow().pool())
         .hasToString("cpu=0/4 allocations=0");
   }
