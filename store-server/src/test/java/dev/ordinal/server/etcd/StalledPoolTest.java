@@ -49,9 +49,9 @@ class StalledPoolTest {
     var delete = RequestOp.newBuilder().setRequestDeleteRange(key);
 
     long created = ifModifiedAt(0, put).getHeader().getRevision();
-    assertThat(writesOf("pod")).isEqualTo(1);
     TxnResponse updated = ifModifiedAt(created, put);
     long _ = cluster.server(1).replica().journal().flush();
+    assertThat(writesOf("pod")).isEqualTo(2);
     TxnResponse stale = ifModifiedAt(created, put);
     TxnResponse deleted = ifModifiedAt(created + 1, delete);
 
