@@ -48,14 +48,14 @@ def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
 
 
 def placement(task: str, cpus: int, nodes: list[str], copy: str) -> Transaction:
-    """Moves a task that still waits to the first of the nodes that still has room."""
+    """Moves a task that still waits to the first of the nodes that still has enough capacity."""
     waiting = key("waiting", task)
     demand = Demand({"cpu": cpus}, [key("node", node) for node in nodes])
     return Transaction().require_exists(waiting).delete(waiting).allocate(key("placed", task), copy, demand)
 
 
 def place(client: Client, copy: str) -> None:
-    """Puts each task on the fullest node that has room, until no waiting task fits."""
+    """Puts each task on the fullest node with enough capacity, until no waiting task fits."""
     placed = refused = 0
     while True:
         free, waiting = snapshot(client)

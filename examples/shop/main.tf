@@ -54,7 +54,7 @@ resource "aws_ecs_service" "app" {
   desired_count                 = 2
   availability_zone_rebalancing = "ENABLED"
 
-  # At the ceiling of a team, a new task needs the room of an old one.
+  # At the ceiling of a team, a new task needs the capacity of an old one.
   deployment_minimum_healthy_percent = local.of_team ? 50 : 100
 
   # scaling.tf owns the count from here on.

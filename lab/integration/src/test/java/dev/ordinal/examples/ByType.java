@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs each task on the first of its instance types that has room. */
+/** Runs each task on the first of its instance types that has enough capacity. */
 public final class ByType {
   private static final Pattern JOB = Pattern.compile("([^=]+)=([^@]+)@(.+)");
 

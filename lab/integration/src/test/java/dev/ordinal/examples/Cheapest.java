@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs each task on the cheapest instance that has room, or lets it wait if that costs more than
- * its bid. Among equally cheap instances it fills one before the next, so that empty ones can be
- * switched off.
+ * Runs each task on the cheapest instance with enough capacity, or lets it wait if that costs more
+ * than its bid. Among equally cheap instances it fills one before the next, so that empty ones can
+ * be switched off.
  */
 public final class Cheapest {
   /** Hundredths of a cent an hour: Amazon EC2 on demand, Linux, us-east-1, 2018. */
