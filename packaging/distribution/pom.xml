@@ -20,6 +20,7 @@
     <lab.artifacts>ordinal-simulation,ordinal-chaos-tests,ordinal-bench,ordinal-experiment,testcontainers,duct-tape,awaitility,hamcrest</lab.artifacts>
     <!-- The libraries that only `webhook` needs, likewise in a folder of their own. -->
     <kubernetes.groups>io.fabric8,tools.jackson.dataformat</kubernetes.groups>
+    <kubernetes.artifacts>netty-tcnative-classes,netty-tcnative-boringssl-static</kubernetes.artifacts>
   </properties>
 
   <!-- The store and its commands, which every other program needs too. -->
@@ -48,7 +49,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/ordinal/lib</outputDirectory>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>${bench.artifacts},${lab.artifacts}</excludeArtifactIds>
+              <excludeArtifactIds>${bench.artifacts},${lab.artifacts},${kubernetes.artifacts}</excludeArtifactIds>
               <excludeGroupIds>${kubernetes.groups}</excludeGroupIds>
             </configuration>
           </execution>
@@ -86,6 +87,18 @@
               <outputDirectory>${project.build.directory}/ordinal/kubernetes</outputDirectory>
               <includeScope>runtime</includeScope>
               <includeGroupIds>${kubernetes.groups}</includeGroupIds>
+            </configuration>
+          </execution>
+          <execution>
+            <id>kubernetes-tls</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/ordinal/kubernetes</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>${kubernetes.artifacts}</includeArtifactIds>
             </configuration>
           </execution>
           <!-- RocksDB would unpack its library at every start, and each process that was killed would leave a copy. -->

@@ -29,6 +29,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -180,16 +181,19 @@ final class Reconciler implements AutoCloseable {
   /** Finds lapsed charges, and repeats corrections that failed. */
   private void sweep() {
     sweptNanos = System.nanoTime();
-    cluster.cachedSubjects().forEach(this::check);
-    store
-        .cached()
-        .subjects()
-        .filter(s -> cluster.cached(s) instanceof Missing)
+    Ledger ledger = store.cached();
+    Stream.concat(
+            cluster.cachedSubjects().stream(),
+            ledger.subjects().filter(subject -> cluster.cached(subject) instanceof Missing))
+        .filter(subject -> differs(ledger, cluster.cached(subject)))
         .forEach(this::check);
   }
 
   private void check(Subject subject) {
-    if (isReady() && differs(store.cached(), cluster.cached(subject)) && queued.add(subject)) {
+    if (hasComparedAll
+        && differs(store.cached(), cluster.cached(subject))
+        && isReady()
+        && queued.add(subject)) {
       threads.execute(() -> {
         queued.remove(subject);
         try {

@@ -119,7 +119,7 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
     }
     for (int attempt = 0; attempt < Store.ATTEMPTS_MAX; attempt++) {
       Admission admission = new Admission(ledger, claim);
-      Outcome outcome = store.commit(admission.transaction()).join();
+      Outcome outcome = store.commitInBatch(admission.transaction()).join();
       Optional<PoolDiagnosis> diagnosis = outcome.poolDiagnosis(0);
       if (diagnosis.isPresent() || !Store.isOutdated(outcome)) {
         return diagnosis.map(admission::explain).map(Denial::forbidden);

@@ -28,6 +28,10 @@ final class Store implements AutoCloseable {
 
   private final List<String> addresses;
   private final String prefix;
+  private final Batcher batcher =
+      new Batcher(
+          CompletableFuture.delayedExecutor(
+              Batcher.WINDOW.toNanos(), TimeUnit.NANOSECONDS, Runnable::run));
   private volatile Connection connection;
   private volatile Consumer<Subject> changed = _ -> {};
 
@@ -92,6 +96,11 @@ final class Store implements AutoCloseable {
 
   CompletableFuture<Outcome> commit(Transaction transaction) {
     return connection.client().commitAsync(transaction);
+  }
+
+  /** The same, but cheaper and up to {@link Batcher#WINDOW} later. */
+  CompletableFuture<Outcome> commitInBatch(Transaction transaction) {
+    return batcher.submit(() -> commit(transaction));
   }
 
   /**

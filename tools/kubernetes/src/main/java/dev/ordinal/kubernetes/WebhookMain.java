@@ -120,7 +120,8 @@ public final class WebhookMain extends Verb {
       throw usage("--prefix must end with a slash, was '%s'".formatted(prefix));
     }
     TlsCredentials credentials = new TlsCredentials(new TlsSettings(certificate, key, null));
-    HttpTls tls = new HttpTls(new Encryption(credentials, true));
+    // The API server opens a connection for each review that finds none idle.
+    HttpTls tls = HttpTls.withNativeHandshakes(new Encryption(credentials, true));
     WebhookMetrics metrics = new WebhookMetrics();
     Cluster cluster = new Cluster(config());
     Store store = new Store(storeOptions.addresses(), prefix);

@@ -6,6 +6,8 @@ import io.netty.handler.ssl.SslContext;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** TLS for HTTP: {@link Encryption} of a port, and clients. */
@@ -22,14 +24,32 @@ public final class HttpTls {
           .getBytes(StandardCharsets.US_ASCII);
 
   private final @Nullable TlsCredentials credentials;
-  private final @Nullable SslContext context;
+  private final @Nullable Supplier<SslContext> context;
   private final boolean required;
 
   public HttpTls(Encryption encryption) {
+    this(encryption, HttpTls::jdkContext);
+  }
+
+  private HttpTls(Encryption encryption, Function<TlsCredentials, Supplier<SslContext>> contextOf) {
     this.credentials = encryption.credentials();
-    this.context = credentials == null ? null : NettyTls.httpServer(credentials);
+    this.context = credentials == null ? null : contextOf.apply(credentials);
     this.required = encryption.required();
     warnOfExpiry();
+  }
+
+  /**
+   * For a port that gets bursts of new connections. It uses BoringSSL, from netty-tcnative on the
+   * class path. A handshake of the JDK occupies the event loop for milliseconds until it is
+   * optimised.
+   */
+  public static HttpTls withNativeHandshakes(Encryption encryption) {
+    return new HttpTls(encryption, NativeContext::new);
+  }
+
+  private static Supplier<SslContext> jdkContext(TlsCredentials credentials) {
+    SslContext following = NettyTls.httpServer(credentials);
+    return () -> following;
   }
 
   private void warnOfExpiry() {
@@ -57,10 +77,9 @@ public final class HttpTls {
 
   /** Called while the pipeline of a new connection is empty. */
   public void guard(Channel connection) {
-    SslContext tls = context;
-    if (tls != null) {
+    if (context != null) {
       warnOfExpiry();
-      connection.pipeline().addLast(new Choice(tls.newHandler(connection.alloc())));
+      connection.pipeline().addLast(new Choice(context.get().newHandler(connection.alloc())));
     }
   }
 

@@ -80,9 +80,13 @@ public final class TlsCredentials {
     return following;
   }
 
+  Material material() {
+    return present().material();
+  }
+
   /** The own certificate, then its intermediate authorities; empty if there is none. */
   public List<X509Certificate> chain() {
-    return present().material().chain();
+    return material().chain();
   }
 
   /**
@@ -90,7 +94,7 @@ public final class TlsCredentials {
    * there is no own certificate.
    */
   public Optional<Instant> expiry() {
-    Material material = present().material();
+    Material material = material();
     return material.chain().isEmpty()
         ? Optional.empty()
         : material.firstToExpire().map(Certificates::end);
@@ -98,7 +102,7 @@ public final class TlsCredentials {
 
   /** Whether the operator named an authority, against which callers can be checked. */
   public boolean hasAuthority() {
-    return present().material().hasAuthority();
+    return material().hasAuthority();
   }
 
   /** Checks the certificates that a caller has shown, its own first. */
@@ -108,7 +112,7 @@ public final class TlsCredentials {
 
   /** Why the files do not work for their use, and how to fix it; empty if they work. */
   public Optional<String> defect() {
-    return defect(present().material());
+    return defect(material());
   }
 
   private Optional<String> defect(Material material) {
@@ -140,7 +144,7 @@ public final class TlsCredentials {
 
   /** Logs a warning, at most once an hour, from 14 days before {@link #expiry}. */
   public synchronized void warnOfExpiry() {
-    Material material = present().material();
+    Material material = material();
     Instant now = Instant.now();
     if (now.isBefore(nextWarning)) {
       return;
