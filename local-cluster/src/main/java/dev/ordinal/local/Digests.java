@@ -33,7 +33,8 @@ public final class Digests {
     return digests;
   }
 
-  private static Value at(OrdinalClient client, String address, OrderId order, Duration patience)
+  /** The same for one replica. */
+  public static Value at(OrdinalClient client, String address, OrderId order, Duration patience)
       throws InterruptedException {
     long until = System.nanoTime() + patience.toNanos();
     while (true) {

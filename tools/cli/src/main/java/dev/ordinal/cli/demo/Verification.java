@@ -1,5 +1,6 @@
 package dev.ordinal.cli.demo;
 
+import com.google.common.base.Throwables;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Consistency;
@@ -21,10 +22,16 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -69,27 +76,49 @@ final class Verification {
   Result verify(OrdinalClient client, List<Placement> acknowledged, Set<PendingTask> preempted)
       throws InterruptedException {
     OrderId order = client.snapshot(Consistency.linearizable()).order();
-    // This comes first, because the killed replica is still starting.
-    checkPlacedOnce(client, order, preempted);
     Map<String, String> digests = new LinkedHashMap<>();
-    Digests.at(client, addresses, order, CATCH_UP_MAX)
-        .forEach((address, digest) -> digests.put(address, Shown.hex(digest)));
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      // The killed replica is still starting, so nothing waits for it until the end.
+      CompletionService<Content> arriving = new ExecutorCompletionService<>(threads);
+      List<Future<Content>> contents =
+          addresses.stream()
+              .map(address -> arriving.submit(() -> content(client, address, order)))
+              .toList();
+      checkPlacedOnce(client, order, preempted);
+      Content first = await(arriving.take());
+      faults.addAll(schedulers.faults(first.rows(), acknowledged));
+      for (Future<Content> each : contents) {
+        Content content = await(each);
+        digests.put(content.address(), content.digest());
+        if (!content.rows().equals(first.rows())) {
+          faults.add(
+              "%s holds other rows than %s at order ID %s"
+                  .formatted(content.address(), first.address(), order));
+        }
+      }
+    }
     if (new LinkedHashSet<>(digests.values()).size() != 1) {
       faults.add("the replicas' digests differ at order ID %s: %s".formatted(order, digests));
     }
-    faults.addAll(schedulers.faults(sameRows(order), acknowledged));
     return new Result(order, digests, faults);
   }
 
-  /** Reads all rows from each replica separately, compares them, and returns those of the first. */
-  private List<Row> sameRows(OrderId order) {
-    List<Row> first = rows(addresses.getFirst(), order);
-    for (String address : addresses.subList(1, addresses.size())) {
-      if (!rows(address, order).equals(first)) {
-        faults.add("%s holds other rows at order ID %s".formatted(address, order));
-      }
+  /** What one replica holds. */
+  private record Content(String address, String digest, List<Row> rows) {}
+
+  private static Content content(OrdinalClient client, String address, OrderId order)
+      throws InterruptedException {
+    String digest = Shown.hex(Digests.at(client, address, order, CATCH_UP_MAX));
+    return new Content(address, digest, rows(address, order));
+  }
+
+  private static Content await(Future<Content> content) throws InterruptedException {
+    try {
+      return content.get();
+    } catch (ExecutionException failed) {
+      Throwables.throwIfUnchecked(Objects.requireNonNullElse(failed.getCause(), failed));
+      throw new IllegalStateException("cannot read a replica", failed);
     }
-    return first;
   }
 
   private static List<Row> rows(String address, OrderId order) {
