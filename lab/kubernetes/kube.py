@@ -28,6 +28,7 @@ VERBS = {
     "cases": webhook_cases.cases,
     "outage": webhook_cases.outage,
     "recovered": webhook_cases.recovered,
+    "without-store": webhook_cases.without_store,
     "shapes": webhook_shapes.shapes,
     "stream": webhook_stream.stream,
     "progress": webhook_stream.progress,

@@ -3,6 +3,7 @@
 import bisect
 import collections
 import csv
+import http.client
 import json
 import os
 import re
@@ -12,7 +13,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 from api import (
-    CORE, WORK, Fatal, connect, do, get, make_namespace, make_node, pod_spec, resource, same, send, stat, until, version)
+    CORE, WORK, Failed, Fatal, connect, do, get, make_namespace, make_node, pod_spec, resource, same, send, stat, until, version)
 from webhook import reviews
 
 GPU = "example.com/gpu-milli"
@@ -116,9 +117,19 @@ class ProcessorUse:
 
 
 def rest_fits_nowhere(count):
-    waiting = get(CORE + "/pods", fieldSelector="spec.nodeName=")["items"]
-    return len(waiting) == count and all(
-        any(c.get("reason") == "Unschedulable" for c in pod["status"].get("conditions", [])) for pod in waiting)
+    """Reads small pages, and stops early. An overloaded API server could not deliver thousands of pods in time."""
+    more = {}
+    while True:
+        try:
+            page = get(CORE + "/pods", fieldSelector="spec.nodeName=", limit=100, **more)
+        except (Failed, OSError, http.client.HTTPException):
+            return False
+        if not all(any(c.get("reason") == "Unschedulable" for c in pod["status"].get("conditions", [])) for pod in page["items"]):
+            return False
+        count -= len(page["items"])
+        if "continue" not in page["metadata"]:
+            return count == 0
+        more = {"continue": page["metadata"]["continue"]}
 
 
 def await_end(watch, use, pod_count):

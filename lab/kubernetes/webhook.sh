@@ -5,7 +5,7 @@
 #
 # `requests` tries each kind of request, and compares what random pods are charged with what the scheduler accepts.
 # `faults` runs three schedulers and two copies under a stream of pods. It kills a copy, the store's leader, the API server
-# and then both copies. --long does that three times, and also destroys the store's data in two ways.
+# and then both copies. --long does that three times, and also restores an old backup, and destroys the store's data in two ways.
 source "$(dirname "${BASH_SOURCE[0]}")/control-plane.sh"
 source "$here/webhook-copies.sh"
 
@@ -28,6 +28,9 @@ requests() {
   kube shapes fit
   start_schedulers 1
   kube shapes verdict
+  if grep 'slower TLS' "$work/webhook-1.log"; then return 1; fi
+  on_pools stop_members
+  kube without-store
 }
 
 # fault TEXT: announces it, once the schedulers have bound some more pods.
@@ -54,9 +57,16 @@ kill_each_program() {
   start_copy 2
 }
 
+# shellcheck disable=SC2086
 lose_data() {
+  "$ordinal" backup save "$work/backup" $POOLS_OPTIONS >>"$work/backup.log" 2>&1
+  fault "restoring an earlier backup"
+  on_pools stop_members
+  rm -r "$work/pools/ordinal"
+  "$ordinal" backup restore "$work/backup" --to latest --data "$work/pools/ordinal" --members "$(on_pools ordinal_members)" \
+    >>"$work/backup.log" 2>&1
+  on_pools start_members start_replica
   fault "deleting all keys"
-  # shellcheck disable=SC2086
   "$ordinal" delete --prefix kubernetes/ $POOLS_OPTIONS >>"$work/delete.log"
   fault "formatting all replicas again"
   on_pools stop_members

@@ -3,10 +3,11 @@
 from typing import Any
 
 from api import CORE, Failed, call, do, get, make_node, pod_spec, resource, same, until
-from webhook import PATIENCE, Json, pools, reviews
+from webhook import PATIENCE, Json, monitor, pools, reviews
 
 PODS = CORE + "/pods"
 EXEMPT = "/api/v1/namespaces/ordinal/pods"
+REGISTRATION = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/ordinal-webhook"
 Answer = tuple[int, Any]
 
 
@@ -122,7 +123,29 @@ def outage() -> None:
     do("POST", EXEMPT + "/own/binding", binding("own", "n3"))
     do("DELETE", PODS + "/a")
     print("holds: without a copy, only exempt pods are bound", flush=True)
+    set_failure_policy("Ignore")
+    until("a binding passes unchecked", lambda: bind("b", "n3")[0] == 201, PATIENCE)
+    set_failure_policy("Fail")
+    until("bindings fail again", lambda: bind("waiting", "n3", dryRun="All")[0] == 500, PATIENCE)
+    print("holds: with the policy Ignore, a pod is bound unchecked", flush=True)
+
+
+def set_failure_policy(policy: str) -> None:
+    registration = get(REGISTRATION)
+    registration["webhooks"][0]["failurePolicy"] = policy
+    do("PUT", REGISTRATION, registration)
 
 
 def recovered() -> None:
-    expect("a new copy catches up", n2=None, n3=(3, 4))
+    expect("a new copy catches up", n2=None, n3=(5, 4))
+
+
+def without_store() -> None:
+    def is_unready() -> bool:
+        try:
+            return not monitor(1, "/ready")
+        except Failed as answer:
+            return "is not ready" in str(answer)
+
+    until("a copy without its store is not ready", is_unready, PATIENCE)
+    print("holds: a copy without its store is not ready", flush=True)
