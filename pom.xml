@@ -790,6 +790,8 @@
           <configuration>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
+            <!-- Through its newer API, javac would also keep all comments and positions in memory. -->
+            <forceLegacyJavacApi>true</forceLegacyJavacApi>
             <compilerArgs>
               <!-- No `path`: the manifests of libraries, such as cron-utils, name jars that Maven keeps elsewhere. -->
               <arg>-Xlint:all,-processing,-serial,-path</arg>

@@ -86,6 +86,9 @@
             <arg>-Xlint:none</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <!-- What survives a collection is a syntax tree that javac keeps to its end. -->
+            <arg>-J-Xms1g</arg>
+            <arg>-J-XX:MaxTenuringThreshold=0</arg>
           </compilerArgs>
           <annotationProcessorPaths combine.self="override"/>
         </configuration>
