@@ -77,7 +77,8 @@ final class Verification {
       throws InterruptedException {
     OrderId order = client.snapshot(Consistency.linearizable()).order();
     Map<String, String> digests = new LinkedHashMap<>();
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
       // The killed replica is still starting, so nothing waits for it until the end.
       CompletionService<Content> arriving = new ExecutorCompletionService<>(threads);
       List<Future<Content>> contents =
@@ -96,6 +97,8 @@ final class Verification {
                   .formatted(content.address(), first.address(), order));
         }
       }
+    } finally {
+      threads.shutdownNow();
     }
     if (new LinkedHashSet<>(digests.values()).size() != 1) {
       faults.add("the replicas' digests differ at order ID %s: %s".formatted(order, digests));
