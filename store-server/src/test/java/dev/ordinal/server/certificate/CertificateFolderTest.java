@@ -3,8 +3,13 @@ package dev.ordinal.server.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.client.tls.Encryption;
+import dev.ordinal.client.tls.HttpTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.client.tls.TlsSettings;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,6 +43,18 @@ class CertificateFolderTest {
       Files.writeString(file, windows, charset);
       assertThat(new TlsCredentials(TlsSettings.of(file)).expiry()).as("%s", charset).isPresent();
     }
+  }
+
+  @Test
+  void aPortThatLacksTheNativeLibraryServesThemWithTheJdk() {
+    TlsCredentials credentials = new TlsCredentials(TlsSettings.of(file));
+    EmbeddedChannel connection = new EmbeddedChannel();
+    HttpTls.withNativeHandshakes(new Encryption(credentials, true)).guard(connection);
+    byte handshake = 0x16;
+    boolean _ = connection.writeInbound(Unpooled.wrappedBuffer(new byte[] {handshake}));
+    assertThat(connection.pipeline().get(SslHandler.class).engine().getClass().getName())
+        .contains("Jdk");
+    boolean _ = connection.finishAndReleaseAll();
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package dev.ordinal.kubernetes;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.PoolDiagnosis;
+import dev.ordinal.client.Transaction;
 import dev.ordinal.kubernetes.plan.Admission;
 import dev.ordinal.kubernetes.plan.Charge;
 import dev.ordinal.kubernetes.plan.Ledger;
@@ -119,7 +120,8 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
     }
     for (int attempt = 0; attempt < Store.ATTEMPTS_MAX; attempt++) {
       Admission admission = new Admission(ledger, claim);
-      Outcome outcome = store.commitInBatch(admission.transaction()).join();
+      Transaction change = admission.transaction();
+      Outcome outcome = (attempt == 0 ? store.commitInBatch(change) : store.commit(change)).join();
       Optional<PoolDiagnosis> diagnosis = outcome.poolDiagnosis(0);
       if (diagnosis.isPresent() || !Store.isOutdated(outcome)) {
         return diagnosis.map(admission::explain).map(Denial::forbidden);

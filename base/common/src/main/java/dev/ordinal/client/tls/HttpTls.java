@@ -1,5 +1,6 @@
 package dev.ordinal.client.tls;
 
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslContext;
@@ -39,9 +40,9 @@ public final class HttpTls {
   }
 
   /**
-   * For a port that gets bursts of new connections. It uses BoringSSL, from netty-tcnative on the
-   * class path. A handshake of the JDK occupies the event loop for milliseconds until it is
-   * optimised.
+   * For a port that gets bursts of new connections. A handshake of the JDK occupies the event loop
+   * for milliseconds until it is optimised, so this uses BoringSSL. Without netty-tcnative on the
+   * class path, it logs a warning and uses the JDK.
    */
   public static HttpTls withNativeHandshakes(Encryption encryption) {
     return new HttpTls(encryption, NativeContext::new);
@@ -79,20 +80,23 @@ public final class HttpTls {
   public void guard(Channel connection) {
     if (context != null) {
       warnOfExpiry();
-      connection.pipeline().addLast(new Choice(context.get().newHandler(connection.alloc())));
+      connection.pipeline().addLast(new Choice(context.get(), connection.alloc()));
     }
   }
 
   private final class Choice extends FirstByte {
-    private final ChannelHandler tls;
+    private final SslContext tls;
+    private final ByteBufAllocator allocator;
 
-    Choice(ChannelHandler tls) {
+    Choice(SslContext tls, ByteBufAllocator allocator) {
       this.tls = tls;
+      this.allocator = allocator;
     }
 
+    /** Only a handler that joins the pipeline frees its native memory, so none is made earlier. */
     @Override
     protected ChannelHandler tls() {
-      return tls;
+      return tls.newHandler(allocator);
     }
 
     @Override
