@@ -145,7 +145,7 @@ def without_store() -> None:
         try:
             return not monitor(1, "/ready")
         except Failed as answer:
-            return "is not ready" in str(answer)
+            return "cannot read the store" in str(answer)
 
     until("a copy without its store is not ready", is_unready, PATIENCE)
     print("holds: a copy without its store is not ready", flush=True)

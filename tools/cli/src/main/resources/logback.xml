@@ -12,6 +12,9 @@
   <logger name="io.grpc.internal.ManagedChannelImpl" level="ERROR"/>
   <!-- Says at length, for each answer, that a client which left does not take it any more. -->
   <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>
+  <!-- These print a stack trace at each attempt to reach Kubernetes, and for each watch that it ends; the webhook says it once. -->
+  <logger name="io.fabric8.kubernetes.client.informers.impl.cache.Reflector" level="ERROR"/>
+  <logger name="io.fabric8.kubernetes.client.jdkhttp" level="ERROR"/>
   <!-- Of ./ordinal chaos, for containers: what fails is thrown as well. -->
   <logger name="org.testcontainers" level="OFF"/>
   <logger name="tc" level="OFF"/>

@@ -1,5 +1,6 @@
 package dev.ordinal.kubernetes;
 
+import com.google.common.base.Throwables;
 import dev.ordinal.kubernetes.plan.Observation;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
@@ -16,29 +17,37 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Informable;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
 /** The pods and nodes of Kubernetes: from a cache that may be stale, or from the API server. */
 final class Cluster implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
   private static final long PAGE_SIZE = 500;
 
   private final KubernetesClient client;
   private final Map<Subject, Observation> cache = new ConcurrentHashMap<>();
   private final List<SharedIndexInformer<?>> informers = new CopyOnWriteArrayList<>();
+  private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
 
   Cluster(Config config) {
     // Callers repeat what fails. The pause before a watch reconnects grows to 32 times this.
@@ -60,12 +69,34 @@ final class Cluster implements AutoCloseable {
         informer
             .itemStore(summaries)
             .removeNamespaceIndex()
-            .exceptionHandler((_, _) -> true)
+            .exceptionHandler((_, failure) -> {
+              note(failure);
+              return true;
+            })
             .start();
   }
 
-  String url() {
-    return client.getMasterUrl().toString();
+  /** An informer retries several times a second, so only a new kind of failure is logged. */
+  private void note(Throwable failure) {
+    String now = describe(failure);
+    if (!now.equals(problem.getAndSet(now))) {
+      LOG.warn(now);
+    }
+  }
+
+  /** The library wraps what the network reported in several exceptions that say nothing. */
+  private String describe(Throwable failure) {
+    Throwable cause =
+        Throwables.getCausalChain(failure).stream()
+            .filter(each -> each instanceof IOException && each.getClass() != IOException.class)
+            .findFirst()
+            .orElse(failure);
+    return "cannot read the API server at %s: %s".formatted(client.getMasterUrl(), cause);
+  }
+
+  String whyNotLoaded() {
+    return Objects.requireNonNullElse(
+        problem.get(), "waiting for the nodes and pods from " + client.getMasterUrl());
   }
 
   boolean isLoaded() {
@@ -82,6 +113,14 @@ final class Cluster implements AutoCloseable {
 
   /** A read without a resource version is linearizable. */
   Observation read(Subject subject) {
+    try {
+      return get(subject);
+    } catch (KubernetesClientException e) {
+      throw new IllegalStateException(describe(e), e);
+    }
+  }
+
+  private Observation get(Subject subject) {
     return switch (subject) {
       case PodName(String namespace, String name) -> {
         Pod pod = client.pods().inNamespace(namespace).withName(name).get();

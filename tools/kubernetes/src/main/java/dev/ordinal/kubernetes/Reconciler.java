@@ -134,13 +134,13 @@ final class Reconciler implements AutoCloseable {
     Ledger ledger = store.current();
     if (!ledger.hasEpoch()) {
       commitUnlessOutdated(ledger.beginEpoch(UUID.randomUUID().toString()));
+    } else if (!cluster.isLoaded()) {
+      report(cluster.whyNotLoaded());
     } else if (!ledger.isReady() && !ledger.isFillingSince(lapsed)) {
       // The charges of requests that are still under way may have been lost.
       report(
           "the store is new or has lost data; waiting %d s for earlier requests to end"
               .formatted(hold.toSeconds()));
-    } else if (!cluster.isLoaded()) {
-      report("waiting for the nodes and pods from " + cluster.url());
     } else {
       report("comparing the store with the nodes and pods of Kubernetes");
       correctAll(NodeName.class, cluster::readNodes);

@@ -13,6 +13,7 @@ import dev.ordinal.kubernetes.plan.Ledger.Moment;
 import dev.ordinal.kubernetes.plan.Subject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +70,12 @@ final class Store implements AutoCloseable {
   void reconnectIfReplaced() {
     Connection old = connection;
     Moment before = cached().moment();
-    Moment now = new Ledger(prefix, old.client().snapshot()).moment();
+    Moment now;
+    try {
+      now = new Ledger(prefix, old.client().snapshot()).moment();
+    } catch (StoreException e) {
+      throw unreadable(e);
+    }
     boolean isLoaded = !before.order().equals(OrderId.NONE);
     if (isLoaded && (now.order().isBefore(before.order()) || !now.epoch().equals(before.epoch()))) {
       connection = connect();
@@ -88,10 +94,14 @@ final class Store implements AutoCloseable {
       CompletableFuture<Mirror.View> view = connection.mirror().awaitCurrent();
       return new Ledger(prefix, view.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join());
     } catch (CompletionException e) {
-      String why = e.getCause() instanceof StoreException cause ? cause.getMessage() : "no answer";
-      throw new IllegalStateException(
-          "cannot read the store at %s: %s".formatted(addresses, why), e);
+      throw unreadable(Objects.requireNonNullElse(e.getCause(), e));
     }
+  }
+
+  private IllegalStateException unreadable(Throwable cause) {
+    String why = cause instanceof StoreException ? cause.getMessage() : "no answer";
+    return new IllegalStateException(
+        "cannot read the store at %s: %s".formatted(addresses, why), cause);
   }
 
   CompletableFuture<Outcome> commit(Transaction transaction) {

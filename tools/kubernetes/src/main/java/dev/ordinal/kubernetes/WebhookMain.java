@@ -119,9 +119,8 @@ public final class WebhookMain extends Verb {
     if (!prefix.endsWith("/")) {
       throw usage("--prefix must end with a slash, was '%s'".formatted(prefix));
     }
-    TlsCredentials credentials = new TlsCredentials(new TlsSettings(certificate, key, null));
     // The API server opens a connection for each review that finds none idle.
-    HttpTls tls = HttpTls.withNativeHandshakes(new Encryption(credentials, true));
+    HttpTls tls = HttpTls.withNativeHandshakes(new Encryption(credentials(), true));
     WebhookMetrics metrics = new WebhookMetrics();
     Cluster cluster = new Cluster(config());
     Store store = new Store(storeOptions.addresses(), prefix);
@@ -145,6 +144,16 @@ public final class WebhookMain extends Verb {
           cluster.close();
           store.close();
         }));
+  }
+
+  /** The advice of a refusal would name the option for the store's connection. */
+  private TlsCredentials credentials() {
+    try {
+      return new TlsCredentials(new TlsSettings(certificate, key, null));
+    } catch (IllegalArgumentException e) {
+      String advice = String.valueOf(e.getMessage()).replaceAll(" tls-key$", " --webhook-key");
+      throw new IllegalArgumentException(advice, e);
+    }
   }
 
   private Config config() {
