@@ -2,6 +2,7 @@ package dev.ordinal.cloud;
 
 import dev.ordinal.agent.runtime.ImagePull;
 import dev.ordinal.local.ConsoleOptions;
+import dev.ordinal.local.FormattedPorts;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalTls;
@@ -120,6 +121,7 @@ final class CloudUp extends Verb {
     LocalCluster.Layout layout = LocalCluster.Layout.from(folder, storePort, REPLICAS);
     checkFree("--port", port, layout);
     checkFree("--blox-port", bloxPort, layout);
+    FormattedPorts.require(data, "--store-port", storePort);
     layout.requireUnused();
     Files.createDirectories(data);
     Path secretKey = folder.resolve(SecretKeyOption.CLOUD_FILE);

@@ -57,6 +57,11 @@ class StorePackageIT {
         .contains("The rights for clusters come with the package ordinal");
   }
 
+  @Test
+  void anInstallationHasNothingToBuild() throws Exception {
+    assertThat(Program.run(2, ordinal("build"))).contains("is built already");
+  }
+
   @Tag("long")
   @ParameterizedTest
   @ValueSource(

@@ -3,6 +3,7 @@ package dev.ordinal.cli;
 import dev.ordinal.cli.extension.ClusterExtension;
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.ConsoleOptions;
+import dev.ordinal.local.FormattedPorts;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalCluster;
 import dev.ordinal.local.LocalConsole;
@@ -80,7 +81,8 @@ public final class UpVerb extends Verb {
       ClusterExtension _ = ClusterExtension.neededBy("--console-port");
     }
     LocalCluster.Layout layout = layout();
-    requireEveryReplica();
+    requireMatchingReplicas();
+    FormattedPorts.require(data, "--port", port);
     layout.requireUnused();
     Files.createDirectories(data);
     Launcher plain = Launcher.ofThisProgram();
@@ -130,16 +132,21 @@ public final class UpVerb extends Verb {
     }
   }
 
-  /** A folder from an earlier run or a restore may hold fewer replicas than the default. */
-  private void requireEveryReplica() {
+  /** A folder from an earlier run or a restore may hold another number of replicas. */
+  private void requireMatchingReplicas() {
     long found =
-        IntStream.rangeClosed(1, replicas)
+        IntStream.iterate(1, node -> node + 1)
             .takeWhile(node -> Files.exists(data.resolve("node-" + node)))
             .count();
     if (found > 0 && found < replicas && !Files.exists(data.resolve("node-" + replicas))) {
       throw new IllegalArgumentException(
           "%s has no node-%d; give --replicas %d, or another folder with --data"
               .formatted(data, found + 1, found));
+    }
+    if (replicas <= found / 2) {
+      throw new IllegalArgumentException(
+          "%s holds %d replicas, and %d of them cannot elect a leader; give --replicas %d"
+              .formatted(data, found, replicas, found));
     }
   }
 

@@ -10,6 +10,8 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
+import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,12 +55,38 @@ class UpVerbTest {
   @Test
   void aFolderWithFewerReplicasNamesTheOption(@TempDir Path data) throws IOException {
     Files.createDirectory(data.resolve("node-1"));
+    assertThat(refusal("up", "--data=" + data)).contains("has no node-2; give --replicas 1");
+  }
+
+  @Test
+  void aMinorityOfTheFoldersReplicasIsRefused(@TempDir Path data) throws IOException {
+    for (String node : List.of("node-1", "node-2", "node-3")) {
+      Files.createDirectory(data.resolve(node));
+    }
+    assertThat(refusal("up", "--replicas=1", "--data=" + data))
+        .contains("holds 3 replicas", "give --replicas 3");
+  }
+
+  @Test
+  void aStoreThatWasFormattedForAnotherPortNamesThatPort(@TempDir Path data) {
+    List<String> format =
+        List.of(
+            "--dir=" + data.resolve("node-1"),
+            "--node=1",
+            "--cluster=" + UUID.randomUUID(),
+            "--members=1=127.0.0.1:9101/127.0.0.1:9001");
+    PrintWriter ignored = new PrintWriter(new StringWriter());
+    ToolProvider tool = ToolProvider.findFirst("ordinal-format").orElseThrow();
+    assertThat(tool.run(ignored, ignored, format.toArray(String[]::new))).isZero();
+
+    assertThat(refusal("up", "--replicas=1", "--port=900", "--data=" + data))
+        .contains("cannot move to port 900; give --port 9001");
+  }
+
+  private static String refusal(String... arguments) {
     StringWriter said = new StringWriter();
-    int code =
-        OrdinalMain.commandLine()
-            .setErr(new PrintWriter(said, true))
-            .execute("up", "--data", data.toString());
-    assertThat(said.toString()).contains("has no node-2; give --replicas 1");
-    assertThat(code).isEqualTo(ExitCode.USAGE.code());
+    assertThat(OrdinalMain.commandLine().setErr(new PrintWriter(said, true)).execute(arguments))
+        .isEqualTo(ExitCode.USAGE.code());
+    return said.toString();
   }
 }
