@@ -83,22 +83,30 @@ public final class DemoVerb extends Verb {
       System.err.println(options.description());
     }
     Timeline timeline = new Timeline(System::nanoTime);
-    try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data());
-        OrdinalClient client = OrdinalClient.builder(cluster.addresses()).name("demo").build();
-        Schedulers group =
-            engine.isPresent()
-                ? engine.get().schedulers(client, workload, options.settings(), watch)
-                : new PoolSchedulers(client, workload, options.settings())) {
-      Store store = new Store(cluster, client, group);
-      if (watch) {
-        return watched(workload, store, timeline);
-      }
-      int code = print(run(workload, store, timeline));
+    try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data())) {
+      int code = runOn(cluster, workload, engine, timeline);
       if (options.data() == null) {
         // Their folder is deleted next, so they need not save their state.
         cluster.replicas().forEach(ReplicaProcess::kill);
       }
       return code;
+    }
+  }
+
+  /** Closes the client before it returns: without replicas, it would wait to end its sessions. */
+  private int runOn(
+      LocalCluster cluster,
+      PlacementWorkload workload,
+      Optional<ClusterExtension> engine,
+      Timeline timeline)
+      throws Exception {
+    try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).name("demo").build();
+        Schedulers group =
+            engine.isPresent()
+                ? engine.get().schedulers(client, workload, options.settings(), watch)
+                : new PoolSchedulers(client, workload, options.settings())) {
+      Store store = new Store(cluster, client, group);
+      return watch ? watched(workload, store, timeline) : print(run(workload, store, timeline));
     }
   }
 
