@@ -28,7 +28,8 @@ public enum Demand {
       "`subscribe` on each prefix; without prefixes on all keys",
       "ordinal.store.v1.Store/Subscribe"),
   TRANSACTION(
-      "`read` on what is read or guarded, `write` on what is written; own session and leases",
+      "`read` on what is read or guarded, `write` on what is written, `allocate` on each candidate"
+          + " pool; own session and leases",
       "ordinal.store.v1.Store/Commit",
       "ordinal.store.v1.Store/CommitStream"),
   OWN_SESSION(
