@@ -103,6 +103,7 @@ public final class CompetingPlacements implements RowLoad {
   public void resume() {
     if (isPaused) {
       isPaused = false;
+      stores.forEach(PlacementStore::catchUp);
       tally.paused(System.nanoTime() - pausedNanos);
       lanes = startRounds();
     }

@@ -37,6 +37,12 @@ public interface PlacementStore extends AutoCloseable {
   /** Delivers the present position, and then every commit. Nobody writes during this call. */
   void follow(Listener listener);
 
+  /**
+   * Delivers the present position after a pause, in which the store may have dropped the history of
+   * the last one. Nobody writes during this call.
+   */
+  default void catchUp() {}
+
   /** Commits all ends, and each placement that is still safe. */
   CompletableFuture<Answer> commit(Decision decision);
 

@@ -9,6 +9,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
+import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Policy;
@@ -24,6 +25,7 @@ abstract class OrdinalPlacements implements PlacementStore {
   protected final OrdinalClient client;
   private final String prefix;
   private boolean isLoaded;
+  private Runnable catchUp = () -> {};
 
   /** This closes {@code client}. The bindings are under {@code prefix}. */
   OrdinalPlacements(OrdinalClient client, String prefix) {
@@ -54,7 +56,17 @@ abstract class OrdinalPlacements implements PlacementStore {
     mirror.awaitLoaded().orTimeout(2, TimeUnit.MINUTES).join();
     mirror.listen(event -> deliver(event, listener));
     mirror.listenForRefusals(listener::failed);
-    mirror.awaitCurrent().orTimeout(2, TimeUnit.MINUTES).join();
+    catchUp = () -> listener.committed(awaitCurrent(mirror).value(), List.of(), List.of());
+    catchUp.run();
+  }
+
+  @Override
+  public final void catchUp() {
+    catchUp.run();
+  }
+
+  private static OrderId awaitCurrent(Mirror mirror) {
+    return mirror.awaitCurrent().orTimeout(2, TimeUnit.MINUTES).join().order();
   }
 
   private void deliver(MirrorEvent event, Listener listener) {

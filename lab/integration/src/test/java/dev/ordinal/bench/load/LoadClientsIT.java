@@ -10,8 +10,11 @@ import dev.ordinal.bench.system.Driver;
 import dev.ordinal.bench.system.OrdinalDriver;
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.RunningSystem;
+import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Transaction;
+import dev.ordinal.client.Value;
 import dev.ordinal.embedded.EmbeddedStore;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LoadClientsIT {
   private static final RandomRows ROWS = new RandomRows(2_500, 8, 1);
+  private static final Key OTHER_ROW = Key.of("other");
 
   @Test
   @Timeout(400)
@@ -57,7 +61,7 @@ class LoadClientsIT {
     assertThat(clients.load().failures()).as(row.id()).isEmpty();
   }
 
-  /** The schedulers continue after a pause, and after the store has dropped its history. */
+  /** The schedulers continue after a pause, in which others write and the history is dropped. */
   private static void compete(RunningSystem system, OrdinalClient observer, BenchRow row) {
     ClusterTrace trace = ClusterTrace.builtIn();
     CompetingPlacements load =
@@ -68,9 +72,9 @@ class LoadClientsIT {
     try {
       await(load, row, 250);
       load.pause();
-      Runnable dropHistory = OrdinalSystem.markHistory(observer);
+      var _ = observer.commit(Transaction.blind().put(OTHER_ROW, Value.of("")).build()).orThrow();
+      OrdinalSystem.markHistory(observer).run();
       load.resume();
-      dropHistory.run();
       load.take();
       await(load, row, 250);
     } finally {
