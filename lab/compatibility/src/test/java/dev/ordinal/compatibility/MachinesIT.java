@@ -149,7 +149,7 @@ class MachinesIT {
       w1.switchOff();
       s1.run("ordinal node remove w1");
       awaitTasks(2, s1);
-      assertThat(s1.file("keys/access.keys")).content().doesNotContain(secret);
+      eventually(() -> assertThat(s1.file("keys/access.keys")).content().doesNotContain(secret));
       w1.switchOn();
       assertThat(w1.run(1, command(printed, "worker"))).contains("was removed");
 
