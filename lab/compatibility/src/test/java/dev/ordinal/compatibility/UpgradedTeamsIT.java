@@ -7,10 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.compatibility.Lan.Computer;
 import dev.ordinal.manager.model.ClusterLevel;
 import dev.ordinal.testbed.Archive;
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +45,7 @@ class UpgradedTeamsIT {
   @Test
   void noRequestFailsOrReachesTheOtherTeam() throws Exception {
     try (Lan lan = new Lan(folder)) {
-      Shop shop = new Shop(lan, folder, OLD.install(folder.resolve("released"), Archive.home()), 3);
+      Shop shop = new Shop(lan, folder, installOldRelease(), 3);
       // The first team has a profile of the old release.
       addTeam(shop, TEAMS.getFirst());
       shop.askAt(shop.workers);
@@ -76,6 +79,19 @@ class UpgradedTeamsIT {
               "tofu apply -auto-approve -var release=4 -replace=aws_service_discovery_service.db");
       shop.assertNoneFailed("the work of the teams");
     }
+  }
+
+  /** Its agent calls Docker through a transport that today's archive no longer has. */
+  private Path installOldRelease() throws Exception {
+    Path home = OLD.install(folder.resolve("released"), Archive.home());
+    Path transport =
+        Stream.of(OLD.classPath().split(File.pathSeparator))
+            .map(Path::of)
+            .filter(jar -> jar.toString().contains("docker-java-transport-zerodep"))
+            .findFirst()
+            .orElseThrow();
+    Files.copy(transport, home.resolve("lib").resolve(transport.getFileName()));
+    return home;
   }
 
   private static void addTeam(Shop shop, Team team) throws Exception {
