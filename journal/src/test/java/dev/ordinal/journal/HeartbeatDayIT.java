@@ -151,7 +151,10 @@ class HeartbeatDayIT {
     long collected = journal.collection().through();
     assertThat(versions(journal)).isLessThanOrEqualTo(NODES + head.order().order() - collected);
     long _ = journal.flush();
-    assertThat(diskBytes(dir)).isLessThan((long) HEARTBEATS * VALUE_BYTES);
+    // The files of a collected generation are deleted in the background.
+    await()
+        .untilAsserted(
+            () -> assertThat(diskBytes(dir)).isLessThan((long) HEARTBEATS * VALUE_BYTES));
   }
 
   private static long diskBytes(Path dir) {
