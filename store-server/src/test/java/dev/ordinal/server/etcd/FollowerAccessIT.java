@@ -2,6 +2,7 @@ package dev.ordinal.server.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.client.tls.Encryption;
 import dev.ordinal.client.tls.NettyTls;
@@ -22,6 +23,7 @@ import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.config.ServerConfig;
+import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.testing.AccessChanges;
@@ -39,6 +41,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -149,11 +152,11 @@ class FollowerAccessIT {
       AccessRule rule, Function<KVGrpc.KVFutureStub, Future<?>> call) {
     ManagedChannel leader = cluster.channel(cluster.awaitLeader());
     HeldState follower = states.get(cluster.aFollower() - 1);
-    var _ = AccessChanges.add(leader, List.of(rule));
+    untilAccepted(() -> AccessChanges.add(leader, List.of(rule)));
     Etcd.get(app, "own/any");
     follower.hold();
     try {
-      var _ = AccessChanges.remove(leader, rule);
+      untilAccepted(() -> AccessChanges.remove(leader, rule));
       Future<?> answer = call.apply(KVGrpc.newFutureStub(app));
       // The calls of one connection start in order.
       var _ = Etcd.kv(app).range(Etcd.under("own").setSerializable(true).build());
@@ -161,6 +164,16 @@ class FollowerAccessIT {
     } finally {
       follower.release();
     }
+  }
+
+  /** The leader's own write of the roster counts as a change of the rules, and may come between. */
+  private static void untilAccepted(LongSupplier change) {
+    await()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptionsMatching(
+            e -> String.valueOf(e.getMessage()).contains(Errors.RULES_CHANGED))
+        .until(() -> change.getAsLong() > 0);
   }
 
   @Test
@@ -227,7 +240,7 @@ class FollowerAccessIT {
       Etcd.put(cluster.etcdChannel(leader), "app/a", "seen");
       assertThat(watching.events(1)).hasSize(1);
 
-      var _ = AccessChanges.remove(cluster.channel(leader), WATCHES);
+      untilAccepted(() -> AccessChanges.remove(cluster.channel(leader), WATCHES));
       Etcd.put(cluster.etcdChannel(leader), "app/a", "secret");
       assertThat(watching.end().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
     }
