@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,13 +103,13 @@ class NodeAdmissionIT {
   void aNewNodeGetsNothingUntilItIsAddedAndNothingAfterItIsRemoved() {
     ServerSupervisor four = join(4, "four");
     awaitApplicant(4, "four");
-    awaitCaughtUp(cluster.server(cluster.aFollower()));
+    awaitCaughtUp(() -> cluster.server(cluster.aFollower()));
     assertThat(order(four.server())).isZero();
     assertThat(admin.membership().tryOut(new MemberChange.Add(4)).learners()).containsExactly(4);
     assertSnapshotRefused(4, "four", "is no member");
 
     assertThat(admin.membership().change(new MemberChange.Add(4)).learners()).containsExactly(4);
-    awaitCaughtUp(four.server());
+    awaitCaughtUp(four::server);
     awaitBound(4, "four");
 
     var _ = admin.membership().change(new MemberChange.Remove(4));
@@ -124,7 +125,7 @@ class NodeAdmissionIT {
     awaitApplicant(4, "four");
 
     assertThat(admin.membership().change(new MemberChange.Replace(old, 4)).voters()).contains(4);
-    awaitCaughtUp(four.server());
+    awaitCaughtUp(four::server);
     await("the old one learns of its removal")
         .until(() -> cluster.server(old).replica().consensus().configuration().member(old) == null);
   }
@@ -139,7 +140,7 @@ class NodeAdmissionIT {
         channel(cluster.members().member(cluster.awaitLeader()).clients(), "admin");
     assertThatThrownBy(() -> AdminGrpc.newBlockingStub(channel).changeMembers(admit.build()))
         .hasMessageContaining("node 4 is admitted");
-    awaitCaughtUp(four.server());
+    awaitCaughtUp(four::server);
 
     assertThat(admin.membership().change(new MemberChange.Remove(4)).unchanged()).isFalse();
     awaitApplicant(4, "four");
@@ -153,7 +154,7 @@ class NodeAdmissionIT {
     tls.put(node, named("web"));
     cluster.start(node);
     awaitApplicant(node, "web");
-    awaitCaughtUp(cluster.server(admin.membership().list().leader()));
+    awaitCaughtUp(() -> cluster.server(admin.membership().list().leader()));
     assertThat(order(cluster.server(node))).isLessThan(secret);
     assertSnapshotRefused(node, "web", "its number is bound to");
 
@@ -162,7 +163,7 @@ class NodeAdmissionIT {
     assertThat(order(cluster.server(node))).isZero();
 
     restartEmpty(node, "node-" + node);
-    awaitCaughtUp(cluster.server(node));
+    awaitCaughtUp(() -> cluster.server(node));
     await().until(() -> admin.membership().list().guests().isEmpty());
   }
 
@@ -187,7 +188,7 @@ class NodeAdmissionIT {
     awaitApplicant(4, "four");
     assertRefused(new MemberChange.Add(4), "--name");
     assertThat(admin.membership().change(new MemberChange.Add(4, "four")).learners()).contains(4);
-    awaitCaughtUp(four.server());
+    awaitCaughtUp(four::server);
     awaitBound(4, "four");
     assertRefused(new MemberChange.Replace(1, 4, "web"), "has the certificate name 'four'");
   }
@@ -199,7 +200,7 @@ class NodeAdmissionIT {
       var _ = admin.commit(Transaction.blind().put(Key.of("k" + i), large).build()).orThrow();
     }
     for (int node : cluster.members().nodes()) {
-      awaitCaughtUp(cluster.server(node));
+      awaitCaughtUp(() -> cluster.server(node));
       long _ = cluster.server(node).replica().journal().flush();
       await().until(() -> cluster.status(node).getLogBase() > 0);
     }
@@ -225,7 +226,7 @@ class NodeAdmissionIT {
     awaitApplicant(node, "moved");
 
     var _ = admin.membership().change(new MemberChange.Replace(node, node));
-    awaitCaughtUp(cluster.server(node));
+    awaitCaughtUp(() -> cluster.server(node));
     awaitBound(node, "moved");
   }
 
@@ -324,10 +325,10 @@ class NodeAdmissionIT {
                 .anyMatch(guest -> guest.node() == node && guest.certificateName().equals(name)));
   }
 
-  /** Commits, waits until {@code server} has that, and answers its order ID. */
-  private long awaitCaughtUp(StoreServer server) {
+  /** Commits, and waits until a node has that. Installing a snapshot replaces the node's server. */
+  private long awaitCaughtUp(Supplier<StoreServer> server) {
     long order = admin.commit(PUT).orThrow().order().value();
-    await().until(() -> order(server) >= order);
+    await().ignoreExceptions().until(() -> order(server.get()) >= order);
     return order;
   }
 
