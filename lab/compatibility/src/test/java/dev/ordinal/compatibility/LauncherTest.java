@@ -129,6 +129,16 @@ class LauncherTest {
     assertThat(shell("bash ordinal get")).contains(" -XX:OnOutOfMemoryError=echo ", "KILL %p -");
   }
 
+  /** With them, the optimising compiler of Java 25.0.3 can corrupt an array: JDK-8380060. */
+  @Test
+  void noScriptEnablesCompactObjectHeaders() throws Exception {
+    try (Stream<Path> all = Files.walk(SCRIPTS)) {
+      assertThat(Stream.concat(Stream.of(folder.resolve("ordinal")), all))
+          .filteredOn(Files::isRegularFile)
+          .allSatisfy(file -> assertThat(file).content().doesNotContain("+UseCompactObjectHeaders"));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"run --help", "run -h", "help run"})
   void runHasHelp(String words) throws Exception {
