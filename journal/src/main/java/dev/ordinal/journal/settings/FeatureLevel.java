@@ -29,10 +29,13 @@ public enum FeatureLevel {
    * The state packs its superseded versions into pages. Pools can be overcommitted, know their
    * holders, and have higher limits.
    */
-  V0_8(5, "0.8");
+  V0_8(5, "0.8"),
+
+  /** Every member handles lasting faults as version 0.9 does. */
+  V0_9(6, "0.9");
 
   /** The highest level that this program supports. */
-  public static final FeatureLevel NEWEST = V0_8;
+  public static final FeatureLevel NEWEST = V0_9;
 
   private final int number;
   private final String version;

@@ -32,8 +32,11 @@ final class MetaBytes {
 
   static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
 
-  /** The newest format that this program reads. It is written from feature level 0.8 on. */
-  static final int FORMAT = 11;
+  /** The newest format that this program reads. It is written from feature level 0.9 on. */
+  static final int FORMAT = 12;
+
+  /** The format at feature level 0.8. It has the same rows, but version 0.8 can read its head. */
+  static final int FORMAT_0_8 = 11;
 
   /** The format at feature level 0.7, which has no pages of superseded versions. */
   static final int FORMAT_0_7 = 10;
@@ -67,7 +70,8 @@ final class MetaBytes {
       case V0_3 -> FORMAT_0_3;
       case V0_4 -> FORMAT_0_4;
       case V0_7 -> FORMAT_0_7;
-      case V0_8 -> FORMAT;
+      case V0_8 -> FORMAT_0_8;
+      case V0_9 -> FORMAT;
     };
   }
 

@@ -109,8 +109,9 @@ class StateDirectoryTest {
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_4)).isEqualTo(9);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_7)).isEqualTo(10);
     assertThat(formatAfterRaising(dir, FeatureLevel.V0_8)).isEqualTo(11);
+    assertThat(formatAfterRaising(dir, FeatureLevel.V0_9)).isEqualTo(12);
     try (RocksStateStore store = open(dir, RandomSlots.OWNER)) {
-      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_8);
+      assertThat(store.head().settings().level()).isEqualTo(FeatureLevel.V0_9);
     }
   }
 
