@@ -135,7 +135,8 @@ class LauncherTest {
     try (Stream<Path> all = Files.walk(SCRIPTS)) {
       assertThat(Stream.concat(Stream.of(folder.resolve("ordinal")), all))
           .filteredOn(Files::isRegularFile)
-          .allSatisfy(file -> assertThat(file).content().doesNotContain("+UseCompactObjectHeaders"));
+          .allSatisfy(
+              file -> assertThat(file).content().doesNotContain("+UseCompactObjectHeaders"));
     }
   }
 

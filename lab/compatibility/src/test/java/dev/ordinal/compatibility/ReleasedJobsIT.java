@@ -131,7 +131,9 @@ class ReleasedJobsIT {
     "d8edac7b, Job",
     "d8edac7b, Schedule",
     "e34bc3db, Job",
-    "e34bc3db, Schedule"
+    "e34bc3db, Schedule",
+    "fada8c13, Job",
+    "fada8c13, Schedule"
   })
   void aTeamsLimitsSurviveWhenAReleaseWritesTheRowAgain(String release, String kind)
       throws Exception {
