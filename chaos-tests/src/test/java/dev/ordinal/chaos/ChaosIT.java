@@ -9,6 +9,7 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.ProcessCluster;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.chaos.history.Check;
 import dev.ordinal.chaos.history.ClientRole;
 import dev.ordinal.chaos.history.Told;
 import dev.ordinal.client.AccessRule;
@@ -41,7 +42,9 @@ class ChaosIT {
   void everyPromiseIsKeptWhileAFewClientsCommit(TestInfo test) throws Exception {
     RunResult result = run(Seed.of(2, test), "kill-leader,cut-leader", 3, 1);
 
-    assertThat(result.checks()).allMatch(check -> check.checked() > 0);
+    assertThat(result.checks())
+        .filteredOn(check -> !isOfViews(check))
+        .allMatch(check -> check.checked() > 0);
     assertThat(result.history().commits())
         .filteredOn(commit -> result.history().isBy(ClientRole.PARTIAL_MIRROR, commit))
         .anyMatch(commit -> commit.outcome() instanceof Told.Committed);
@@ -124,6 +127,29 @@ class ChaosIT {
       })
   void everyPromiseIsKeptUnder(long seed, String names, TestInfo test) throws Exception {
     run(Seed.of(seed, test), names, 8, 6);
+  }
+
+  @Tag("long")
+  @Tag("heavy")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "9 | slow-disks,blocked-log,frozen-follower",
+        "10 | hung-leader,hung-follower,hung-preferred",
+        "11 | broken-link,one-way-link,stranded-leader,deaf-preferred",
+        "12 | mtu-leader,mtu-follower,mtu-preferred",
+        "13 | clone,reverted-disk",
+      })
+  void commitsAndViewsAdvanceDuring(long seed, String names, TestInfo test) throws Exception {
+    assertThat(run(Seed.of(seed, test), names, 4, 1).checks())
+        .filteredOn(ChaosIT::isOfViews)
+        .singleElement()
+        .matches(check -> check.checked() > 0);
+  }
+
+  private static boolean isOfViews(Check check) {
+    return check.guarantee().equals("views advance during lasting faults");
   }
 
   private RunResult run(Seed seed, String names, int clients, int seconds) throws Exception {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -333,6 +334,16 @@ public final class LocalCluster implements AutoCloseable {
     ReplicaProcess replica = started(other, spec(node), spec(node).server());
     replicas.set(node - 1, replica);
     return replica;
+  }
+
+  /**
+   * Starts a second process of {@code node}, on other ports behind the proxy. The caller stops it.
+   *
+   * @param copy a copy of the node's directory, with the same name
+   */
+  public ReplicaProcess startClone(int node, Path copy) {
+    NodeSpec spec = spec(node).in(Objects.requireNonNull(copy.getParent())).onFreePorts();
+    return started(launcher, spec, spec.server());
   }
 
   private ReplicaProcess newcomer(NodeSpec spec, String cluster) {

@@ -49,6 +49,13 @@ record NodeSpec(
     return new NodeSpec(node, elsewhere, listening, metricsPort, found, origin, etcdPort);
   }
 
+  /** The same, but listening where nobody looks for it. */
+  NodeSpec onFreePorts() {
+    List<Integer> ports = Ports.free(3);
+    Endpoints free = new Endpoints(ports.get(0), ports.get(1));
+    return new NodeSpec(node, data, free, ports.get(2), found, origin, 0);
+  }
+
   NodeSpec withEtcd(int port) {
     return new NodeSpec(node, data, listening, metricsPort, found, origin, port);
   }

@@ -65,8 +65,11 @@ final class BackupWatch implements AutoCloseable {
   void awaitOrder(long order) {
     await("the backup to reach order ID " + order)
         .atMost(PATIENCE)
-        .until(() ->
-            !thread.isAlive() || archive.head().filter(it -> it.order() >= order).isPresent());
+        .until(() -> !thread.isAlive() || hasReached(order));
+  }
+
+  boolean hasReached(long order) {
+    return archive.head().filter(it -> it.order() >= order).isPresent();
   }
 
   /** Takes a second base, restores the backup to its order ID, and reports the result. */

@@ -142,7 +142,7 @@ public final class ChaosRun {
       if (backup != null) {
         backup.awaitOrder(load.lastAcknowledged());
       }
-      strikeAll();
+      strikeAll(backup);
       heal();
       if (backup != null) {
         backup.check(findings);
@@ -164,8 +164,7 @@ public final class ChaosRun {
   private void brokeOff(Exception failure, SystemLoad systemLoad) {
     String why = FailureText.of(failure);
     if (systemLoad.isTooMuch()) {
-      late.add(
-          "the machine was overloaded (%s), so this shows nothing: %s".formatted(systemLoad, why));
+      cameLate(why, systemLoad);
       findings.brokeOff(List.of());
     } else if (failure instanceof ConditionTimeoutException) {
       findings.outage(why);
@@ -174,13 +173,24 @@ public final class ChaosRun {
     }
   }
 
+  private void cameLate(String why, SystemLoad systemLoad) {
+    late.add(
+        "the machine was overloaded (%s), so this shows nothing: %s".formatted(systemLoad, why));
+  }
+
   /** Injects each fault once, and repeats them until the time is over. */
-  private void strikeAll() throws IOException, InterruptedException {
+  private void strikeAll(@Nullable BackupWatch backup) throws IOException, InterruptedException {
     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(scenario.seconds());
     Deque<Fault> next = shuffled();
     boolean allStruck = false;
     while (!allStruck || System.nanoTime() - until < 0) {
-      strike(next.remove());
+      Fault fault = next.remove();
+      scene.awaitHealthy();
+      if (fault.lasts()) {
+        strikeLasting(fault, backup);
+      } else {
+        strike(fault, () -> hold(fault));
+      }
       if (next.isEmpty()) {
         allStruck = true;
         next = shuffled();
@@ -194,14 +204,59 @@ public final class ChaosRun {
     return new ArrayDeque<>(faults);
   }
 
-  private void strike(Fault fault) throws IOException, InterruptedException {
-    scene.awaitHealthy();
+  private void strikeLasting(Fault fault, @Nullable BackupWatch backup)
+      throws IOException, InterruptedException {
+    long start = load.lastAcknowledged();
+    try (ViewWatch views = new ViewWatch(scene.cluster().addresses(), start, backup)) {
+      awaitCommits(1, "before " + fault.name());
+      if (advance(views, "before " + fault.name())) {
+        strike(fault, () -> holdLasting(fault, views));
+      }
+    }
+  }
+
+  /** A store that has recovered must not relapse, so it is checked twice. */
+  private void holdLasting(Fault fault, ViewWatch views) throws InterruptedException {
+    for (int round = 0; round < 2; round++) {
+      hold(fault);
+      if (!advance(views, "during " + fault.name())) {
+        return;
+      }
+    }
+    findings.viewsAdvanced();
+  }
+
+  /** Returns whether all views reach the last acknowledged commit, and reports it otherwise. */
+  private boolean advance(ViewWatch views, String when) {
+    long order = load.lastAcknowledged();
+    List<String> behind = views.awaitOrder(order);
+    if (behind.isEmpty()) {
+      return true;
+    }
+    String why =
+        "%s, order ID %d was committed but did not reach %s"
+            .formatted(when, order, String.join(", ", behind));
+    SystemLoad systemLoad = SystemLoad.now();
+    if (systemLoad.isTooMuch()) {
+      cameLate(why, systemLoad);
+    } else {
+      findings.viewsStalled(why);
+    }
+    return false;
+  }
+
+  /** What a run does while a fault is in place. */
+  private interface Hold {
+    void run() throws InterruptedException;
+  }
+
+  private void strike(Fault fault, Hold hold) throws IOException, InterruptedException {
     long began = System.nanoTime();
     Harm harm = fault.strike().on(scene);
     progress.accept(harm.what());
     boolean bit = false;
     try {
-      hold(fault);
+      hold.run();
     } finally {
       bit = harm.mending().mend();
       episodes.add(new Episode(fault.name(), harm.what(), began, System.nanoTime(), bit));

@@ -16,6 +16,8 @@ final class Findings {
   private final List<String> backupErrors = new ArrayList<>();
   private final List<String> outages = new ArrayList<>();
   private final List<String> otherErrors = new ArrayList<>();
+  private final List<String> stalls = new ArrayList<>();
+  private long lastingFaults;
   private long replicas;
   private long restoredOrders;
   private long recoveries;
@@ -38,6 +40,16 @@ final class Findings {
     recoveries++;
   }
 
+  /** The views have advanced during a lasting fault. */
+  void viewsAdvanced() {
+    lastingFaults++;
+  }
+
+  void viewsStalled(String why) {
+    lastingFaults++;
+    stalls.add("STALLED_VIEW: " + why);
+  }
+
   void outage(String why) {
     outages.add(why);
   }
@@ -50,7 +62,7 @@ final class Findings {
 
   /** Describes each violation. */
   List<String> violations() {
-    return Stream.of(otherErrors, outages, backupErrors, anomalies, disagreements)
+    return Stream.of(otherErrors, outages, stalls, backupErrors, anomalies, disagreements)
         .flatMap(List::stream)
         .map(Object::toString)
         .toList();
@@ -73,8 +85,13 @@ final class Findings {
                     restoredOrders,
                     "order IDs",
                     backupErrors),
+                check("a majority keeps committing", ChaosRun.class, recoveries, "faults", outages),
                 check(
-                    "a majority keeps committing", ChaosRun.class, recoveries, "faults", outages)))
+                    "views advance during lasting faults",
+                    ViewWatch.class,
+                    lastingFaults,
+                    "faults",
+                    stalls)))
         .toList();
   }
 

@@ -4,6 +4,8 @@ package dev.ordinal.chaos.cluster;
 public enum DiskFault {
   /** Each write takes 300 ms longer, until the disk is repaired. */
   SLOW,
+  /** No write returns, until the disk is repaired. */
+  HUNG,
   /** The disk is full, and nothing is written, until it is repaired. */
   FULL,
   /** One write fails and leaves nothing on the disk. */
@@ -18,6 +20,6 @@ public enum DiskFault {
   DEATH_AFTER;
 
   boolean lasts() {
-    return this == SLOW || this == FULL;
+    return this == SLOW || this == HUNG || this == FULL;
   }
 }

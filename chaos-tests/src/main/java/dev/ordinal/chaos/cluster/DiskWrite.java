@@ -26,7 +26,9 @@ public enum DiskWrite {
   /** Values are copied out of collected records, before these are dropped. */
   STATE_VALUES,
   /** Generations of the past are taken off the list, or their files are dropped. */
-  STATE_COLLECT;
+  STATE_COLLECT,
+  /** A message for people, on standard error. Only {@link DiskFault#HUNG} affects it. */
+  OUTPUT;
 
   private static final byte[] HEAD_ROW = "head".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] LAYOUT_ROW = "layout".getBytes(StandardCharsets.US_ASCII);

@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.cluster;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * file has one byte for each time that a fault took effect; it outlives the process.
  */
 record FaultNote(Path note, Path strikes) {
+  private static final Duration LOOK = Duration.ofMillis(20);
+
   /** For the data directory {@code disk}. */
   static FaultNote beside(Path disk) {
     return new FaultNote(
@@ -70,6 +74,13 @@ record FaultNote(Path note, Path strikes) {
       return fault;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot follow " + note, e);
+    }
+  }
+
+  /** Blocks for as long as the fault waits for {@code write}, as a hung system call does. */
+  void awaitRepair(DiskWrite write) {
+    while (target() == write) {
+      Uninterruptibles.sleepUninterruptibly(LOOK);
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.ordinal.chaos.cluster;
 
 import dev.ordinal.server.ServerMain;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -17,6 +19,8 @@ public final class FaultyServer {
   public static void main(String[] arguments) {
     int disk = List.of(arguments).indexOf(DISK) + 1;
     FaultNote note = FaultNote.beside(Path.of(arguments[disk]));
+    System.setErr(
+        new PrintStream(new FaultyOutput(System.err, note), true, StandardCharsets.UTF_8));
     ServerMain.main(new FaultyStores(note), arguments);
   }
 }

@@ -77,10 +77,10 @@ record FaultyStores(FaultNote note) implements Stores {
         (_, method, arguments) -> {
           DiskWrite write = arguments == null ? writeOf(method) : writeOf(method, arguments);
           DiskFault fault = write == null ? null : note.strike(write);
-          if (fault == null) {
+          if (write == null || fault == null) {
             return pass(store, method, arguments);
           }
-          strikeBefore(fault, refusal);
+          strikeBefore(fault, write, refusal);
           Object answer = pass(store, method, arguments);
           if (store instanceof StateDatabase database) {
             database.flush(); // as RocksDB may at any moment; else the write would die too
@@ -127,9 +127,11 @@ record FaultyStores(FaultNote note) implements Stores {
     }
   }
 
-  private static void strikeBefore(DiskFault fault, Function<String, RuntimeException> refusal) {
+  private void strikeBefore(
+      DiskFault fault, DiskWrite write, Function<String, RuntimeException> refusal) {
     switch (fault) {
       case SLOW -> LockSupport.parkNanos(SLOW_NANOS);
+      case HUNG -> note.awaitRepair(write);
       case FULL -> throw refusal.apply("injected fault: no space left on device");
       case FAILED_WRITE -> throw refusal.apply("injected fault: write failed");
       case DEATH_BEFORE -> Runtime.getRuntime().halt(KILLED);
@@ -147,7 +149,7 @@ record FaultyStores(FaultNote note) implements Stores {
     switch (fault) {
       case FAILED_SYNC -> throw refusal.apply("injected fault: sync failed");
       case DEATH_DURING, DEATH_AFTER -> Runtime.getRuntime().halt(KILLED);
-      case SLOW, FULL, FAILED_WRITE, DEATH_BEFORE -> {}
+      case SLOW, HUNG, FULL, FAILED_WRITE, DEATH_BEFORE -> {}
     }
   }
 }

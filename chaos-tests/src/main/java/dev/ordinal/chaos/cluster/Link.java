@@ -57,6 +57,8 @@ final class Link {
     return switch (state) {
       case LinkState.Up() -> 0;
       case LinkState.Cut() -> Long.MAX_VALUE;
+      case LinkState.SmallOnly(int bytesMax) ->
+          chunk.bytes().remaining() > bytesMax ? Long.MAX_VALUE : 0;
       case LinkState.Slow(var delay, var jitter) ->
           chunk.sentNanos()
               + delay.toNanos()

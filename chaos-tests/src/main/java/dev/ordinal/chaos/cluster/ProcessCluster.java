@@ -74,6 +74,11 @@ public final class ProcessCluster implements ChaosCluster {
     supervisor.watch(replicas.restart(node, launcher));
   }
 
+  /** As {@link LocalCluster#startClone}. */
+  public ReplicaProcess startClone(int node, Path copy) {
+    return replicas.startClone(node, copy);
+  }
+
   @Override
   public Network network() {
     return network;

@@ -56,9 +56,8 @@ final class PacketNetwork implements Network {
     switch (state) {
       case LinkState.Up() -> rule(from, to, "");
       case LinkState.Cut() -> rule(from, to, LOSE);
-      case LinkState.Slow _, LinkState.Narrow _ ->
-          throw new IllegalArgumentException(
-              "packets are lost between containers, but never late: " + state);
+      case LinkState.Slow _, LinkState.Narrow _, LinkState.SmallOnly _ ->
+          throw new IllegalArgumentException("only a network of processes supports " + state);
     }
   }
 

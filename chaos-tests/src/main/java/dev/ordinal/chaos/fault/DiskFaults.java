@@ -171,13 +171,17 @@ final class DiskFaults {
   static Path backUp(Machine machine) throws IOException {
     machine.stop();
     Path copy = machine.disk().resolveSibling("old-disk-" + machine.node());
+    copyDisk(machine, copy);
+    machine.start();
+    return copy;
+  }
+
+  static void copyDisk(Machine machine, Path copy) throws IOException {
     try (Stream<Path> all = Files.walk(machine.disk())) {
       for (Path path : all.toList()) {
         Files.copy(path, copy.resolve(machine.disk().relativize(path)));
       }
     }
-    machine.start();
-    return copy;
   }
 
   /** Kills {@code machine}, and puts {@code copy} in the place of its disk. */

@@ -68,15 +68,23 @@ final class DoubleFaults {
         .allMatch(i -> machines.get(i).struck() > before.get(i));
   }
 
-  /** One follower is behind; the other has lost what it had committed with the leader. */
   private static Harm meetOldDisk(FaultScene scene) throws IOException {
-    Machine leader = scene.leader();
-    List<Machine> followers = scene.followers();
-    Machine forgetful = followers.getFirst();
-    List<Machine> behind = followers.subList(1, followers.size());
-    List<Machine> ahead = List.of(leader, forgetful);
-    Path copy = DiskFaults.backUp(forgetful);
+    Machine forgetful = scene.follower();
+    return meetOldDisk(scene, forgetful, DiskFaults.backUp(forgetful));
+  }
+
+  /**
+   * {@code forgetful} returns to {@code copy}, and so loses what it has committed with the leader.
+   * All other followers are behind.
+   */
+  static Harm meetOldDisk(FaultScene scene, Machine forgetful, Path copy) throws IOException {
     scene.awaitHealthy();
+    if (scene.leader().node() == forgetful.node()) {
+      MemberFaults.lead(scene, scene.follower());
+    }
+    Machine leader = scene.leader();
+    List<Machine> ahead = List.of(leader, forgetful);
+    List<Machine> behind = scene.drawn().stream().filter(each -> !ahead.contains(each)).toList();
     scene.between(behind, ahead, NetworkFaults.both(new LinkState.Cut()));
     scene.awaitOrders(leader, ORDERS);
     DiskFaults.restore(forgetful, copy);

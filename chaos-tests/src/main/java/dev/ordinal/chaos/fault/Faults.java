@@ -24,12 +24,16 @@ public final class Faults {
             DoubleFaults.all(),
             MemberFaults.all(),
             ClientFaults.all(),
+            LastingFaults.all(),
             more));
   }
 
   /** The faults for replicas that are connected through this process, which can delay bytes. */
   public static Faults ofProcesses() {
-    return with(NetworkFaults.delays());
+    return with(
+        Stream.of(NetworkFaults.delays(), LastingFaults.ofSize(), CopiedDisks.all())
+            .flatMap(List::stream)
+            .toList());
   }
 
   /** Those of {@link #ofProcesses}, without the two that add native clients to the history. */

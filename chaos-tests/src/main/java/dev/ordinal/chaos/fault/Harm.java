@@ -14,6 +14,16 @@ public record Harm(String what, Mending mending) {
     boolean mend() throws IOException, InterruptedException;
   }
 
+  /** This and a later harm, which is removed first. Both must have an effect. */
+  Harm and(Harm later) {
+    return new Harm(
+        what + ", and " + later.what,
+        () -> {
+          boolean hadEffect = later.mending.mend();
+          return mending.mend() && hadEffect;
+        });
+  }
+
   /** Of a fault that always has an effect. */
   public static Harm certain(String what, Runnable removal) {
     return new Harm(

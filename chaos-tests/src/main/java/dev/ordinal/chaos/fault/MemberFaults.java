@@ -49,7 +49,7 @@ final class MemberFaults {
         });
   }
 
-  private static void change(FaultScene scene, MemberChange change) {
+  static void change(FaultScene scene, MemberChange change) {
     askUntilDone(() -> scene.operator().membership().change(change));
   }
 

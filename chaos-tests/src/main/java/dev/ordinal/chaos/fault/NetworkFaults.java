@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Connections that are cut, slow, limited or broken. */
 final class NetworkFaults {
-  private static final LinkState CUT = new LinkState.Cut();
+  static final LinkState CUT = new LinkState.Cut();
   private static final LinkState SLOW =
       new LinkState.Slow(Duration.ofMillis(40), Duration.ofMillis(40));
   private static final LinkState NARROW = new LinkState.Narrow(64 << 10);
@@ -90,11 +90,11 @@ final class NetworkFaults {
             NetworkFaults::hideLeader));
   }
 
-  private static Change inward(LinkState state) {
+  static Change inward(LinkState state) {
     return (network, victim, other) -> network.set(other, victim, state);
   }
 
-  private static Change outward(LinkState state) {
+  static Change outward(LinkState state) {
     return (network, victim, other) -> network.set(victim, other, state);
   }
 
@@ -105,7 +105,7 @@ final class NetworkFaults {
     };
   }
 
-  private static Harm toPeers(FaultScene scene, Machine victim, String verb, Change change) {
+  static Harm toPeers(FaultScene scene, Machine victim, String verb, Change change) {
     return scene.disturb(verb + " node " + victim.node(), () -> apply(scene, victim, change));
   }
 

@@ -43,7 +43,7 @@ final class ProcessFaults {
             ProcessFaults::restartEach));
   }
 
-  private static Harm kill(List<Machine> victims) {
+  static Harm kill(List<Machine> victims) {
     victims.forEach(Machine::kill);
     return new Harm(
         "killed " + FaultScene.names(victims),
@@ -54,7 +54,7 @@ final class ProcessFaults {
         });
   }
 
-  private static Harm pause(Machine victim) {
+  static Harm pause(Machine victim) {
     victim.pause();
     return Harm.certain("paused " + FaultScene.names(List.of(victim)), victim::resume);
   }

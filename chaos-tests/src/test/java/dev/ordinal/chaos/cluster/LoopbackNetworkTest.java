@@ -65,6 +65,22 @@ class LoopbackNetworkTest {
   }
 
   @Test
+  void aLargeMessageHoldsUpOnlyItsOwnConnection() throws IOException {
+    Line entries = connect(1);
+    Line heartbeats = connect(1);
+    network.set(1, 2, new LinkState.SmallOnly(4));
+    entries.ask("large");
+    awaitHarm(1);
+    entries.ask("s");
+    heartbeats.ask("beat");
+    assertThat(heard(heartbeats.replica, 4)).isEqualTo("beat");
+    assertThat(entries.replica.getInputStream().available()).isZero();
+
+    network.heal();
+    assertThat(heard(entries.replica, 6)).isEqualTo("larges");
+  }
+
+  @Test
   void aCutHoldsOneWayBetweenTwoOnly() throws IOException {
     Line peers = connect(1);
     Line clients = connect(Network.CLIENTS);
