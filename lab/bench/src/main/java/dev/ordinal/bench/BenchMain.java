@@ -1,6 +1,7 @@
 package dev.ordinal.bench;
 
 import dev.ordinal.bench.compare.CompareCommand;
+import dev.ordinal.bench.faults.FaultsCommand;
 import dev.ordinal.bench.system.SystemFailure;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.OrdinalException;
@@ -25,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Command(
     name = "ordinal bench",
     mixinStandardHelpOptions = true,
-    subcommands = CompareCommand.class,
+    subcommands = {CompareCommand.class, FaultsCommand.class},
     version = Verb.VERSION,
     description = {
       "Measures commits of one client: rate, latency, processor time, bytes, memory.",

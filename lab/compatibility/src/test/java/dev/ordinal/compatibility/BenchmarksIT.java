@@ -144,6 +144,20 @@ class BenchmarksIT {
         .containsPattern("restore +service +[\\d.]+ s +writes +[\\d.]+ s +lost \\d+ of [1-9]");
   }
 
+  /** No store can answer sooner than its disks sync, or than it notices a silent leader. */
+  @Test
+  void thePausesUnderLastingFaultsAreMeasured() throws Exception {
+    requireRoot();
+    LabScript.requireFolder("ETCD_BIN", "ORDINAL_ETCD");
+    String fourPauses = "[^|]*(\\| (?!0\\.[01])\\d+\\.\\d\\d s ){4}";
+    assertThat(
+            shell(
+                "\"$ORDINAL\" bench faults --etcd \"$ETCD_BIN/etcd\""
+                    + " --rows slow-disks,cut-leader --seconds 1 --limit 120"))
+        .containsPattern("`slow-disks` \\|" + fourPauses)
+        .containsPattern("`cut-leader` \\|" + fourPauses);
+  }
+
   @Test
   void twoSchedulersOfKubernetesBindTheirPods() throws Exception {
     LabScript.requireFolder("K8S_BIN", "ORDINAL_KUBERNETES");

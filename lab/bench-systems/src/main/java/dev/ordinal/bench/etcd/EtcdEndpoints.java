@@ -46,20 +46,27 @@ final class EtcdEndpoints {
     for (int node = 1; node <= ports.size(); node++) {
       ManagedChannel channel = channel(node);
       try {
-        StatusResponse status =
-            MaintenanceGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(STATUS_SECONDS_MAX, TimeUnit.SECONDS)
-                .status(StatusRequest.getDefaultInstance());
-        if (status.getLeader() == status.getHeader().getMemberId()) {
+        if (leads(channel)) {
           return node;
         }
-      } catch (StatusRuntimeException notYet) {
-        return 0;
       } finally {
         channel.shutdownNow();
       }
     }
     return 0;
+  }
+
+  /** Whether the member answers, and says that it leads. */
+  static boolean leads(ManagedChannel member) {
+    try {
+      StatusResponse status =
+          MaintenanceGrpc.newBlockingStub(member)
+              .withDeadlineAfter(STATUS_SECONDS_MAX, TimeUnit.SECONDS)
+              .status(StatusRequest.getDefaultInstance());
+      return status.getLeader() == status.getHeader().getMemberId();
+    } catch (StatusRuntimeException notYet) {
+      return false;
+    }
   }
 
   Driver connect(BenchRow workload) {
