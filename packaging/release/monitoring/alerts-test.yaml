@@ -9,6 +9,8 @@ tests:
       - {series: 'ordinal_leader_node{job="ordinal",instance="a"}', values: 1+0x10 2+0x20}
       - {series: 'ordinal_leader_changes_total{job="ordinal",instance="a"}', values: 1+0x10 2+0x20}
       - {series: 'process_start_time_seconds{job="ordinal",instance="a"}', values: 5+0x20 1200+0x10}
+      - {series: 'ordinal_undecided_age_seconds{job="ordinal",instance="a"}', values: 4+0x30}
+      - {series: 'ordinal_unapplied_age_seconds{job="ordinal",instance="a"}', values: 4+0x30}
       - {series: 'ordinal_quota_used_bytes{job="ordinal",instance="a"}', values: 70+0x30}
       - {series: 'ordinal_quota_bytes{job="ordinal",instance="a"}', values: 100+0x30}
       - {series: 'ordinal_log_write_seconds_sum{job="ordinal",instance="a"}', values: 0+1x30}
@@ -21,6 +23,8 @@ tests:
     input_series:
       - {series: 'up{job="ordinal",instance="a"}', values: 0+0x30}
       - {series: 'ordinal_leader_node{job="ordinal",instance="b"}', values: 0+0x30}
+      - {series: 'ordinal_undecided_age_seconds{job="ordinal",instance="b"}', values: 0+60x30}
+      - {series: 'ordinal_unapplied_age_seconds{job="ordinal",instance="b"}', values: 0+60x30}
       - {series: 'ordinal_member_silence_seconds{job="ordinal",instance="b",member="1"}', values: 0+60x30}
       - {series: 'ordinal_member_apply_lag_slots{job="ordinal",instance="b",member="3"}', values: 0+500x30}
       - {series: 'process_start_time_seconds{job="ordinal",instance="b"}', values: 0+60x30}
@@ -39,7 +43,7 @@ tests:
       - expr: count by (severity) (ALERTS{alertstate="firing"})
         eval_time: 30m
         exp_samples:
-          - {labels: '{severity="critical"}', value: 6}
+          - {labels: '{severity="critical"}', value: 8}
           - {labels: '{severity="warning"}', value: 8}
 
   - name: a follower that has stopped, beside daily saves and a healthy follower

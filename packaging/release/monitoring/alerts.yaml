@@ -17,6 +17,20 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} knows no leader. If all replicas say so, nothing commits."
           manual: troubleshooting.md#nothing-commits
+      - alert: OrdinalEntriesUndecided
+        expr: ordinal_undecided_age_seconds > 15
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "An entry at {{ $labels.instance }} has waited {{ $value | humanizeDuration }} for a majority."
+          manual: troubleshooting.md#nothing-commits
+      - alert: OrdinalEntriesUnapplied
+        expr: ordinal_unapplied_age_seconds > 15
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is {{ $value | humanizeDuration }} behind the store."
+          manual: troubleshooting.md#a-replica-is-stalled
       - alert: OrdinalMemberSilent
         expr: ordinal_member_silence_seconds > 1
         for: 1m

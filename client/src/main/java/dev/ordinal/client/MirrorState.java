@@ -91,7 +91,7 @@ final class MirrorState {
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
       case SNAPSHOT_REQUIRED ->
           throw StreamGapException.trimmed(view.order(), reply.getSnapshotRequired());
-      case POOLS, KIND_NOT_SET -> List.of();
+      case POOLS, HEARTBEAT, KIND_NOT_SET -> List.of();
     };
   }
 

@@ -66,6 +66,7 @@ final class House {
     "dev.ordinal.server.access..",
     "dev.ordinal.server.etcd.kv..",
     "dev.ordinal.server.etcd.watch.plan..",
+    "dev.ordinal.server.health..",
     "dev.ordinal.server.membership..",
     "dev.ordinal.server.quota..",
     "dev.ordinal.services.plan..",

@@ -23,6 +23,7 @@ import dev.ordinal.server.commit.TransactionBatch;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.forward.WriteCallback;
 import dev.ordinal.server.forward.WriteRouter;
+import dev.ordinal.server.health.Health;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadCoordinator;
@@ -164,6 +165,11 @@ public final class ReplicaApi implements StoreApi {
   @Override
   public boolean hasLeader() {
     return replica.consensus().leader() != 0;
+  }
+
+  @Override
+  public Health health() {
+    return facts.health().get();
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.ordinal.server.commit.CommitPipeline;
 import dev.ordinal.server.commit.PendingCommit;
 import dev.ordinal.server.commit.TransactionBatch;
 import dev.ordinal.server.forward.WriteCallback;
+import dev.ordinal.server.health.Health;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadDeadline;
@@ -123,6 +124,9 @@ public interface StoreApi {
 
   /** Whether this replica leads, or follows a leader. */
   boolean hasLeader();
+
+  /** The latest sample of this replica's progress. */
+  Health health();
 
   /** The members of the cluster, ascending by node. */
   List<StoreMember> members();

@@ -40,6 +40,11 @@ public enum ErrorReason {
       "This replica did not apply in time what the read must see.",
       "Retry at the leader, or later.",
       "Lag"),
+  REPLICA_STALLED(
+      Code.UNAVAILABLE,
+      "This replica has no leader, or does not apply new commits, so it serves no streams.",
+      "Resume at another replica.",
+      ""),
   NOT_CONFIRMED(
       Code.UNAVAILABLE,
       "No leader confirmed the read index in time.",

@@ -117,6 +117,11 @@ public final class Errors {
         Lag.newBuilder().setAppliedOrder(applied).setWantedOrder(wanted).setLeader(leader).build());
   }
 
+  /** It has no {@code RetryInfo}, which would keep clients at this replica. */
+  public static RequestFailure stalled(String why) {
+    return error(ErrorReason.REPLICA_STALLED, "this replica is stalled: " + why);
+  }
+
   private static RequestFailure notConfirmed(LeaderHint asked) {
     String message =
         asked.getNode() == 0

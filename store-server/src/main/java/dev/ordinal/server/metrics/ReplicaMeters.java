@@ -11,6 +11,7 @@ import dev.ordinal.journal.retention.Hold;
 import dev.ordinal.journal.settings.LastBackup;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.server.disk.WriteGate;
+import dev.ordinal.server.health.Health;
 import dev.ordinal.server.memory.Ledger;
 import dev.ordinal.server.outbound.Outbound;
 import dev.ordinal.server.quota.DiskSpace;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -69,6 +71,7 @@ final class ReplicaMeters {
     LogStore log = facts.folder().log();
     leadership();
     slots(log, replica.journal());
+    progress(facts.health());
     orders(replica.journal());
     index(replica.journal());
     counts(replica.counts());
@@ -93,7 +96,10 @@ final class ReplicaMeters {
 
   Readiness readiness() {
     return Readiness.of(
-        replica.consensus(), replica.progress().slots().value(), facts.peers().refusal());
+        replica.consensus(),
+        replica.progress().slots().value(),
+        facts.peers().refusal(),
+        facts.health().get().stall());
   }
 
   private void leadership() {
@@ -140,6 +146,21 @@ final class ReplicaMeters {
         "ordinal.slot.base",
         "The last slot that was truncated from the log",
         () -> log.base().slot());
+  }
+
+  private void progress(Supplier<Health> health) {
+    gauge(
+        "ordinal.undecided.age.seconds",
+        "How long the oldest undecided entry has been in the log; 0 if there is none",
+        () -> health.get().undecided().toNanos() / NANOS_PER_SECOND);
+    gauge(
+        "ordinal.unapplied.age.seconds",
+        "How long the oldest unapplied entry has been known to be decided; 0 if there is none",
+        () -> health.get().unapplied().toNanos() / NANOS_PER_SECOND);
+    gauge(
+        "ordinal.stalled",
+        "1 while this replica makes no progress, and serves no streams",
+        () -> health.get().stall() == null ? 0 : 1);
   }
 
   private void orders(Journal journal) {

@@ -114,6 +114,7 @@ public final class StoreServer implements AutoCloseable {
   private final CommitPipeline commits;
   private final StoreApi api;
   private final FeatureGate features;
+  private final HealthMonitor progress;
   private final Listener clientPort;
   private final @Nullable EtcdPort etcdPort;
 
@@ -159,7 +160,10 @@ public final class StoreServer implements AutoCloseable {
       WriteRouter writes =
           opened(WriteRouter.start(replica, commits, access, peers.forwarding(), EtcdKeys.ALL));
       features = new FeatureGate(replica, commits, peers::nodesBelow, this::requiredLevel);
-      ReplicaFacts facts = new ReplicaFacts(config, folder, peers, leaderChanges::get, disks);
+      progress =
+          opened(new HealthMonitor(replica, threads.feed(), config.consensus(), this::failed));
+      ReplicaFacts facts =
+          new ReplicaFacts(config, folder, peers, leaderChanges::get, disks, progress::health);
       api = new ReplicaApi(replica, commits, reads, writes, access, facts);
       metrics.serve(replica, facts, outbound);
       metrics.writes(writes.figures());
@@ -359,7 +363,8 @@ public final class StoreServer implements AutoCloseable {
     List<ServerServiceDefinition> services = new ArrayList<>(own.all());
     services.add(health.getHealthService().bindService());
     services.add(ProtoReflectionServiceV1.newInstance().bindService());
-    services.replaceAll(each -> limiter.before(ServerInterceptors.intercept(each, gate, fence)));
+    services.replaceAll(each ->
+        limiter.before(ServerInterceptors.intercept(each, progress.streams(), gate, fence)));
     return Listener.open(
         new Listener.Offer(
             Listener.Callers.CLIENTS,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.ReplicaView;
 import dev.ordinal.consensus.quorum.Configuration;
+import dev.ordinal.server.health.Stall;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -13,16 +14,16 @@ class ReadinessTest {
 
   @Test
   void aReplicaThatKnowsNoLeaderIsNotReady() {
-    assertThat(Readiness.of(view(0, 10, 10), 10, null))
+    assertThat(Readiness.of(view(0, 10, 10), 10, null, null))
         .isEqualTo(new Readiness(false, "no leader is known"));
   }
 
   @Test
   void aReplicaIsReadyWhileItIsNoFurtherBehindThanLoadMakesIt() {
     long heard = 5 + Readiness.LAG_SLOTS_MAX;
-    assertThat(Readiness.of(view(2, 5, heard), 5, null))
+    assertThat(Readiness.of(view(2, 5, heard), 5, null, null))
         .isEqualTo(new Readiness(true, "ready; node 2 leads"));
-    assertThat(Readiness.of(view(2, 5, heard), 4, null))
+    assertThat(Readiness.of(view(2, 5, heard), 4, null, null))
         .isEqualTo(
             new Readiness(
                 false, "1001 slots behind node 2, which leads; at most 1000 are allowed"));
@@ -31,14 +32,20 @@ class ReadinessTest {
   /** Decided here, but the state machine has not come that far. */
   @Test
   void whatIsNotAppliedCountsAsMissing() {
-    assertThat(Readiness.of(view(2, 2_000, 2_000), 500, null).ready()).isFalse();
+    assertThat(Readiness.of(view(2, 2_000, 2_000), 500, null, null).ready()).isFalse();
   }
 
   @Test
   void aRefusalExplainsAMissingLeaderAndNothingElse() {
-    assertThat(Readiness.of(view(0, 10, 10), 10, "refused"))
+    assertThat(Readiness.of(view(0, 10, 10), 10, "refused", null))
         .isEqualTo(new Readiness(false, "refused"));
-    assertThat(Readiness.of(view(2, 10, 10), 10, "refused").ready()).isTrue();
+    assertThat(Readiness.of(view(2, 10, 10), 10, "refused", null).ready()).isTrue();
+  }
+
+  @Test
+  void aStalledReplicaIsNotReadyHoweverFewSlotsItLacks() {
+    assertThat(Readiness.of(view(2, 10, 11), 10, null, new Stall(false, "its disk hangs")))
+        .isEqualTo(new Readiness(false, "stalled: its disk hangs"));
   }
 
   private static ReplicaView view(int leader, long decided, long heard) {

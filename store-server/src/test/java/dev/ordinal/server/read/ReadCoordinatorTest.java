@@ -10,6 +10,7 @@ import dev.ordinal.server.rpc.call.CurrentCall;
 import dev.ordinal.server.testing.TestCluster;
 import io.grpc.Context;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -35,7 +36,7 @@ class ReadCoordinatorTest {
           coordinator.read(
               new ReadConsistency.At(1_000),
               0,
-              CurrentCall.readDeadline(),
+              CurrentCall.readDeadline(Duration.ofSeconds(2)),
               new ReadCallback(
                   _ -> answer.completeExceptionally(new AssertionError("nothing is there")),
                   answer::complete)));

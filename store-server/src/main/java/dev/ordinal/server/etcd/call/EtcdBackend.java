@@ -10,6 +10,7 @@ import dev.ordinal.server.quota.DiskSpace;
 import dev.ordinal.server.rpc.call.ReadPool;
 import dev.ordinal.server.rpc.call.Replies;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -72,13 +73,18 @@ public final class EtcdBackend {
     return timer;
   }
 
+  /** The longest wait for consensus. On a fast store it is 7 s, as with etcd's defaults. */
+  public Duration timeout() {
+    return store.health().patience().plusSeconds(5);
+  }
+
   public EtcdStatuses statuses() {
     return statuses;
   }
 
   /** That of the current event loop. */
   ReadBatch readBatch() {
-    return readBatches.computeIfAbsent(EventLoops.current(), loop -> new ReadBatch(store, loop));
+    return readBatches.computeIfAbsent(EventLoops.current(), loop -> new ReadBatch(this, loop));
   }
 
   /** The error for the client. A storage failure also stops the process. */

@@ -44,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * connection or in the read pool. An exception from any step is sent as the error.
  */
 public final class EtcdCall<R> {
-  /** The longest wait for consensus. etcd's is the same with its default election timeout. */
-  public static final Duration TIMEOUT = Duration.ofSeconds(7);
-
   private final EtcdBackend backend;
   private final ServerCall<?, R> call;
   private final @Nullable AuthorizedCall caller = CurrentCall.caller();
@@ -167,7 +164,7 @@ public final class EtcdCall<R> {
 
   private Duration timeout() {
     long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-    return left >= TIMEOUT.toNanos() ? TIMEOUT : Duration.ofNanos(Math.max(0, left));
+    return Duration.ofNanos(Math.clamp(left, 0, backend.timeout().toNanos()));
   }
 
   /** Sends a message that is not the last one. */

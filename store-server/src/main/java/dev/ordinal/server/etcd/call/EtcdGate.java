@@ -72,9 +72,9 @@ public final class EtcdGate {
     this.leader = new LeaderRequirement(backend.store());
   }
 
-  /** Ends the streams that have lost their leader. For one thread, several times a second. */
+  /** Ends the streams of a stalled replica. Call it several times a second. */
   public void poll() {
-    leader.poll(System.nanoTime());
+    leader.poll();
   }
 
   /** The number of calls of each method so far. */

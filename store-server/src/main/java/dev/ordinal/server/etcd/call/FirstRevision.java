@@ -41,7 +41,7 @@ final class FirstRevision {
 
   /** Runs {@code start} on {@code loop} as soon as it is reached, or refuses the call. */
   void await(RefusableCall<?, ?> call, ScheduledExecutorService loop, Runnable start) {
-    poll(call, loop, start, ReadDeadline.after(EtcdCall.TIMEOUT));
+    poll(call, loop, start, ReadDeadline.after(backend.timeout()));
   }
 
   private void poll(
@@ -70,6 +70,6 @@ final class FirstRevision {
     }
     Snapshot empty = new Snapshot(backend.store().head().history(), 0);
     WriteCallback ended = new WriteCallback(_ -> writing.set(false), _ -> writing.set(false));
-    backend.store().write(null, WatchableRevision.emptyAfter(empty), EtcdCall.TIMEOUT, ended);
+    backend.store().write(null, WatchableRevision.emptyAfter(empty), backend.timeout(), ended);
   }
 }

@@ -4,42 +4,53 @@ import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
+import dev.ordinal.server.health.Stall;
 import dev.ordinal.server.rpc.call.RefusableCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the header {@code hasleader: true}. Without a leader, such calls are refused, and such
- * streams soon end. Otherwise a replica that is cut off would leave its watchers stale.
+ * streams end once the replica is stalled. Otherwise a replica that is cut off would leave its
+ * watchers stale.
+ *
+ * <p>As in etcd, a watch without the header outlasts the lack of a leader. It ends if the replica
+ * is stalled for another reason, such as a hung disk, so that its client resumes elsewhere.
  */
 final class LeaderRequirement {
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** Streams outlast an ordinary election. */
-  private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final Set<String> WATCHES = Set.of("Watch", "Observe");
 
   private final StoreApi store;
-  private final Set<RefusableCall<?, ?>> streams = ConcurrentHashMap.newKeySet();
-  private long seenNanos = System.nanoTime();
+
+  /** For each stream, whether it requires a leader. */
+  private final Map<RefusableCall<?, ?>, Boolean> streams = new ConcurrentHashMap<>();
 
   LeaderRequirement(StoreApi store) {
     this.store = store;
   }
 
-  /** Throws {@link RequestFailure} if the call requires a leader, and none is known. */
+  /** Throws {@link RequestFailure} if this replica cannot serve the call as it requires. */
   void enter(RefusableCall<?, ?> call, MethodDescriptor<?, ?> method, Metadata headers) {
-    if (!"true".equals(headers.get(HAS_LEADER))) {
-      return;
-    }
-    if (!store.hasLeader()) {
+    boolean requiresLeader = "true".equals(headers.get(HAS_LEADER));
+    if (requiresLeader && !store.hasLeader()) {
       throw noLeader();
     }
-    if (!method.getType().serverSendsOneMessage()) {
-      streams.add(call);
+    if (!method.getType().serverSendsOneMessage()
+        && (requiresLeader
+            || WATCHES.contains(Objects.requireNonNull(method.getBareMethodName())))) {
+      RequestFailure failure = failure(store.health().stall(), requiresLeader);
+      if (failure != null) {
+        throw failure;
+      }
+      streams.put(call, requiresLeader);
     }
   }
 
@@ -47,13 +58,27 @@ final class LeaderRequirement {
     streams.remove(call);
   }
 
-  /** For one thread at a time. */
-  void poll(long nowNanos) {
-    if (store.hasLeader()) {
-      seenNanos = nowNanos;
-    } else if (nowNanos - seenNanos >= GRACE_NANOS) {
-      streams.forEach(stream -> stream.refuse(noLeader()));
+  void poll() {
+    Stall stall = store.health().stall();
+    if (stall == null) {
+      return;
     }
+    streams.forEach((stream, requiresLeader) -> {
+      RequestFailure failure = failure(stall, requiresLeader);
+      if (failure != null) {
+        stream.refuse(failure);
+      }
+    });
+  }
+
+  private static @Nullable RequestFailure failure(@Nullable Stall stall, boolean requiresLeader) {
+    if (stall == null) {
+      return null;
+    }
+    if (!stall.lacksLeader()) {
+      return Errors.stalled(stall.why());
+    }
+    return requiresLeader ? noLeader() : null;
   }
 
   private static RequestFailure noLeader() {

@@ -1,6 +1,5 @@
 package dev.ordinal.server.etcd.call;
 
-import dev.ordinal.server.api.StoreApi;
 import dev.ordinal.server.read.ReadCallback;
 import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadDeadline;
@@ -15,12 +14,12 @@ import java.util.function.Consumer;
  * is requested after the last of them has arrived, so it is valid for all. Used by that loop.
  */
 final class ReadBatch {
-  private final StoreApi store;
+  private final EtcdBackend backend;
   private final Executor loop;
   private List<ReadCallback> collected = new ArrayList<>();
 
-  ReadBatch(StoreApi store, Executor loop) {
-    this.store = store;
+  ReadBatch(EtcdBackend backend, Executor loop) {
+    this.backend = backend;
     this.loop = loop;
   }
 
@@ -35,13 +34,15 @@ final class ReadBatch {
   private void request() {
     List<ReadCallback> readers = collected;
     collected = new ArrayList<>();
-    store.read(
-        ReadConsistency.LINEARIZABLE,
-        0,
-        ReadDeadline.after(EtcdCall.TIMEOUT),
-        new ReadCallback(
-            order -> tell(readers, reader -> reader.ready().accept(order)),
-            failure -> tell(readers, reader -> reader.failed().accept(failure))));
+    backend
+        .store()
+        .read(
+            ReadConsistency.LINEARIZABLE,
+            0,
+            ReadDeadline.after(backend.timeout()),
+            new ReadCallback(
+                order -> tell(readers, reader -> reader.ready().accept(order)),
+                failure -> tell(readers, reader -> reader.failed().accept(failure))));
   }
 
   private void tell(List<ReadCallback> readers, Consumer<ReadCallback> result) {

@@ -10,7 +10,6 @@ import dev.ordinal.journal.transaction.Snapshot;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.forward.WriteCallback;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class WatchableRevision {
-  /** Short, because calls that need no leader wait for it too. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
   private final EtcdBackend backend;
   private final List<Runnable> waiting = new ArrayList<>();
 
@@ -55,7 +51,7 @@ final class WatchableRevision {
         .write(
             caller,
             emptyAfter(new Snapshot(head.history(), head.retention().floor())),
-            TIMEOUT,
+            backend.store().health().patience(), // short: calls that need no leader wait too
             new WriteCallback(_ -> proceed(), _ -> proceed()));
   }
 

@@ -7,15 +7,12 @@ import dev.ordinal.server.read.ReadConsistency;
 import dev.ordinal.server.read.ReadDeadline;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
 /** The pages that probes and clients read with GET. They need no right, and reveal no key. */
 final class HealthPages {
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
-
   private final EtcdBackend backend;
 
   HealthPages(EtcdBackend backend) {
@@ -62,7 +59,7 @@ final class HealthPages {
         .read(
             ReadConsistency.LINEARIZABLE,
             0,
-            ReadDeadline.after(READ_TIMEOUT),
+            ReadDeadline.after(backend.store().health().patience()),
             new ReadCallback(
                 _ -> reason.accept(""),
                 _ -> reason.accept("RANGE ERROR:" + EtcdError.TIMED_OUT.text())));

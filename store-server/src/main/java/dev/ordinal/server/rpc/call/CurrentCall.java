@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 public final class CurrentCall {
   private static final Context.Key<AuthorizedCall> CALLER = Context.key("authorized call");
 
-  /** How long a read without a deadline waits for a lagging replica. */
-  private static final Duration WAIT_MAX = Duration.ofSeconds(2);
-
   /** A read waits for half of its deadline, so that the client has time to try another replica. */
   private static final long DEADLINE_DIVISOR = 2;
 
@@ -30,13 +27,13 @@ public final class CurrentCall {
     return Context.current().withValue(CALLER, caller);
   }
 
-  /** How long a read of this call may wait, from now on. */
-  public static ReadDeadline readDeadline() {
+  /** How long a read of this call may wait, from now on: {@code patience} if it has no deadline. */
+  public static ReadDeadline readDeadline(Duration patience) {
     Context call = Context.current();
     Deadline deadline = call.getDeadline();
     long nanos =
         deadline == null
-            ? WAIT_MAX.toNanos()
+            ? patience.toNanos()
             : Math.max(0, deadline.timeRemaining(TimeUnit.NANOSECONDS) / DEADLINE_DIVISOR);
     return new ReadDeadline(
         System.nanoTime() + nanos, stop -> call.addListener(_ -> stop.run(), Runnable::run));

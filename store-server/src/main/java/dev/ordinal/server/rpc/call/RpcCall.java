@@ -113,7 +113,7 @@ public final class RpcCall<R> {
     backend.store.read(
         consistency,
         history,
-        CurrentCall.readDeadline(),
+        CurrentCall.readDeadline(backend.store().health().patience()),
         new ReadCallback(order -> run(() -> step.accept(order)), this::fail));
   }
 

@@ -66,7 +66,7 @@ public final class ReadCalls {
               + key);
     }
     call.admit();
-    ReadDeadline deadline = CurrentCall.readDeadline();
+    ReadDeadline deadline = CurrentCall.readDeadline(store.health().patience());
     Consumer<Runnable> enqueue =
         answer ->
             hotKeys.enqueue(

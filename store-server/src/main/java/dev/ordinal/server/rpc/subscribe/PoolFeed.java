@@ -34,6 +34,7 @@ public final class PoolFeed implements AutoCloseable {
   private final Map<Selection, PoolAudience> audiences = new LinkedHashMap<>();
   private final AtomicInteger watches = new AtomicInteger();
   private final AtomicLong fallbacks = new AtomicLong();
+  private final AtomicLong turns = new AtomicLong();
   private final ExecutorService loader =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("pool-load").daemon().factory());
   private final Thread thread;
@@ -66,6 +67,11 @@ public final class PoolFeed implements AutoCloseable {
     return fallbacks.get();
   }
 
+  /** A count that grows unless the thread is blocked. */
+  public long turns() {
+    return turns.get();
+  }
+
   void add(StoreApi store, Selection selection, PoolWatcher watcher) {
     arrivals.add(new Arrival(store, selection, watcher));
     wake();
@@ -96,6 +102,7 @@ public final class PoolFeed implements AutoCloseable {
     long readAllAtNanos = pausedUntilNanos;
     while (!closed) {
       woken = false;
+      turns.incrementAndGet();
       wakesOnCommit = true; // The round may miss a commit, and then find that it needs one.
       PoolRound round = new PoolRound(System.nanoTime(), pausedUntilNanos, readAllAtNanos);
       readAllAtNanos = round.readsAll() ? round.nowNanos() : readAllAtNanos;

@@ -4,8 +4,6 @@ import java.util.concurrent.TimeUnit;
 
 /** One pass of the {@link PoolFeed} over all watches. It finds out when the next is needed. */
 final class PoolRound {
-  private static final long REST_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-
   /** While no watch needs them, records are read this often, so that they do not pile up. */
   private static final long READ_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -25,7 +23,7 @@ final class PoolRound {
     this.readAllAtNanos = readAllAtNanos;
     this.nowNanos = nowNanos;
     this.pausedUntilNanos = pausedUntilNanos;
-    this.nextNanos = nowNanos + REST_NANOS_MAX;
+    this.nextNanos = nowNanos + FeedThread.REST_MAX.toNanos();
   }
 
   long nowNanos() {

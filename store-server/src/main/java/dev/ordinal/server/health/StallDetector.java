@@ -1,0 +1,143 @@
+package dev.ordinal.server.health;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a stalled replica from a slow store.
+ *
+ * <p>Its patience grows with the time that the store has lately needed to decide an entry. That is
+ * the pace of the majority's disks, so a replica may be as slow as the others, but not much slower.
+ */
+public final class StallDetector {
+  /** The patience on a fast store. It outlasts an ordinary election. */
+  static final Duration PATIENCE_MIN = Duration.ofSeconds(2);
+
+  /** An entry may wait for earlier writes, and an election takes several writes in a row. */
+  private static final int DECISIONS_AWAITED = 4;
+
+  private static final long DECISION_NANOS_MAX = Duration.ofSeconds(5).toNanos();
+
+  /** A longer gap between samples is a pause of the whole process, in which nothing could run. */
+  private static final long STEP_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+
+  private final long restNanos;
+  private final SlotAges undecided = new SlotAges();
+  private final SlotAges unapplied = new SlotAges();
+  private final Map<String, Long> turnedNanos = new TreeMap<>();
+  private Sample last;
+  private long nowNanos;
+  private long ledNanos;
+  private long leaderChangedNanos;
+  private long appliedNanos;
+  private long decisionNanos;
+  private boolean isBehind;
+
+  /**
+   * The state of a replica.
+   *
+   * @param leader 0 if it knows none
+   * @param logged the last slot in its log
+   * @param decided the last slot that it knows to be decided, whether or not it has that slot
+   * @param applied the last slot that readers see
+   * @param turns for each thread that streams depend on, a count that grows while the thread runs
+   */
+  public record Sample(
+      boolean leads,
+      int leader,
+      long logged,
+      long decided,
+      long applied,
+      Map<String, Long> turns) {}
+
+  /** {@code rest} is the longest time that an idle thread takes for a turn. */
+  public StallDetector(Sample first, Duration rest) {
+    this.last = first;
+    this.restNanos = rest.toNanos();
+  }
+
+  /** Takes the next sample, which is {@code elapsed} newer than the last one. */
+  public Health next(Sample sample, Duration elapsed) {
+    notePace(sample);
+    nowNanos += Math.min(elapsed.toNanos(), STEP_NANOS_MAX);
+    noteChanges(sample);
+    last = sample;
+    long patience = PATIENCE_MIN.toNanos() + DECISIONS_AWAITED * decisionNanos;
+    isBehind = isBehind(patience);
+    return new Health(
+        Duration.ofNanos(undecided.oldestNanos(nowNanos)),
+        Duration.ofNanos(unapplied.oldestNanos(nowNanos)),
+        Duration.ofNanos(patience),
+        stall(patience));
+  }
+
+  /** An entry that has waited for an election says nothing about the disks. */
+  private void notePace(Sample sample) {
+    long waited = undecided.oldestNanos(nowNanos);
+    boolean hadOneLeader =
+        sample.leader != 0
+            && sample.leader == last.leader
+            && nowNanos - waited >= leaderChangedNanos;
+    if (sample.decided > last.decided && hadOneLeader) {
+      decisionNanos = Math.max(Math.min(waited, DECISION_NANOS_MAX), decisionNanos / 4 * 3);
+    }
+  }
+
+  private void noteChanges(Sample sample) {
+    undecided.update(sample.decided, sample.logged, nowNanos);
+    unapplied.update(sample.applied, sample.decided, nowNanos);
+    ledNanos = sample.leader != 0 ? nowNanos : ledNanos;
+    leaderChangedNanos = sample.leader != last.leader ? nowNanos : leaderChangedNanos;
+    appliedNanos = sample.applied != last.applied ? nowNanos : appliedNanos;
+    sample.turns.forEach((thread, turns) -> {
+      if (!turnedNanos.containsKey(thread) || !turns.equals(last.turns.get(thread))) {
+        turnedNanos.put(thread, nowNanos);
+      }
+    });
+  }
+
+  /**
+   * A follower that still applies may lag twice as long. A leader that does is never behind: its
+   * backpressure bounds the lag. The way back needs a smaller lag, so that a slow replica does not
+   * keep attracting clients and dropping them.
+   */
+  private boolean isBehind(long patience) {
+    long lag = unapplied.oldestNanos(nowNanos);
+    boolean applies = nowNanos - appliedNanos < patience;
+    if (applies && last.leads) {
+      return false;
+    }
+    if (isBehind) {
+      return lag >= patience / 2;
+    }
+    return lag >= (applies ? 2 * patience : patience);
+  }
+
+  /** A hung thread comes first, because the rest of the sample may then be outdated. */
+  private @Nullable Stall stall(long patience) {
+    for (Map.Entry<String, Long> thread : turnedNanos.entrySet()) {
+      long still = nowNanos - thread.getValue();
+      if (still >= patience + restNanos) {
+        return new Stall(
+            false,
+            "its %s thread has been blocked for %s; check its disk"
+                .formatted(thread.getKey(), seconds(still)));
+      }
+    }
+    if (last.leader == 0 && nowNanos - ledNanos >= patience) {
+      return new Stall(true, "it has had no leader for " + seconds(nowNanos - ledNanos));
+    }
+    return isBehind
+        ? new Stall(
+            false,
+            "it has not applied slot %d, which was decided %s ago; check its disk and its network"
+                .formatted(last.applied + 1, seconds(unapplied.oldestNanos(nowNanos))))
+        : null;
+  }
+
+  private static String seconds(long nanos) {
+    return Duration.ofNanos(nanos).toSeconds() + " s";
+  }
+}
