@@ -53,6 +53,9 @@ class Client(AbstractContextManager["Client"]):
 
     The variables ORDINAL_ADDRESSES, ORDINAL_TLS_* and ORDINAL_TOKEN_FILE give the defaults, unless `profile` names the
     folder of a profile. `token` is a bearer token, or a function that returns the present one.
+
+    With `allow_stale_streams`, subscriptions, mirrors and watches also use a replica that is stalled, such as the last
+    one of a store. They may then miss new commits for any time, without an error.
     """
 
     def __init__(
@@ -64,6 +67,7 @@ class Client(AbstractContextManager["Client"]):
         token: str | Callable[[], str] | None = None,
         name: str = "python",
         timeout: float = 30,
+        allow_stale_streams: bool = False,
     ) -> None:
         refuse_inherited()
         settings = variables(profile)
@@ -75,7 +79,7 @@ class Client(AbstractContextManager["Client"]):
             raise ValueError(f"the timeout is {timeout}; give seconds above 0, at most {TIMEOUT_SECONDS_MAX}")
         tls = tls or tls_of(settings)
         bearer = token.strip if isinstance(token, str) else token or token_of(settings)
-        self._replicas = Replicas(seeds, tls, bearer, timeout)
+        self._replicas = Replicas(seeds, tls, bearer, timeout, allow_stale_streams)
         self._sessions = Sessions(self._replicas, name)
         self._hot = HotKeys()
 

@@ -5,11 +5,13 @@ from abc import abstractmethod
 from contextlib import AbstractContextManager
 from typing import Self
 
-from ._errors import NotRetainedError, StoreError
+from ._errors import NotRetainedError, StoreError, UnavailableError
 from ._forks import is_inherited, refuse_inherited
 from ._replicas import Replicas
 from ._subscription import Event, Feed
 from ._view import Position
+
+OUTAGE_CHECK_SECONDS = 1
 
 
 class Follower(AbstractContextManager["Follower"]):
@@ -25,14 +27,27 @@ class Follower(AbstractContextManager["Follower"]):
         self._earlier_history = 0
         self._end: StoreError | None = None
 
+    @property
+    def outage(self) -> UnavailableError | None:
+        """The error, while no replica has served it for the client's timeout. It keeps trying."""
+        return self._feed.outage
+
     def wait_for(self, order: int, timeout: float | None = None) -> bool:
-        """Waits until it has reached an order ID. It returns False after `timeout` seconds."""
+        """Waits until it has reached an order ID. It returns False after `timeout` seconds.
+
+        Without `timeout`, it raises its `outage`.
+        """
         refuse_inherited()
+        seconds = OUTAGE_CHECK_SECONDS if timeout is None else timeout
         with self._changed:
-            self._changed.wait_for(lambda: self._end or self._has_reached(order), timeout)
+            while not self._changed.wait_for(lambda: self._end or self._has_reached(order), seconds):
+                if timeout is not None:
+                    return False
+                if outage := self.outage:
+                    raise outage
             if self._end:
                 raise self._end
-            return self._has_reached(order)
+            return True
 
     def close(self) -> None:
         if is_inherited():

@@ -66,7 +66,7 @@ class Lease(AbstractContextManager["Lease"]):
 
     def _keep_alive(self) -> None:
         request = message("KeepAliveRequest", leases=[self.id])
-        interval = self.ttl / RENEWALS_A_TTL
+        limit = interval = self.ttl / RENEWALS_A_TTL
         try:
             while (
                 not self.lost.wait(max(0.01, self._held_until - self.ttl + interval - time.monotonic()))
@@ -75,11 +75,12 @@ class Lease(AbstractContextManager["Lease"]):
                 sent = time.monotonic()
                 with suppress(UnavailableError):
                     # A stream with one request and one reply is the same as a unary call.
-                    reply = self._replicas.call("Lease/KeepAlive", request, min(sent + interval, self._held_until))
+                    reply = self._replicas.call("Lease/KeepAlive", request, min(sent + limit, self._held_until))
                     if reply.ended_leases:
                         return
                     with self._lock:
                         self._held_until = sent + self.ttl
+                limit = max(interval, 2 * (time.monotonic() - sent))
         except StoreError as error:
             if self.is_held:
                 logging.getLogger("ordinal.store").warning("the lease %d cannot be renewed: %s", self.id, error)

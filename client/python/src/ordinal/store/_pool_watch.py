@@ -127,6 +127,7 @@ class PoolWatch(Follower):
     def wait_for(self, order: int, timeout: float | None = None) -> bool:
         """Waits until it has reached an order ID. It returns False after `timeout` seconds.
 
+        Without `timeout`, it raises its `outage`.
         The order ID of one of this client's own commits arrives without the watch's delay.
         """
         refuse_inherited()

@@ -33,7 +33,15 @@ _OPTIONS = [
 class Replicas:
     """Stays with one replica until it fails or names the leader. It learns the other members from the store."""
 
-    def __init__(self, seeds: Sequence[str], tls: Tls | None, token: Callable[[], str] | None, timeout: float) -> None:
+    def __init__(
+        self,
+        seeds: Sequence[str],
+        tls: Tls | None,
+        token: Callable[[], str] | None,
+        timeout: float,
+        allows_stale_streams: bool,
+    ) -> None:
+        self.allows_stale_streams = allows_stale_streams
         self.timeout = timeout
         self.closed = threading.Event()
         self.current = seeds[0]
@@ -66,7 +74,7 @@ class Replicas:
         failures = [] if failures is None else failures
         limit, backoff = FIRST_ATTEMPT_SECONDS, pauses(0.01, 0.5)
         while True:
-            address = self.current
+            address, began = self.current, time.monotonic()
             try:
                 reply = self._attempt(address, method, request, min(limit, deadline - time.monotonic()))
             except grpc.RpcError as error:
@@ -76,8 +84,8 @@ class Replicas:
                 return reply
             failures.append(failure)
             self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
-            if failure.code == "DEADLINE_EXCEEDED":
-                limit *= 2
+            # A replica that lags gives up after half of the attempt's time.
+            limit = max(limit, (4 if failure.reason == "REPLICA_BEHIND" else 2) * (time.monotonic() - began))
             pause = max(next(backoff), 0 if failure.leader else failure.pause_seconds)
             if time.monotonic() + pause >= deadline:
                 raise self.unavailable(failure.text, failure.reason)
@@ -90,6 +98,23 @@ class Replicas:
         headers = self._headers(self._history)
         with self._lock:
             return stub(self._channel(address).unary_stream, method)(request, metadata=headers)
+
+    def serves(self, address: str, seconds: float) -> bool:
+        """Whether a replica has a leader and applies its commits. A denial says nothing against it."""
+        consistency: dict[str, object] = {"latest" if self.allows_stale_streams else "linearizable": {}}
+        try:
+            self._attempt(address, "Store/Read", message("ReadRequest", keys=[b"\0"], **consistency), seconds)
+        except grpc.RpcError as error:
+            return Failure(error).code not in ("UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED")
+        except StoreError:
+            return False
+        return True
+
+    def replace(self, address: str, connection: object) -> None:
+        """Makes later calls use a new connection. One that has lost packets may stay blocked."""
+        with self._lock:
+            if connection == (address, self._channels.get(address)):
+                self._channels.pop(address, None)
 
     def connection(self, address: str | None = None) -> object:
         """Returns a value that identifies the present connection to a replica, by default the one that gets calls."""
@@ -109,8 +134,7 @@ class Replicas:
                 self._channels.pop(address, None)
             if self.current != address or may_be_renewed or failure.reason == "OVERLOADED":
                 return
-            self._turn += not failure.leader
-            self.current = failure.leader or self._known[self._turn % len(self._known)]
+            self.current = failure.leader or self._next_after(address)
 
     def unavailable(self, cause: str, reason: str = "") -> UnavailableError:
         tls = "with" if self._tls else "without"
@@ -124,6 +148,12 @@ class Replicas:
                 channel.close()
             self._channels.clear()
             note_closed(self)
+
+    def _next_after(self, failed: str) -> str:
+        """Takes turns regardless of hints, so that hints to a dead leader keep no replica from being tried."""
+        self._turn += 1
+        self._turn += self._known[self._turn % len(self._known)] == failed
+        return self._known[self._turn % len(self._known)]
 
     def _attempt(self, address: str, method: str, request: Message, seconds: float) -> Message:
         sent = self._history

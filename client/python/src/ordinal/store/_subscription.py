@@ -2,17 +2,20 @@
 
 import logging
 import threading
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager
+from functools import partial
 from typing import Any
 
 import grpc
 
 from .._backoff import pauses
-from ._errors import Failure, NotRetainedError, StoreError
+from ._errors import Failure, NotRetainedError, StoreError, UnavailableError
 from ._forks import is_inherited, refuse_inherited
 from ._pools import PoolChanges
 from ._replicas import Replicas
+from ._silence import SILENCE_SECONDS, SILENCE_SECONDS_MAX, SilenceTimer
 from ._values import Record, Row, read_record, read_row
 from ._view import Position
 from ._wire import Message, message
@@ -45,11 +48,23 @@ class Feed:
         self._stream: Any = None
         self._connection: object = None
         self._is_moving = False
+        self._was_silent = False
+        self._silence_limit = SILENCE_SECONDS
+        # When the present outage began, and its last failure.
+        self._unserved: tuple[float, Failure] | None = None
+
+    @property
+    def outage(self) -> UnavailableError | None:
+        """The error, while no replica has served the stream for the client's timeout."""
+        unserved = self._unserved
+        if unserved is None or time.monotonic() - unserved[0] < max(self._replicas.timeout, SILENCE_SECONDS):
+            return None
+        return self._replicas.unavailable(unserved[1].text, unserved[1].reason)
 
     def events(self) -> Iterator[tuple[Position, Event]]:
         failures, backoff = 0, pauses(0.05, 1)
+        address = self._replicas.current
         while not self._has_ended():
-            address = self._replicas.current
             try:
                 for position, event in self._read(address):
                     self.position = position
@@ -61,8 +76,9 @@ class Feed:
                 if self._has_ended():
                     return
                 if self._is_moving:
+                    address = self._replicas.current
                     continue
-                previous, self.failure = self.failure, Failure(error)
+                previous, self.failure = self.failure, self._note_failure(address, error)
                 self._replicas.recover(address, self.failure, previous)
                 failures += 1
                 if failures == FAILURES_BEFORE_WARNING:
@@ -70,6 +86,8 @@ class Feed:
             except StoreError:
                 if not self._has_ended():
                     raise
+            # During the pause, a redirect of another call may lead back to the replica that has failed.
+            address = self._replicas.current
             self._closed.wait(next(backoff))
 
     def follow_client(self) -> None:
@@ -92,15 +110,31 @@ class Feed:
         stream = self._replicas.stream(address, "Store/Subscribe", self._request())
         self._connection = self._replicas.connection(address)
         self._stream = stream
+        timer = SilenceTimer(stream, self._silence_limit, partial(self._replicas.serves, address), self._note_served)
         try:
-            yield from self._decode(() if self._closed.is_set() else stream)
+            yield from self._decode(() if self._closed.is_set() else timer.replies())
         finally:
+            timer.stop()
             stream.cancel()
             self._stream = None
+            self._was_silent = timer.has_expired
+            self._silence_limit = min(2 * timer.limit, SILENCE_SECONDS_MAX) if timer.has_expired else timer.limit
+
+    def _note_failure(self, address: str, error: grpc.RpcError) -> Failure:
+        failure = Failure(error)
+        if self._was_silent:
+            failure.text = f"{address} has fallen silent"
+            self._replicas.replace(address, self._connection)
+        self._unserved = (self._unserved[0] if self._unserved else time.monotonic(), failure)
+        return failure
+
+    def _note_served(self) -> None:
+        self._unserved = self.failure = None
 
     def _request(self) -> Message:
         request = message("SubscribeRequest", prefixes=self._prefixes, initial_state=self.position is None)
         request.keys_only = self._keys_only
+        request.heartbeats, request.allow_stale = True, self._replicas.allows_stale_streams
         if self.position:
             request.after_order, request.history = self.position
             request.through_order = self._through
@@ -155,6 +189,11 @@ class Subscription(Iterator[Record], AbstractContextManager["Subscription"]):
                     return ahead
                 self._is_reading = True
             self._read_ahead()
+
+    @property
+    def outage(self) -> UnavailableError | None:
+        """The error, while no replica has served it for the client's timeout. Check it when `wait` returns False."""
+        return self._feed.outage
 
     def wait(self, timeout: float) -> bool:
         """Waits until `next` has a record, an error or the end at hand. It returns False after `timeout` seconds.

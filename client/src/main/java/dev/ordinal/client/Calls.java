@@ -62,7 +62,9 @@ final class Calls {
       CompletableFuture<R> future = promises.make();
       Answer<R> answer =
           new Answer<>(
-              future, status -> future.completeExceptionally(status.failure(address).cause()));
+              future,
+              () -> {},
+              status -> future.completeExceptionally(status.failure(address).cause()));
       loop.run(() ->
           orEnd(
               future,
@@ -133,6 +135,8 @@ final class Calls {
     private final CompletableFuture<R> future;
     private final long deadlineNanos = loop.nanoTime() + timeout.toNanos();
     private final Backoff backoff = RetryPolicy.backoff(loop.host());
+    private final AdaptiveTimeout patience = replicas.adaptive(replicas::readAttemptTimeout);
+    private long askedNanos;
     private boolean failedBefore;
     private @Nullable Failure lastFailure;
 
@@ -159,24 +163,34 @@ final class Calls {
       ahead = null;
       ManagedChannel channel =
           failedBefore ? replicas.channelAfterFailure(address) : replicas.channel(address);
-      long nanosLeft = Math.max(1, deadlineNanos - loop.nanoTime());
-      Duration perReplica = replicas.readAttemptTimeout();
       boolean connected = channel.getState(false) == ConnectivityState.READY;
-      long attemptTimeout =
-          Math.min(
-              nanosLeft, (connected ? perReplica : replicas.unconnected(perReplica)).toNanos());
+      askedNanos = loop.nanoTime();
       ClientCalls.asyncUnaryCall(
-          channel.newCall(method, loop.deadline(Duration.ofNanos(attemptTimeout))),
+          channel.newCall(method, loop.deadline(attemptTimeout(connected))),
           request,
           new Answer<>(
               future,
+              () -> patience.answered(askedNanos, loop.nanoTime()),
               status ->
                   loop.run(
                       () -> orEnd(future, () -> onFailure(address, status.failure(address))))));
     }
 
+    /** A timeout that has grown still leaves some time for one more replica. */
+    private Duration attemptTimeout(boolean connected) {
+      long left = Math.max(1, deadlineNanos - askedNanos);
+      Duration usual = replicas.readAttemptTimeout();
+      long grown = Math.min(patience.at(askedNanos).toNanos(), left - usual.toNanos() / 2);
+      long wanted =
+          connected ? Math.max(usual.toNanos(), grown) : replicas.unconnected(usual).toNanos();
+      return Duration.ofNanos(Math.min(left, wanted));
+    }
+
     private void onFailure(String address, Failure failure) {
       failedBefore = true;
+      // A replica that lags gives up after half of the attempt's time.
+      int share = failure.remedy() == Failure.Remedy.ASK_WHO_IS_AHEAD ? 2 : 1;
+      patience.failed(share * (loop.nanoTime() - askedNanos));
       Failure reported = mostInformative(failure);
       OrdinalException cause = reported.cause();
       replicas.failed(reported);
@@ -231,10 +245,12 @@ final class Calls {
   }
 
   /** Receives the reply or the failure of one attempt. */
-  private record Answer<R>(CompletableFuture<R> future, Consumer<RpcStatus> onFailure)
+  private record Answer<R>(
+      CompletableFuture<R> future, Runnable onReply, Consumer<RpcStatus> onFailure)
       implements StreamObserver<R> {
     @Override
     public void onNext(R reply) {
+      onReply.run();
       future.complete(reply);
     }
 

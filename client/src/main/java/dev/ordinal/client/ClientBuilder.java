@@ -23,6 +23,7 @@ public final class ClientBuilder {
   private int transactAttempts = 16;
   private int outstandingMax = 65_536;
   private boolean unary;
+  private boolean allowsStaleStreams;
   private @Nullable Path token = TokenFile.ofProcess().orElse(null);
   private @Nullable TlsSettings tls = TlsSettings.ofProcess().orElse(null);
 
@@ -48,7 +49,10 @@ public final class ClientBuilder {
     return this;
   }
 
-  /** The timeout of every other call, including all retries. Default: 10 s. */
+  /**
+   * The timeout of every other call, including all retries. Subscriptions, mirrors and watches
+   * report an error after so long without a replica, but after 3 s at the earliest. Default: 10 s.
+   */
   public ClientBuilder readTimeout(Duration value) {
     this.readTimeout = positive("readTimeout", value);
     return this;
@@ -64,6 +68,16 @@ public final class ClientBuilder {
       throw new IllegalArgumentException("mirrorDelay must be from 0 to 1 s, was " + value);
     }
     this.mirrorDelay = value;
+    return this;
+  }
+
+  /**
+   * Lets subscriptions, mirrors and watches load from a replica that is stalled, such as the last
+   * one of a store, and stay there. They may then miss new commits for any time, without an error.
+   * Default: off.
+   */
+  public ClientBuilder allowStaleStreams(boolean value) {
+    this.allowsStaleStreams = value;
     return this;
   }
 
@@ -147,6 +161,7 @@ public final class ClientBuilder {
         new ClientSettings.Wire(
             unary,
             mirrorDelay,
+            allowsStaleStreams,
             tls == null ? null : new TlsCredentials(tls),
             token == null ? null : new TokenFile(token)));
   }

@@ -33,12 +33,14 @@ record ClientSettings(
    *
    * @param unary whether each transaction is a unary call
    * @param mirrorDelay how long a replica may hold back the messages of a mirror
+   * @param allowsStaleStreams whether streams stay on a stalled replica
    * @param tls null for plaintext
    * @param token null if no token is sent
    */
   record Wire(
       boolean unary,
       Duration mirrorDelay,
+      boolean allowsStaleStreams,
       @Nullable TlsCredentials tls,
       @Nullable TokenFile token) {}
 }

@@ -57,6 +57,7 @@ final class LeaseKeeper {
   private final Deque<List<HeldLease>> halves = new ArrayDeque<>();
 
   private final Backoff backoff;
+  private final AdaptiveTimeout patience;
   private Duration look = LOOK_MAX;
 
   /** When the next check runs; null: none is planned. */
@@ -79,6 +80,7 @@ final class LeaseKeeper {
     this.notBeforeNanos = loop.nanoTime();
     this.replicas = replicas;
     this.calls = calls;
+    this.patience = replicas.adaptive(() -> Replicas.ATTEMPT_TIMEOUT_MAX);
     this.keepAlivesPerTtl = keepAlivesPerTtl;
   }
 
@@ -304,7 +306,7 @@ final class LeaseKeeper {
 
     /** Independent of the read timeout, because a slow answer also renews the lease. */
     boolean isStalled(long now) {
-      return isBusy() && now - askedNanos >= Replicas.ATTEMPT_TIMEOUT_MAX.toNanos();
+      return isBusy() && now - askedNanos >= patience.at(now).toNanos();
     }
 
     void send(List<HeldLease> due, long now) {
@@ -329,6 +331,7 @@ final class LeaseKeeper {
       }
       List<HeldLease> answered = asked;
       asked = List.of();
+      patience.answered(askedNanos, loop.nanoTime());
       backoff.reset();
       refusal = null;
       Set<Long> over = new HashSet<>(reply.getEndedLeasesList());
@@ -416,6 +419,7 @@ final class LeaseKeeper {
     }
 
     void leave(String why) {
+      patience.failed(loop.nanoTime() - askedNanos);
       replicas.leaderFailed(address);
       drop();
       requests.onError(Status.CANCELLED.withDescription(why).asException());

@@ -14,6 +14,10 @@ import java.util.function.Consumer;
  * <p>It needs the right {@code subscribe} on its prefixes. While the store refuses that, every
  * future that would have to wait fails with {@link OrdinalException.Kind#REFUSED}. The mirror keeps
  * its last view and retries every few seconds, so it continues once the right is granted.
+ *
+ * <p>It leaves a replica that is stalled or silent. If no replica has served it for the client's
+ * {@link ClientBuilder#readTimeout}, the futures that wait fail with {@link OrdinalException}. The
+ * mirror keeps its last view, and continues by itself when the store is back.
  */
 public interface Mirror extends AutoCloseable {
   /**
@@ -26,9 +30,8 @@ public interface Mirror extends AutoCloseable {
 
   /**
    * Completes with a view that has every commit acknowledged before this call, at the cost of one
-   * small request. It does not complete while the mirror cannot reach the store, so bound it with
-   * {@link CompletableFuture#orTimeout}. It fails with {@link OrdinalException} if no replica could
-   * report the current order ID.
+   * small request. It fails with {@link OrdinalException} if no replica could report the current
+   * order ID.
    */
   CompletableFuture<View> awaitCurrent();
 

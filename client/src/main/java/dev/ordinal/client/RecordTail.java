@@ -70,7 +70,7 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
       case PROGRESS -> progress(OrderId.of(reply.getProgress().getOrder()));
       case SNAPSHOT_REQUIRED ->
           throw StreamGapException.trimmed(after, reply.getSnapshotRequired());
-      case STATE, POOLS, KIND_NOT_SET ->
+      case STATE, POOLS, HEARTBEAT, KIND_NOT_SET ->
           throw new StreamGapException(
               "a message came that was not asked for: " + reply.getKindCase());
     }
@@ -113,6 +113,13 @@ final class RecordTail implements Subscription, Feed.Follower, StoreClient.Follo
   @Override
   public void onRefused(OrdinalException cause) {
     onGap(cause);
+  }
+
+  @Override
+  public void onUnavailable(OrdinalException cause) {
+    feed.callbacks()
+        .run(
+            () -> handler.onUnavailable(cause), "onUnavailable of a subscription's handler failed");
   }
 
   @Override

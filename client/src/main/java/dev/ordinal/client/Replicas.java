@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,10 @@ final class Replicas {
 
   private static final int KNOWN_MAX = 64;
 
-  /** The longest timeout for one attempt. It exceeds the time of a normal leader election. */
+  /**
+   * The longest timeout for one attempt on a fast store. It exceeds the time of a normal leader
+   * election.
+   */
   static final Duration ATTEMPT_TIMEOUT_MAX = Duration.ofSeconds(3);
 
   /** A call's timeout is divided so that this many replicas can be tried. */
@@ -43,6 +47,7 @@ final class Replicas {
   /** Channels that take no new calls, and may not have ended yet. */
   private final List<ManagedChannel> retired = new ArrayList<>();
 
+  private final SlowestAnswer slowest = new SlowestAnswer();
   private String leader;
   private String reader;
 
@@ -75,6 +80,16 @@ final class Replicas {
   /** The timeout for any other call at one replica, before failing over. */
   Duration readAttemptTimeout() {
     return attemptTimeout(settings.readTimeout());
+  }
+
+  /** A timeout of at least {@code least}, which adapts to the slow answers of all calls. */
+  AdaptiveTimeout adaptive(Supplier<Duration> least) {
+    return new AdaptiveTimeout(least, slowest);
+  }
+
+  /** Any thread may call it. */
+  ClientSettings settings() {
+    return settings;
   }
 
   private Duration attemptTimeout(Duration timeout) {
@@ -145,6 +160,11 @@ final class Replicas {
     reachable.forEach(this::add);
     guess %= known.size();
     retire(address -> !known.contains(address));
+  }
+
+  /** Makes later calls use a new connection. One that has lost packets may stay blocked. */
+  void replace(String address, ManagedChannel silent) {
+    retire(each -> each.equals(address) && silent.equals(channels.get(each)));
   }
 
   /** Shuts down the channels of these addresses gracefully. */

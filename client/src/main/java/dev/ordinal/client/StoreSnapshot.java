@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** A snapshot that reads from the store, page by page. The first reply fixes the order ID. */
 final class StoreSnapshot implements Snapshot {
   /** Read only for the order ID in the reply. The store allows that to anybody with a right. */
-  private static final Key PROBE = Key.of(new byte[1]);
+  static final Key PROBE = Key.of(new byte[1]);
 
   private final Calls calls;
   private final Consistency consistency;

@@ -36,6 +36,7 @@ final class StreamPath implements CommitPath {
   private final String address;
   private final Events events;
   private final ClientLoop loop;
+  private final AdaptiveTimeout patience;
   private final ClientCall<CommitFrame, CommitReplyFrame> call;
 
   /** By tag, in the order of sending. */
@@ -56,7 +57,13 @@ final class StreamPath implements CommitPath {
   private boolean hadOutcome;
   private boolean ended;
 
-  StreamPath(String address, ManagedChannel channel, ClientLoop loop, Events events) {
+  StreamPath(
+      String address,
+      ManagedChannel channel,
+      ClientLoop loop,
+      Events events,
+      AdaptiveTimeout patience) {
+    this.patience = patience;
     this.address = address;
     this.events = events;
     this.loop = loop;
@@ -131,6 +138,9 @@ final class StreamPath implements CommitPath {
     }
     grant(frame);
     events.onHistory(frame.getHistory());
+    if (oldest != NONE && hasOutcome(frame)) {
+      patience.answered(waitingSinceNanos, loop.nanoTime());
+    }
     for (Run run : frame.getRunsList()) {
       for (int i = 0; i < run.getCount(); i++) {
         PendingCommit commit = unanswered.remove(run.getFirstTag() + i);
@@ -152,6 +162,12 @@ final class StreamPath implements CommitPath {
     noteOldest();
     events.onAnswersEnd();
     call.request(1);
+  }
+
+  /** A redirect is no sign that the store has become fast again. */
+  private static boolean hasOutcome(CommitReplyFrame frame) {
+    return frame.getRunsCount() > 0
+        || frame.getOutcomesList().stream().anyMatch(TaggedOutcome::hasOutcome);
   }
 
   private void grant(CommitReplyFrame frame) {

@@ -25,6 +25,13 @@ public interface Subscription extends AutoCloseable {
     default void onProgress(OrderId order) {}
 
     /**
+     * No replica has served the subscription for the client's {@link ClientBuilder#readTimeout}. It
+     * keeps trying, and will resume without a gap. Until then, this method is called once in each
+     * such period.
+     */
+    default void onUnavailable(OrdinalException cause) {}
+
+    /**
      * The subscription has ended for good, for example because its next records are no longer
      * retained, or the identity lacks the right {@code subscribe}. Closing the subscription or its
      * client does not call it. By default it logs a warning.

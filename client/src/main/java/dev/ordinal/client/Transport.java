@@ -32,6 +32,11 @@ public interface Transport {
   /** A deadline for a call on such a channel. */
   Deadline deadline(Duration after);
 
+  /** Whether streams need heartbeats. Those of a simulation do not, so that it can skip time. */
+  default boolean needsHeartbeats() {
+    return true;
+  }
+
   /** The client keeps this lease alive. A simulation does that for it in the time that it skips. */
   default void onKeptAlive(Lease lease) {}
 

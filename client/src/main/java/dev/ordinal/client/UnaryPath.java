@@ -21,10 +21,13 @@ final class UnaryPath implements CommitPath {
   private final Replicas replicas;
   private final ClientLoop loop;
   private final Events events;
+  private final AdaptiveTimeout patience;
   private final Map<PendingCommit, ClientCall<CommitRequest, CommitReply>> unanswered =
       new LinkedHashMap<>();
 
-  UnaryPath(String address, Replicas replicas, ClientLoop loop, Events events) {
+  UnaryPath(
+      String address, Replicas replicas, ClientLoop loop, Events events, AdaptiveTimeout patience) {
+    this.patience = patience;
     this.address = address;
     this.replicas = replicas;
     this.loop = loop;
@@ -53,7 +56,7 @@ final class UnaryPath implements CommitPath {
   @Override
   public void send(List<PendingCommit> batch) {
     ManagedChannel channel = replicas.channelAfterFailure(address);
-    Duration timeout = replicas.commitAttemptTimeout();
+    Duration timeout = patience.at(loop.nanoTime());
     for (PendingCommit commit : batch) {
       ClientCall<CommitRequest, CommitReply> call =
           channel.newCall(StoreGrpc.getCommitMethod(), loop.deadline(timeout));
@@ -94,6 +97,7 @@ final class UnaryPath implements CommitPath {
   /** The reply to one transaction. */
   private final class Reply extends ClientCall.Listener<CommitReply> {
     private final PendingCommit commit;
+    private final long sentNanos = loop.nanoTime();
     private @Nullable CommitReply reply;
 
     Reply(PendingCommit commit) {
@@ -111,7 +115,14 @@ final class UnaryPath implements CommitPath {
           status.isOk() && reply != null
               ? new CommitAnswer.Final(OutcomeCodec.outcome(reply))
               : new RpcStatus(status, trailers).commitAnswer(address);
-      loop.run(() -> answer(commit, answer));
+      loop.run(() -> {
+        if (answer instanceof CommitAnswer.Final) {
+          patience.answered(sentNanos, loop.nanoTime());
+        } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+          patience.failed(loop.nanoTime() - sentNanos);
+        }
+        answer(commit, answer);
+      });
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.ordinal.server.testing;
 
+import dev.ordinal.server.config.Addressing;
 import dev.ordinal.server.config.ServerConfig;
 
 /** Copies the configuration of a server with one part changed. */
@@ -7,18 +8,25 @@ public final class Configs {
   private Configs() {}
 
   public static ServerConfig withTls(ServerConfig usual, ServerConfig.Tls tls) {
-    return with(usual, usual.consensus(), tls);
+    return with(usual, usual.addressing(), usual.consensus(), tls);
   }
 
   public static ServerConfig withConsensus(ServerConfig usual, ServerConfig.Consensus consensus) {
-    return with(usual, consensus, usual.tls());
+    return with(usual, usual.addressing(), consensus, usual.tls());
+  }
+
+  static ServerConfig withAddressing(ServerConfig usual, Addressing addressing) {
+    return with(usual, addressing, usual.consensus(), usual.tls());
   }
 
   private static ServerConfig with(
-      ServerConfig usual, ServerConfig.Consensus consensus, ServerConfig.Tls tls) {
+      ServerConfig usual,
+      Addressing addressing,
+      ServerConfig.Consensus consensus,
+      ServerConfig.Tls tls) {
     return new ServerConfig(
         usual.node(),
-        usual.addressing(),
+        addressing,
         consensus,
         usual.memory(),
         usual.clientLimits(),

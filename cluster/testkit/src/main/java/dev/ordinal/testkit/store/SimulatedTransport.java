@@ -53,6 +53,11 @@ record SimulatedTransport(StoreLink link, SerialQueue loop) implements Transport
   }
 
   @Override
+  public boolean needsHeartbeats() {
+    return false;
+  }
+
+  @Override
   public void onCallbackError(Error error) {
     throw error;
   }

@@ -94,6 +94,14 @@ final class RecordLines implements Subscription.StampedHandler {
     finished.countDown();
   }
 
+  /** A command that follows for ever waits for the store. The client has logged a warning. */
+  @Override
+  public void onUnavailable(OrdinalException cause) {
+    if (!until.equals(FOR_EVER)) {
+      onEnd(cause);
+    }
+  }
+
   /** Whether nothing was printed so far. */
   boolean isUntouched() {
     return count == 0;

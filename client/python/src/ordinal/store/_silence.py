@@ -1,0 +1,83 @@
+"""Notices that a stream has fallen silent."""
+
+import threading
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from ._wire import Message
+
+# A replica sends a heartbeat after each idle second.
+OVERDUE_SECONDS = 1.5
+SILENCE_SECONDS = 3.0
+SILENCE_SECONDS_MAX = 24.0
+# A stream that ends sooner has not ended an outage, even if it has brought its first state.
+SERVED_SECONDS_MIN = 0.9
+
+
+class SilenceTimer:
+    """Cancels a stream whose reader has waited `limit` seconds. The time that the reader works does not count.
+
+    Replicas up to 0.8.0 send no heartbeats. `probe` asks such a replica, within some seconds, whether it still serves.
+    """
+
+    def __init__(self, stream: Any, limit: float, probe: Callable[[float], bool], served: Callable[[], None]) -> None:
+        self.limit = limit
+        self.has_expired = False
+        self._stream = stream
+        self._probe = probe
+        self._served = served
+        self._began = self._probed = time.monotonic()
+        self._waiting_since: float | None = None
+        self._has_heartbeats = False
+        self._ended = threading.Event()
+
+    def replies(self) -> Iterator[Message]:
+        """Yields all replies but the heartbeats."""
+        self._waiting_since = time.monotonic()
+        threading.Thread(target=self._watch, name="ordinal-silence", daemon=True).start()
+        for reply in self._stream:
+            self._heard(max(self._waiting_since, self._probed))
+            self._waiting_since = None
+            if reply.HasField("records"):
+                self._served()
+            if reply.HasField("heartbeat"):
+                self._has_heartbeats = True
+            else:
+                yield reply
+            self._waiting_since = time.monotonic()
+
+    def stop(self) -> None:
+        self._ended.set()
+
+    def _heard(self, since: float) -> None:
+        """A slow answer raises the limit, and fast ones lower it again."""
+        now = time.monotonic()
+        self.limit = min(max(SILENCE_SECONDS, 2 * (now - since), self.limit * 3 / 4), SILENCE_SECONDS_MAX)
+        if now - self._began >= SERVED_SECONDS_MIN:
+            self._served()
+
+    def _watch(self) -> None:
+        while not self._ended.is_set():
+            since = self._waiting_since
+            left = OVERDUE_SECONDS - (0 if since is None else time.monotonic() - max(since, self._probed))
+            if left > 0:
+                self._ended.wait(left)
+            elif self._stays_silent(since):
+                self.has_expired = True
+                self._stream.cancel()
+                return
+
+    def _stays_silent(self, since: float | None) -> bool:
+        """It counts from now, so a pause of this process cannot use up the whole limit."""
+        now = time.monotonic()
+        end = now + self.limit - OVERDUE_SECONDS
+        if not self._has_heartbeats and self._probe(end - now):
+            self._heard(now - OVERDUE_SECONDS)
+            self._probed = time.monotonic()
+            return False
+        while self._waiting_since == since and not self._ended.is_set():
+            if (left := end - time.monotonic()) <= 0:
+                return True
+            self._ended.wait(min(left, OVERDUE_SECONDS))
+        return False

@@ -1,0 +1,121 @@
+"""Streams at scripted replicas that fall silent or are stalled."""
+
+import threading
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any
+
+import grpc
+import pytest
+
+from ordinal.store import Client, UnavailableError, _silence, _subscription
+from ordinal.store._wire import Message, message, message_type
+
+FOREVER = 300
+
+
+class Replica:
+    """Sends `replies` to each subscriber, and then nothing. Like release 0.8.0, it sends no heartbeats by itself."""
+
+    def __init__(self) -> None:
+        self.replies: list[dict[str, Any]] = []
+        self.has_leader = True
+        self.is_stalled = False
+        self.requests: list[Message] = []
+        self.probes = threading.Semaphore(0)
+        calls = {
+            "Read": grpc.unary_unary_rpc_method_handler(self.read),
+            "Subscribe": grpc.unary_stream_rpc_method_handler(self.subscribe),
+        }
+        handler = grpc.method_handlers_generic_handler("ordinal.store.v1.Store", calls)
+        self.server = grpc.server(ThreadPoolExecutor(8), [handler])
+        self.address = f"127.0.0.1:{self.server.add_insecure_port('127.0.0.1:0')}"
+        self.server.start()
+
+    def read(self, request: bytes, context: Any) -> bytes:
+        if not self.has_leader:
+            context.abort(grpc.StatusCode.UNAVAILABLE, "no leader")
+        self.probes.release()
+        return b""
+
+    def subscribe(self, request: bytes, context: Any) -> Iterator[bytes]:
+        sent = message_type("SubscribeRequest").FromString(request)
+        self.requests.append(sent)
+        ended = threading.Event()
+        if not context.add_callback(ended.set):
+            return
+        if not self.is_stalled or sent.allow_stale:
+            for reply in (message("SubscribeReply", **each) for each in self.replies):
+                if all(each.order > sent.after_order for each in reply.records.records):
+                    yield reply.SerializeToString()
+        while not self.is_stalled and not ended.wait(0.01):
+            pass
+        context.abort(grpc.StatusCode.UNAVAILABLE, "stalled")
+
+
+@pytest.fixture
+def replicas(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[Replica]]:
+    monkeypatch.setattr(_silence, "OVERDUE_SECONDS", 0.05)
+    for module in (_silence, _subscription):
+        monkeypatch.setattr(module, "SILENCE_SECONDS", 0.2)
+    both = [Replica(), Replica()]
+    yield both
+    for each in both:
+        each.server.stop(0).wait()
+
+
+def connect(replicas: list[Replica], **options: Any) -> Client:
+    return Client([each.address for each in replicas], **{"timeout": FOREVER, **options})
+
+
+def record(order: int) -> dict[str, Any]:
+    return {"records": {"records": [{"order": order}]}}
+
+
+def state(order: int) -> dict[str, Any]:
+    return {"state": {"order": order, "last": True}}
+
+
+@pytest.mark.parametrize("has_heartbeats", [True, False])
+def test_a_silent_replica_is_left_without_a_gap(replicas: list[Replica], has_heartbeats: bool) -> None:
+    replicas[0].replies = [record(3), {"heartbeat": {}}] if has_heartbeats else [record(3)]
+    replicas[0].has_leader = has_heartbeats
+    replicas[1].replies = [{"heartbeat": {}}, record(3), record(4)]
+    with connect(replicas) as client, client.subscribe(after=1) as records:
+        assert [next(records).order, next(records).order] == [3, 4]
+    assert replicas[1].requests[0].heartbeats
+
+
+def test_an_idle_replica_without_heartbeats_is_probed_and_kept(
+    replicas: list[Replica], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for module in (_silence, _subscription):
+        monkeypatch.setattr(module, "SILENCE_SECONDS", FOREVER)
+    replicas[0].replies = [state(1)]
+    with connect(replicas) as client, client.mirror():
+        assert all(replicas[0].probes.acquire(timeout=FOREVER) for _ in range(3))
+    assert (len(replicas[0].requests), replicas[1].requests) == (1, [])
+
+
+@pytest.mark.parametrize("follow", [Client.mirror, Client.watch_pools])
+def test_an_outage_is_an_error_that_passes(replicas: list[Replica], follow: Any) -> None:
+    for each in replicas:
+        each.replies = [state(1)]
+    with connect(replicas) as client, follow(client) as follower, client.subscribe(after=1) as records:
+        client._replicas.timeout = 0.1
+        for each in replicas:
+            each.is_stalled = True
+        with pytest.raises(UnavailableError):
+            follower.wait_for(2)
+        assert any(records.wait(0.01) or records.outage for _ in range(100 * FOREVER))
+
+        for each in replicas:
+            each.replies, each.is_stalled = [state(2), record(3)], False
+        assert follower.wait_for(3, FOREVER)
+        assert (next(records).order, records.outage, follower.outage) == (3, None, None)
+
+
+def test_a_reader_may_want_stale_data(replicas: list[Replica]) -> None:
+    replicas[0].replies, replicas[0].is_stalled = [state(5)], True
+    with connect(replicas[:1], allow_stale_streams=True) as client, client.mirror() as mirror:
+        assert mirror.view().order == 5

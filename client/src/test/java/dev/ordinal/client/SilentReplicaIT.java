@@ -1,0 +1,92 @@
+package dev.ordinal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.ordinal.proto.store.v1.Heartbeat;
+import dev.ordinal.proto.store.v1.Progress;
+import dev.ordinal.proto.store.v1.ReadRequest;
+import dev.ordinal.proto.store.v1.SubscribeReply;
+import io.grpc.Context;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A replica whose connection works, but that says nothing, or answers late. */
+@Tag("store")
+class SilentReplicaIT {
+  private final ModelJournal journal = new ModelJournal();
+  private final ScriptedStore store = new ScriptedStore(journal);
+  private final OrdinalClient client =
+      OrdinalClient.builder(List.of(store.address())).readTimeout(Duration.ofMinutes(2)).build();
+
+  @AfterEach
+  void close() {
+    client.close();
+    store.close();
+  }
+
+  @Test
+  void aStreamWhoseHeartbeatsStopIsResumedWithoutAGap() {
+    CompletableFuture<OrderId> progress = subscribe();
+    store.publish(SubscribeReply.newBuilder().setHeartbeat(Heartbeat.getDefaultInstance()).build());
+    store.publish(
+        SubscribeReply.newBuilder().setProgress(Progress.newBuilder().setOrder(7)).build());
+    assertThat(progress.join()).isEqualTo(OrderId.of(7));
+
+    await().until(() -> store.subscriptions().size() > 1);
+    assertThat(store.subscriptions().get(1).getAfterOrder()).isEqualTo(7);
+  }
+
+  @Test
+  void aReplicaWithoutHeartbeatsIsProbedAndLeftWhenItHasNoLeader() {
+    var unused = subscribe();
+    await().until(() -> store.reads().size() >= 2);
+    assertThat(store.reads()).allMatch(ReadRequest::hasLinearizable);
+
+    int before = store.subscriptions().size();
+    store.readBy(read -> {
+      throw Status.UNAVAILABLE.asRuntimeException();
+    });
+    await().until(() -> store.subscriptions().size() > before);
+  }
+
+  @Test
+  void aCallThatAlwaysNeedsMoreThanTheUsualAttemptGetsMoreTime() {
+    store.readBy(read -> {
+      Context call = Context.current();
+      if (call.getDeadline().timeRemaining(TimeUnit.SECONDS) < 4) {
+        CountDownLatch givenUp = new CountDownLatch(1);
+        call.addListener(ended -> givenUp.countDown(), Runnable::run);
+        Uninterruptibles.awaitUninterruptibly(givenUp);
+      }
+      return journal.read(read);
+    });
+    assertThat(client.snapshot().get(Key.of("absent"))).isEmpty();
+  }
+
+  private CompletableFuture<OrderId> subscribe() {
+    CompletableFuture<OrderId> progress = new CompletableFuture<>();
+    client.subscribe(
+        OrderId.of(5),
+        List.of(),
+        new Subscription.Handler() {
+          @Override
+          public void accept(JournalRecord record) {}
+
+          @Override
+          public void onProgress(OrderId order) {
+            progress.complete(order);
+          }
+        });
+    await().until(() -> !store.subscriptions().isEmpty());
+    return progress;
+  }
+}
