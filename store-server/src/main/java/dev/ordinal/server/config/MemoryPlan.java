@@ -75,7 +75,8 @@ public record MemoryPlan(long totalMib) {
   public MemoryLimits clients() {
     MemoryLimits heap = isLarge() ? MemoryLimits.LARGE : MemoryLimits.SMALL;
     long unsentBytes = (directMib() << 20) / 4 * 3;
-    return new MemoryLimits(heap.connectionBytesMax(), heap.heapBytesMax(), unsentBytes);
+    return new MemoryLimits(
+        heap.connectionBytesMax(), heap.heapBytesMax(), unsentBytes, heap.connectionsMax());
   }
 
   /** The number of event loops for clients. Each may exceed the reply limits by one reply. */

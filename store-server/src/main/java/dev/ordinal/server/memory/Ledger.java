@@ -19,6 +19,10 @@ import org.slf4j.LoggerFactory;
 public final class Ledger {
   private static final Logger LOG = LoggerFactory.getLogger(Ledger.class);
 
+  /** How many evicted connections may still hold their files beyond the limit. */
+  private static final int LEAVING_MAX = 32;
+
+  private final long connectionsMax;
   private final Pool heap;
   private final Pool unsent;
 
@@ -35,6 +39,7 @@ public final class Ledger {
   private long quietUntilNanos = System.nanoTime();
 
   Ledger(MemoryLimits limits) {
+    this.connectionsMax = limits.connectionsMax();
     this.connections = new Pool(limits.connectionBytesMax());
     this.heap = new Pool(limits.heapBytesMax());
     this.unsent = new Pool(limits.unsentBytesMax());
@@ -49,7 +54,12 @@ public final class Ledger {
    * @return null if all connections are busy: the new one has to be closed
    */
   synchronized @Nullable Account open(Runnable disconnect) {
-    while (!connections.hasRoom(Account.CONNECTION_BYTES - leaving(Account::connectionBytes))) {
+    if (open.size() + evicted.size() - LEAVING_MAX >= connectionsMax) {
+      count("refused a connection: %d have yet to close".formatted(evicted.size()));
+      return null;
+    }
+    while (open.size() >= connectionsMax
+        || !connections.hasRoom(Account.CONNECTION_BYTES - leaving(Account::connectionBytes))) {
       if (!evictIdle()) {
         return null;
       }
@@ -67,12 +77,16 @@ public final class Ledger {
             .min(Comparator.comparingLong(Account::lastUsed))
             .orElse(null);
     if (idlest == null) {
-      count("refused a connection: all %d are busy".formatted(open.size()));
+      count("refused a connection: all %d are busy%s".formatted(open.size(), advice()));
       return false;
     }
-    count("closed an idle connection: %d are open".formatted(open.size()));
+    count("closed an idle connection: %d are open%s".formatted(open.size(), advice()));
     evict(idlest);
     return true;
+  }
+
+  private String advice() {
+    return open.size() >= connectionsMax ? "; raise the limit of open files to allow more" : "";
   }
 
   /** Evicts connections until the others are within the bounds. The caller locks no account. */

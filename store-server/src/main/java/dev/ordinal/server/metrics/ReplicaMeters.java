@@ -297,7 +297,7 @@ final class ReplicaMeters {
         memory::heapBytes);
     counter(
         "ordinal.client.connections.shed",
-        "Connections that were closed or refused to stay within the memory bounds",
+        "Connections that were closed or refused to stay within the bounds of memory and files",
         memory::shed);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Which connection gives way when memory is short. */
@@ -12,11 +13,29 @@ class LedgerTest {
   private static final int KIB = 1 << 10;
 
   private final Ledger ledger =
-      new Ledger(new MemoryLimits(3 * Account.CONNECTION_BYTES, 800 * KIB, 100 * KIB));
+      new Ledger(new MemoryLimits(3 * Account.CONNECTION_BYTES, 800 * KIB, 100 * KIB, 1_000));
   private final List<String> evicted = new ArrayList<>();
 
   private Account open(String name) {
     return Objects.requireNonNull(ledger.open(() -> evicted.add(name)));
+  }
+
+  @Test
+  void connectionsStayWithinTheFileLimitEvenIfEvictedOnesAreSlowToClose() {
+    Ledger few = new Ledger(new MemoryLimits(1L << 30, 1L << 30, 1L << 30, 2));
+    long opened =
+        IntStream.range(0, 1_000).filter(i -> few.open(() -> evicted.add("c" + i)) != null).count();
+    assertThat(few.openConnections()).isEqualTo(2);
+    assertThat(evicted).startsWith("c0", "c1");
+    assertThat(opened).isLessThan(50);
+  }
+
+  @Test
+  void aLowFileLimitKeepsHalfForTheReplicaAndAHighOneOnlyWhatItNeeds() {
+    assertThat(new FileLimit(1_024))
+        .returns(448L, FileLimit::clients)
+        .returns(64L, FileLimit::peers);
+    assertThat(new FileLimit(65_536).clients()).isGreaterThan(50_000);
   }
 
   @Test
