@@ -1,8 +1,10 @@
 package dev.ordinal.server.forward;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.server.error.ForwardingErrors;
 import io.grpc.ManagedChannel;
+import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -11,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Keeps one {@link LeaderLink} to the present leader, and dials it when it is needed. */
 final class LeaderLinks implements AutoCloseable {
-  /** The least time between two attempts to connect to one node. */
-  private static final long REDIAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /** A link that has lasted this long has worked, so the next one is dialled without backoff. */
+  private static final long WORKED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** How long a former leader may still answer. After a planned transfer it knows every outcome. */
   private static final long RETIRED_MILLIS = 1_000;
@@ -22,7 +24,9 @@ final class LeaderLinks implements AutoCloseable {
   private final BiConsumer<PendingWrite, WriteResult> results;
 
   private volatile @Nullable LeaderLink current;
+  private final Backoff backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1));
   private long dialledNanos;
+  private long pauseNanos;
   private boolean closed;
 
   /**
@@ -58,13 +62,17 @@ final class LeaderLinks implements AutoCloseable {
 
   private synchronized @Nullable LeaderLink connect(int leader) {
     LeaderLink link = current;
-    if (link != null && (link.takesWrites() || System.nanoTime() - dialledNanos < REDIAL_NANOS)) {
+    if (link != null && (link.takesWrites() || System.nanoTime() - dialledNanos < pauseNanos)) {
       return link;
     }
     ManagedChannel channel = closed ? null : network.dial().apply(leader);
     if (channel == null) {
       return null;
     }
+    if (link == null || System.nanoTime() - dialledNanos >= WORKED_NANOS) {
+      backoff.reset();
+    }
+    pauseNanos = backoff.next().toNanos();
     link = new LeaderLink(leader, channel, network.loop(), figures, results);
     link.open(network.hello().apply(leader));
     dialledNanos = System.nanoTime();

@@ -1,11 +1,14 @@
 package dev.ordinal.server.forward;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.server.auth.AuthorizedCall;
+import dev.ordinal.server.error.ErrorReason;
 import dev.ordinal.server.error.ForwardingErrors;
 import dev.ordinal.server.error.RequestFailure;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * state only if the attempt surely had no effect. So it is never applied twice.
  */
 final class PendingWrite {
+  private static final Backoff AFTER_OVERLOAD =
+      new Backoff(Duration.ofMillis(20), Duration.ofMillis(500));
+
   private final @Nullable AuthorizedCall author;
   private final Payload command;
   private final boolean isTransaction;
@@ -24,6 +30,8 @@ final class PendingWrite {
 
   private State state = State.WAITING;
   private @Nullable RequestFailure lastFailure;
+  private int overloads;
+  private long notBeforeNanos = System.nanoTime();
   private Runnable onEnd = () -> {};
 
   private enum State {
@@ -86,7 +94,15 @@ final class PendingWrite {
     }
     state = State.WAITING;
     lastFailure = why;
+    if (why.reason() == ErrorReason.OVERLOADED) {
+      notBeforeNanos = System.nanoTime() + AFTER_OVERLOAD.delay(++overloads).toNanos();
+    }
     return true;
+  }
+
+  /** Whether it pauses after an overload. Without a leader it does not, so failover stays fast. */
+  synchronized boolean isBackingOff(long nowNanos) {
+    return nowNanos - notBeforeNanos < 0;
   }
 
   synchronized boolean isAnswered() {

@@ -213,7 +213,12 @@ public final class WriteRouter implements AutoCloseable {
     links.follow(local.leader().getAsInt());
     for (int left = parked.size(); left > 0; left--) {
       PendingWrite write = parked.poll();
-      if (write != null && !write.isAnswered()) {
+      if (write == null || write.isAnswered()) {
+        continue;
+      }
+      if (write.isBackingOff(now)) {
+        parked.add(write);
+      } else {
         route(write);
       }
     }

@@ -1,7 +1,7 @@
 package dev.ordinal.server.snapshot;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.google.protobuf.ByteString;
+import dev.ordinal.common.Backoff;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.store.RocksStateStore;
 import dev.ordinal.journal.store.StateOwner;
@@ -25,6 +25,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,9 @@ public final class SnapshotFetcher implements AutoCloseable {
   /** The keep-alive interval. A sender deletes a snapshot that was unused for a minute. */
   private static final long HOLD_SECONDS = 20;
 
+  private static final Duration CALL_MAX = Duration.ofMinutes(1);
+
+  private final Backoff backoff = new Backoff(Duration.ofMillis(200), Duration.ofSeconds(10));
   private final StagedSnapshot incoming;
   private final Path state;
   private final StateOwner owner;
@@ -56,6 +60,11 @@ public final class SnapshotFetcher implements AutoCloseable {
   private final IntFunction<@Nullable NodeAddress> addresses;
   private @Nullable Thread running;
   private boolean closed;
+
+  /** The node whose last download has failed, and the end of the pause before its next one. */
+  private int failedNode;
+
+  private long notBeforeNanos;
 
   /** A snapshot is ready. No other is fetched until a restart has installed it. */
   private volatile boolean done;
@@ -82,11 +91,12 @@ public final class SnapshotFetcher implements AutoCloseable {
   }
 
   /**
-   * Starts to fetch a snapshot through {@code slot} or later, unless a download is running. {@code
-   * staged} runs on another thread when the snapshot is ready to be installed.
+   * Starts to fetch a snapshot through {@code slot} or later, unless a download is running, or has
+   * just failed. {@code staged} runs on another thread when the snapshot is ready to be installed.
    */
   public synchronized void fetch(int from, long slot, Runnable staged) {
-    if (!closed && !done && (running == null || !running.isAlive())) {
+    boolean pauses = from == failedNode && System.nanoTime() - notBeforeNanos < 0;
+    if (!closed && !done && !pauses && (running == null || !running.isAlive())) {
       running =
           Thread.ofPlatform().name("snapshot-fetch").daemon().start(() -> run(from, slot, staged));
     }
@@ -117,6 +127,7 @@ public final class SnapshotFetcher implements AutoCloseable {
       done = true;
       staged.run();
     } catch (StatusRuntimeException | IOException | StateRefused | StorageFailure e) {
+      pauseAfterFailure(from);
       LOG.atWarn()
           .addKeyValue("from", from)
           .addKeyValue("cause", String.valueOf(e.getMessage()))
@@ -124,6 +135,14 @@ public final class SnapshotFetcher implements AutoCloseable {
     } finally {
       channel.shutdownNow();
     }
+  }
+
+  private synchronized void pauseAfterFailure(int from) {
+    if (from != failedNode) {
+      backoff.reset();
+    }
+    failedNode = from;
+    notBeforeNanos = System.nanoTime() + backoff.next().toNanos();
   }
 
   private void stage(int from, long slot, SnapshotsBlockingStub source) throws IOException {
@@ -177,11 +196,8 @@ public final class SnapshotFetcher implements AutoCloseable {
     if (!whole) {
       var rest = of.toBuilder().setFile(file.getName()).setOffset(incoming.length(file));
       try (OutputStream out = new FileOutputStream(path.toFile(), true)) {
-        for (var chunks = source.fetch(rest.build()); chunks.hasNext(); ) {
-          ByteString content = chunks.next().getContent();
-          content.writeTo(out);
-          logProgress(progress.fetched(content.size()));
-        }
+        new FileDownload(source, CALL_MAX)
+            .run(rest.build(), out, bytes -> logProgress(progress.fetched(bytes)));
       }
       Folders.sync(path);
     }

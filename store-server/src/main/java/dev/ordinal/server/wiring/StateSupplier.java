@@ -1,5 +1,6 @@
 package dev.ordinal.server.wiring;
 
+import dev.ordinal.common.Backoff;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.journal.store.StateOwner;
 import dev.ordinal.server.config.Members;
@@ -10,8 +11,8 @@ import dev.ordinal.server.peer.Boot;
 import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.snapshot.SnapshotFetcher;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,7 +22,6 @@ import org.slf4j.LoggerFactory;
 /** Fetches a snapshot from any member that has one, for a node that cannot start without it. */
 final class StateSupplier {
   private static final Logger LOG = LoggerFactory.getLogger(StateSupplier.class);
-  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Path dir;
   private final Supplier<EventLoops> sockets;
@@ -42,6 +42,7 @@ final class StateSupplier {
   void fetch(Repair.Need wanted) {
     Members others = wanted.members().without(wanted.identity().nodeId());
     StateOwner owner = Formatting.owner(wanted.identity());
+    Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(4));
     try (SnapshotFetcher fetcher =
         new SnapshotFetcher(
             dir, wanted.former(), owner, hello(wanted), sockets.get(), others::member)) {
@@ -50,7 +51,7 @@ final class StateSupplier {
           throw new IllegalStateException("closed before a snapshot arrived");
         }
         LOG.warn("none of {} has a snapshot through slot {}; retrying", others, wanted.slot());
-        LockSupport.parkNanos(PAUSE_NANOS);
+        LockSupport.parkNanos(backoff.next().toNanos());
       }
     }
   }
