@@ -48,7 +48,7 @@ public final class Digests {
         }
       }
       if (System.nanoTime() > until) {
-        throw new IllegalStateException(
+        throw new StoreNotReady(
             "%s has not reached order ID %s within %s".formatted(address, order, patience));
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);

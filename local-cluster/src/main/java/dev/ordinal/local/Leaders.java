@@ -47,7 +47,7 @@ public final class Leaders {
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
     }
-    throw new IllegalStateException("no replica leads for " + patience);
+    throw new StoreNotReady("no replica leads for " + patience);
   }
 
   /**
@@ -62,8 +62,8 @@ public final class Leaders {
     for (String address : client.addresses()) {
       while (!knowsLeader(client, address)) {
         if (System.nanoTime() - until > 0) {
-          throw new IllegalStateException(
-              "%s knows no leader after %s".formatted(address, timeout));
+          throw new StoreNotReady(
+              "%s knows no leader after %d s".formatted(address, timeout.toSeconds()));
         }
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }

@@ -366,7 +366,7 @@ public final class LocalCluster implements AutoCloseable {
       while (!answers(client)) {
         checkAlive();
         if (System.nanoTime() > until) {
-          throw new IllegalStateException(
+          throw new StoreNotReady(
               "no leader within %d s; see %s"
                   .formatted(READY_MAX.toSeconds(), replicas.getFirst().output()));
         }

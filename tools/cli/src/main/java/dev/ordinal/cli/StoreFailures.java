@@ -4,6 +4,7 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.client.OrdinalException;
 import dev.ordinal.demo.run.StoreFailure;
 import dev.ordinal.local.ReplicaEnded;
+import dev.ordinal.local.StoreNotReady;
 import dev.ordinal.terminal.ExpectedFailure;
 import dev.ordinal.terminal.Failures;
 import java.io.IOException;
@@ -22,7 +23,7 @@ public final class StoreFailures implements Failures {
           case IllegalArgumentException _, IOException _ -> ExitCode.USAGE;
           case Printer.OutputLost _ -> ExitCode.OUTPUT_LOST;
           case ReplicaEnded ended when ended.exitCode() == ExitCode.USAGE.code() -> ExitCode.USAGE;
-          case ReplicaEnded _, StoreFailure _ -> ExitCode.UNAVAILABLE;
+          case ReplicaEnded _, StoreNotReady _, StoreFailure _ -> ExitCode.UNAVAILABLE;
           default -> ExitCode.INTERNAL;
         };
     return code == ExitCode.INTERNAL ? OptionalInt.empty() : OptionalInt.of(code.code());

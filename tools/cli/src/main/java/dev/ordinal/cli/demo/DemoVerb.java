@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -59,6 +60,9 @@ public final class DemoVerb extends Verb {
   @Spec
   private CommandSpec command;
 
+  /** Completes when the schedulers can begin. */
+  private CompletableFuture<Boolean> ready = CompletableFuture.completedFuture(true);
+
   @Override
   public Integer call() throws Exception {
     if (!json && !watch) {
@@ -83,6 +87,7 @@ public final class DemoVerb extends Verb {
       System.err.println(options.description());
     }
     Timeline timeline = new Timeline(System::nanoTime);
+    ready = BusyMachine.noticeUnlessReady();
     try (LocalCluster cluster = LocalCluster.start(options.replicas(), options.data())) {
       int code = runOn(cluster, workload, engine, timeline);
       if (options.data() == null) {
@@ -90,6 +95,10 @@ public final class DemoVerb extends Verb {
         cluster.replicas().forEach(ReplicaProcess::kill);
       }
       return code;
+    } catch (Exception failure) {
+      throw BusyMachine.explained(failure);
+    } finally {
+      ready.complete(true);
     }
   }
 
@@ -100,7 +109,8 @@ public final class DemoVerb extends Verb {
       Optional<ClusterExtension> engine,
       Timeline timeline)
       throws Exception {
-    try (OrdinalClient client = OrdinalClient.builder(cluster.addresses()).name("demo").build();
+    try (OrdinalClient client =
+            BusyMachine.patientClient(cluster.addresses()).name("demo").build();
         Schedulers group =
             engine.isPresent()
                 ? engine.get().schedulers(client, workload, options.settings(), watch)
@@ -151,6 +161,7 @@ public final class DemoVerb extends Verb {
     long started = System.nanoTime();
     try (LeaderWatch leaders = new LeaderWatch(addresses)) {
       store.schedulers().register();
+      ready.complete(true);
       if (watch) {
         Thread.sleep(SlowMotion.HEAD_START);
         started = System.nanoTime();

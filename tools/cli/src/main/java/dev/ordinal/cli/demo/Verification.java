@@ -15,8 +15,8 @@ import dev.ordinal.client.Subscription;
 import dev.ordinal.demo.model.PendingTask;
 import dev.ordinal.demo.model.Placement;
 import dev.ordinal.demo.run.Schedulers;
+import dev.ordinal.demo.run.StoreFailure;
 import dev.ordinal.local.Digests;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -41,8 +41,6 @@ import java.util.stream.Stream;
  * uses none of the schedulers' own counts.
  */
 final class Verification {
-  private static final Duration CATCH_UP_MAX = Duration.ofSeconds(60);
-
   private final Schedulers schedulers;
   private final List<String> addresses;
   private final List<String> faults = new ArrayList<>();
@@ -111,7 +109,7 @@ final class Verification {
 
   private static Content content(OrdinalClient client, String address, OrderId order)
       throws InterruptedException {
-    String digest = Shown.hex(Digests.at(client, address, order, CATCH_UP_MAX));
+    String digest = Shown.hex(Digests.at(client, address, order, BusyMachine.PATIENCE));
     return new Content(address, digest, rows(address, order));
   }
 
@@ -125,7 +123,8 @@ final class Verification {
   }
 
   private static List<Row> rows(String address, OrderId order) {
-    try (OrdinalClient one = OrdinalClient.builder(List.of(address)).name("verification").build();
+    try (OrdinalClient one =
+            BusyMachine.patientClient(List.of(address)).name("verification").build();
         Stream<Row> scan = one.snapshot(Consistency.at(order)).scan(KeyRange.all())) {
       return scan.toList();
     }
@@ -159,8 +158,10 @@ final class Verification {
           }
         };
     try (Subscription _ = client.subscribe(OrderId.NONE, List.of(schedulers.taskPrefix()), count)) {
-      all.get(CATCH_UP_MAX.toSeconds(), TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
+      all.get(BusyMachine.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      throw new StoreFailure("it has not sent its journal through order ID " + order, e);
+    } catch (ExecutionException e) {
       faults.add("the journal could not be replayed through order ID %s: %s".formatted(order, e));
       return;
     }

@@ -206,7 +206,9 @@ final class PoolScheduler implements AutoCloseable {
     try {
       watched.get(WATCH_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException failure) {
-      throw new StoreFailure("the store does not send its pools: " + failure, failure);
+      String why =
+          failure.getCause() == null ? "no answer in time" : failure.getCause().getMessage();
+      throw new StoreFailure("the store does not send its pools: " + why, failure);
     }
   }
 
