@@ -384,13 +384,15 @@ final class RocksDatabase implements StateDatabase {
   /**
    * While earlier flushes are still queued, RocksDB's atomic flush may return before the last
    * memtables are durable. So this repeats it until none is left. Concurrent writes can add further
-   * memtables for ever, but those of the first call are written first.
+   * memtables for ever, but flushes are atomic and in order: once a file has a write from after the
+   * start of this call, all earlier writes are in files too.
    */
   private void flushAll() throws RocksDBException {
-    int roundsLeft = StateOptions.MEMTABLES_MAX + 1;
+    long last = database.getLatestSequenceNumber();
     do {
       database.flush(waiting, List.copyOf(families.values()));
-    } while (--roundsLeft > 0 && hasUnflushedMemtables());
+    } while (hasUnflushedMemtables()
+        && database.getLiveFilesMetaData().stream().allMatch(file -> file.largestSeqno() <= last));
   }
 
   private boolean hasUnflushedMemtables() throws RocksDBException {

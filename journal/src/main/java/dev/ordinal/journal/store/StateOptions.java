@@ -40,7 +40,7 @@ final class StateOptions implements AutoCloseable {
   /** Flushes are small, and so are many files: 10 million keys lie in about 900. */
   private static final int OPEN_FILES_MAX = 2_048;
 
-  static final int MEMTABLES_MAX = 5;
+  private static final int MEMTABLES_MAX = 5;
 
   /** More than RocksDB's default of 4: less write amplification, more read amplification. */
   private static final int LEVEL0_FILES = 16;
