@@ -187,8 +187,8 @@ final class ServerCommand implements Callable<Integer> {
       names = "--threads",
       paramLabel = "MODE",
       description =
-          "The threading model. With peer_fused, one thread serves peer connections,"
-              + " runs consensus and writes the log; it is the default on one or two cores."
+          "The threading model. With peer_fused, one thread serves connections, runs"
+              + " consensus and applies small entries; it is the default on one or two cores."
               + " With separate, the default elsewhere, each has its own thread. The values"
               + " apply_fused, log_fused and fused mean separate.")
   private @Nullable Threading threads;
@@ -303,12 +303,12 @@ final class ServerCommand implements Callable<Integer> {
   private static void stop(ServerSupervisor server) {
     server.close();
     LOG.info("stopped");
-    Runtime.getRuntime().halt(ServerExit.OK.code());
+    Runtime.getRuntime().halt(ServerMain.afterLastLine(ServerExit.OK.code()));
   }
 
   /** Exits without running shutdown hooks, which must not write after a failure. */
   private static void halt(Halt.Reason reason, Throwable failure) {
-    Runtime.getRuntime().halt(ServerExit.of(failure).code());
+    Runtime.getRuntime().halt(ServerMain.afterLastLine(ServerExit.of(failure).code()));
   }
 
   ServerConfig config(JvmMemory jvm) {

@@ -3,6 +3,8 @@ package dev.ordinal.server;
 import dev.ordinal.server.config.ConfigRefused;
 import dev.ordinal.server.config.FileDefaults;
 import dev.ordinal.server.data.Stores;
+import dev.ordinal.server.process.NameCache;
+import dev.ordinal.server.process.StandardError;
 import dev.ordinal.server.wiring.ServerExit;
 import dev.ordinal.terminal.CommandLines;
 import dev.ordinal.terminal.Failures;
@@ -28,9 +30,17 @@ public final class ServerMain {
 
   /** The same, with a replica that reaches its log and its state through {@code stores}. */
   public static void main(Stores stores, String[] arguments) {
+    StandardError.neverBlock();
+    NameCache.shorten();
     logInOnePlace();
-    FatalErrors.endTheProcess(error -> ServerExit.of(error).code());
-    System.exit(run(stores, arguments));
+    FatalErrors.endTheProcess(error -> afterLastLine(ServerExit.of(error).code()));
+    System.exit(afterLastLine(run(stores, arguments)));
+  }
+
+  /** Returns {@code exitCode} when standard error has been written, or has had its chance. */
+  static int afterLastLine(int exitCode) {
+    StandardError.drain();
+    return exitCode;
   }
 
   /** Runs a verb to its end and returns its exit code. */

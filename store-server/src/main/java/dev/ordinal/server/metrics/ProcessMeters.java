@@ -1,6 +1,8 @@
 package dev.ordinal.server.metrics;
 
+import dev.ordinal.server.process.StandardError;
 import dev.ordinal.server.status.ProcessFigures;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
@@ -29,6 +31,10 @@ final class ProcessMeters implements AutoCloseable {
     Gauge.builder("process.resident.memory", ProcessFigures::residentBytes)
         .baseUnit("bytes")
         .description("Resident memory of the process")
+        .register(registry);
+    FunctionCounter.builder("process.log.dropped", this, _ -> (double) StandardError.droppedLines())
+        .baseUnit("lines")
+        .description("Lines that were not logged, because nothing read standard error")
         .register(registry);
   }
 
