@@ -30,10 +30,7 @@ final class ApplyRunner {
   private long durable;
   private long dispatched;
 
-  /**
-   * Entries to apply on the consensus thread: when the step ends, or after the write if no caller
-   * waits.
-   */
+  /** Entries to apply on the consensus thread, when the step has ended. */
   private final ArrayDeque<Action.Apply> small = new ArrayDeque<>();
 
   private long smallBytes;
@@ -108,17 +105,15 @@ final class ApplyRunner {
   }
 
   /**
-   * Ends a step. An entry that callers wait for is applied at once. Any other is applied after the
-   * write and the messages that the write releases.
-   *
-   * @param writing whether the consensus thread is about to write to the log
+   * Ends a step. An entry that callers wait for is applied at once, and any other after the step's
+   * messages have left.
    */
-  void stepEnded(boolean writing) {
+  void stepEnded() {
     if (!small.isEmpty() && consensusThread != null) {
-      if (!small.getLast().tickets().isEmpty()) {
-        runSmall();
-      } else if (!writing) {
+      if (small.getLast().tickets().isEmpty()) {
         consensusThread.execute(this::runSmall);
+      } else {
+        runSmall();
       }
     }
   }

@@ -38,9 +38,8 @@ public record DriverSettings(
     /** A dedicated thread. The log and the state machine also have one each. */
     SEPARATE,
     /**
-     * The transport's event loop. It also writes the log while the disk is fast, and applies small
-     * entries. That saves wake-ups, which cost tens of microseconds each on a virtual machine with
-     * two processors.
+     * The transport's event loop. It also applies small entries. That saves wake-ups, which cost
+     * tens of microseconds each on a virtual machine with two processors.
      */
     PEER_FUSED,
     /** As {@link #SEPARATE}: a name that scripts may still use. */

@@ -15,6 +15,12 @@ import java.util.function.LongSupplier;
  * Coalescer} of its receiver.
  */
 final class Outbox {
+  /**
+   * Only a disk that hangs lets so many messages wait for one group. Further ones are dropped, as
+   * the network might drop them.
+   */
+  static final int HELD_FOR_GROUP_MAX = 4_096;
+
   private final PeerTransport transport;
   private final LongSupplier nanoClock;
   private final NavigableMap<Long, List<Action.Send>> held = new TreeMap<>();
@@ -36,7 +42,10 @@ final class Outbox {
     if (send.after() <= durable) {
       sendNow(send.to(), send.message());
     } else {
-      held.computeIfAbsent(send.after(), _ -> new ArrayList<>()).add(send);
+      List<Action.Send> waiting = held.computeIfAbsent(send.after(), _ -> new ArrayList<>());
+      if (waiting.size() < HELD_FOR_GROUP_MAX) {
+        waiting.add(send);
+      }
     }
   }
 

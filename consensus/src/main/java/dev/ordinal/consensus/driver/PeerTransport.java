@@ -24,6 +24,12 @@ public interface PeerTransport {
   void send(int to, Message message);
 
   /**
+   * This replica's disk has the write {@code group}. Called before any message that relies on it,
+   * so that peers can later recognise a copy of the disk that lacks it. Never blocks.
+   */
+  default void durable(long group) {}
+
+  /**
    * The event loop on which {@link Inbound} is always called, as an executor that runs tasks in
    * order; null if there is none. A driver may run its steps on it, and then answers a peer without
    * waking another thread.

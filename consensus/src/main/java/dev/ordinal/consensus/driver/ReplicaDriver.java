@@ -86,7 +86,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
             runner::wake);
     outbox = new Outbox(context.transport(), recovered.writeGroup(), System::nanoTime);
     StepLoop loop = runner instanceof StepLoop fused ? fused : null;
-    writer = new LogWriter(context.log(), inbox, outbox, loop, this::fail);
+    writer = new LogWriter(context.log(), inbox, this::fail);
     applying = new ApplyRunner(context.applier(), inbox, recovered, loop, this::fail);
     reader =
         new DecidedReader(
@@ -287,6 +287,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     boolean ticked = false;
     for (Event event : taken) {
       if (event instanceof Event.Persisted(long group)) {
+        context.transport().durable(group);
         outbox.release(group);
         applying.release(group);
       } else if (event instanceof Event.Received(int from, Message.Accepted accepted)) {
@@ -301,7 +302,7 @@ public final class ReplicaDriver implements PeerTransport.Inbound, AutoCloseable
     }
     effects.forEach(this::perform);
     turnNanos.lazySet(turnNanos.get() + System.nanoTime() - began);
-    applying.stepEnded(writer.isWritingInline());
+    applying.stepEnded();
     inbox.awaitApplied(applying.slotsBehind() > APPLY_BEHIND_SLOTS);
     if (ticked && seconds.take() > 0) {
       writer.syncMetadata();

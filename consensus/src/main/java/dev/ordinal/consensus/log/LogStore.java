@@ -50,7 +50,7 @@ public interface LogStore extends AutoCloseable {
 
   /**
    * Syncs the record of the last write, which only serves to detect lost writes. No commit depends
-   * on it. Called about once a second.
+   * on it. Called about once a second; a slow disk may skip some of these calls.
    */
   void syncMetadata();
 

@@ -22,8 +22,11 @@ public final class RocksLog implements LogStore {
   private static final String DATABASE = "db";
   private static final String MARK = "mark";
 
-  /** While groups are written, the mark is synced at least this often. */
-  private static final long MARK_AGE_NANOS_MAX = 1_000_000_000L;
+  /** While groups are written, the mark is synced this often, unless the disk is slow. */
+  private static final long MARK_AGE_NANOS = 1_000_000_000L;
+
+  /** Commits wait behind the mark, so it gets at most one sync in so many. */
+  private static final int SYNCS_PER_MARK = 10;
 
   private final LogDatabase database;
   private final MarkFile marks;
@@ -31,6 +34,9 @@ public final class RocksLog implements LogStore {
   private volatile LogFigures figures = LogFigures.NONE;
   private volatile @Nullable LogFailure failure;
   private long markSyncedNanos = System.nanoTime();
+
+  /** How long the last write of a group took to become durable, without the mark. */
+  private long syncNanos;
 
   private final LogCleaner cleaner;
 
@@ -205,16 +211,22 @@ public final class RocksLog implements LogStore {
   private void commit(HardState next) throws RocksDBException, IOException {
     boolean promises = !next.promised().equals(state.promised());
     database.putHard(next);
+    long began = System.nanoTime();
     database.commit();
+    syncNanos = System.nanoTime() - began;
     boolean raised = next.base().slot() > state.base().slot();
     state = next;
     if (raised) {
       cleaner.clean(next.base().slot());
     }
     marks.write(marks.mark().synced(next.group(), next.promised()));
-    if (promises || System.nanoTime() - markSyncedNanos >= MARK_AGE_NANOS_MAX) {
+    if (promises || isMarkOlderThan(MARK_AGE_NANOS)) {
       syncMark();
     }
+  }
+
+  private boolean isMarkOlderThan(long nanos) {
+    return System.nanoTime() - markSyncedNanos >= Math.max(nanos, SYNCS_PER_MARK * syncNanos);
   }
 
   private void syncMark() throws IOException {
@@ -320,7 +332,9 @@ public final class RocksLog implements LogStore {
   public void syncMetadata() {
     checkUsable();
     try {
-      syncMark();
+      if (isMarkOlderThan(0)) {
+        syncMark();
+      }
     } catch (IOException e) {
       throw fail("sync the mark", e);
     }

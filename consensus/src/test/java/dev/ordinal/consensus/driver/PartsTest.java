@@ -104,27 +104,28 @@ class PartsTest {
     applying.submit(apply(1, Action.NO_WRITE));
     applying.submit(apply(2, 5));
     applying.submit(apply(3, 6));
-    applying.stepEnded(true);
+    applying.stepEnded();
     assertThat(machine.applied().slot()).isEqualTo(1);
 
     applying.release(5);
-    applying.stepEnded(true);
+    applying.stepEnded();
     assertThat(machine.applied().slot()).isEqualTo(2);
     applying.release(6);
-    applying.stepEnded(true);
+    applying.stepEnded();
     assertThat(machine.applied().slot()).isEqualTo(3);
   }
 
   @Test
-  void whatNobodyWaitsForIsAppliedAfterTheWrite() {
+  void whatNobodyWaitsForIsAppliedAfterTheMessagesOfItsStep() {
     Machine machine = new Machine(_ -> {});
     Inbox inbox = new Inbox(new Quota(4, 100), new Quota(4, 100), 0, 0, () -> {});
-    ApplyRunner applying = new ApplyRunner(machine, inbox, EMPTY, Runnable::run, _ -> {});
+    List<Runnable> later = new ArrayList<>();
+    ApplyRunner applying = new ApplyRunner(machine, inbox, EMPTY, later::add, _ -> {});
 
     applying.submit(new Action.Apply(logged(1), List.of(), Action.NO_WRITE));
-    applying.stepEnded(true);
+    applying.stepEnded();
     assertThat(machine.applied().slot()).isZero();
-    applying.stepEnded(false);
+    later.forEach(Runnable::run);
     assertThat(machine.applied().slot()).isEqualTo(1);
   }
 
@@ -139,7 +140,7 @@ class PartsTest {
 
     LoggedEntry slow = LoggedEntry.after(EntryHash.START, 1, Machine.SLOW);
     applying.submit(new Action.Apply(slow, List.of(1L), Action.NO_WRITE));
-    applying.stepEnded(true);
+    applying.stepEnded();
 
     assertThat(applier.get()).isNotSameAs(Thread.currentThread());
     applying.close();
@@ -214,9 +215,9 @@ class PartsTest {
     applying.submit(apply(2, Action.NO_WRITE));
     applying.submit(new Action.Apply(slow, List.of(1L), Action.NO_WRITE));
     applying.submit(apply(4, Action.NO_WRITE));
-    applying.stepEnded(false);
+    applying.stepEnded();
     applying.submit(apply(5, Action.NO_WRITE));
-    applying.stepEnded(false);
+    applying.stepEnded();
     applying.start();
     applying.close();
 
