@@ -78,7 +78,8 @@ public record SystemRun(
             drawn.safetyTicks(),
             drawn.changes(),
             drawn.crashPoint(),
-            drawn.comparison());
+            drawn.comparison(),
+            drawn.lasting());
     return NamedConditions.with(
         roomy,
         Map.of(

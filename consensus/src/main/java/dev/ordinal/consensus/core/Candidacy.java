@@ -12,6 +12,9 @@ import java.util.TreeSet;
  * learns every entry that one of them knows to be decided, adopts the tail with the greatest
  * (accepted ballot, length), and makes it durable. Its log then contains everything that a lower
  * ballot may have decided (I7).
+ *
+ * <p>It waits for promises however long they take. A new ballot would only make the voters write
+ * again, and if the candidate is at fault, they replace it.
  */
 final class Candidacy {
   private static final long NOT_ADOPTED = 0;
@@ -23,8 +26,9 @@ final class Candidacy {
   private final Ballot ballot;
   private final Ballot predecessor;
   private final Map<Integer, Message.Promise> promises = new TreeMap<>();
+  private final Retry retry;
+  private final long startTick;
   private long adoptedGroup = NOT_ADOPTED;
-  private long askedTick;
 
   /** {@code predecessor} is the ballot that transferred leadership, or {@link Ballot#NONE}. */
   Candidacy(Local local, Acceptor acceptor, Learner learner, Ballot ballot, Ballot predecessor) {
@@ -34,6 +38,8 @@ final class Candidacy {
     this.configuration = local.configuration();
     this.ballot = ballot;
     this.predecessor = predecessor;
+    this.retry = new Retry(local);
+    this.startTick = local.ticks().now();
   }
 
   Ballot ballot() {
@@ -45,25 +51,44 @@ final class Candidacy {
     return promises;
   }
 
-  /** The candidate's own promise is durable before the first Prepare is sent (rule R1). */
+  /** How long this campaign has run. */
+  long ageTicks() {
+    return local.ticks().now() - startTick;
+  }
+
+  /**
+   * The candidate writes its own promise while the others write theirs. After a crash it may
+   * campaign in the same ballot again. That is safe, because it proposes nothing in a ballot before
+   * that ballot is on its disk.
+   */
   void start() {
     acceptor.promise(ballot);
+    retry.begin();
     askOthers();
   }
 
   /** Resends Prepare to the members that have not answered. */
   void onTick() {
-    if (local.ticks().now() - askedTick >= local.timing().retryTicks()) {
+    if (retry.isDue()) {
+      retry.repeat();
       askOthers();
       advance();
     }
   }
 
-  void onPromise(int from, Message.Promise promise) {
-    if (promise.ballot().equals(ballot) && !hasAdopted()) {
+  /** Returns whether the promise counts. */
+  boolean onPromise(int from, Message.Promise promise) {
+    boolean counts = promise.ballot().equals(ballot) && !hasAdopted();
+    if (counts) {
       promises.put(from, promise);
       advance();
     }
+    return counts;
+  }
+
+  /** Whether it has its promises, and waits for decided entries from one of these voters. */
+  boolean isFetching() {
+    return !hasAdopted() && hasQuorum();
   }
 
   /** Makes progress after a promise, a completed write or newly decided entries. */
@@ -120,11 +145,10 @@ final class Candidacy {
   }
 
   private void askOthers() {
-    askedTick = local.ticks().now();
     Message prepare = new Message.Prepare(ballot, learner.decided(), predecessor);
     for (int member : local.others()) {
       if (!promises.containsKey(member)) {
-        local.outbox().sendAfter(local.groups().current(), member, prepare);
+        local.outbox().send(member, prepare);
       }
     }
   }

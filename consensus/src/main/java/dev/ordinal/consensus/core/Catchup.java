@@ -104,7 +104,7 @@ final class Catchup {
   private void requestNextPage(int from, long decidedThrough) {
     if (roles.now() instanceof Role.Campaigning(Candidacy candidacy)) {
       candidacy.advance();
-      election.resetTimeout();
+      election.renewPatience();
     } else if (decidedThrough > learner.decided()) {
       learner.want(from);
     } else if (roles.now() instanceof Role.Following(int leader) && leader != NOBODY) {

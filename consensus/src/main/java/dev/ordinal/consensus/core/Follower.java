@@ -10,6 +10,7 @@ final class Follower {
   private final Local local;
   private final Acceptor acceptor;
   private final Learner learner;
+  private final Setbacks setbacks;
 
   /** Entries were accepted since the last acknowledgement. */
   private boolean acknowledgementDue;
@@ -20,10 +21,11 @@ final class Follower {
   /** That leader's highest commit index. It can arrive before the entries that it covers. */
   private long toldDecided;
 
-  Follower(Local local, Acceptor acceptor, Learner learner) {
+  Follower(Local local, Acceptor acceptor, Learner learner, Setbacks setbacks) {
     this.local = local;
     this.acceptor = acceptor;
     this.learner = learner;
+    this.setbacks = setbacks;
   }
 
   void onLeader(int from, Message.FromLeader message) {
@@ -102,7 +104,9 @@ final class Follower {
             acceptor.durablyMatched(ballot),
             learner.decided(),
             learner.applied(),
-            local.timing().heldMicros());
+            local.timing().heldMicros(),
+            acceptor.matchesLeader(ballot) ? acceptor.matched() : Acceptor.UNMATCHED,
+            setbacks.isReluctant());
     local.outbox().send(from, reply);
   }
 

@@ -36,6 +36,9 @@ final class GroupCommit {
    */
   private long recordedDecided;
 
+  /** How long the last completed write took, including its wait for the one before. */
+  private long lastWriteTicks;
+
   /** Continues after group {@code durable}. */
   GroupCommit(Outbox outbox, Ticks ticks, long durable) {
     this.outbox = outbox;
@@ -115,9 +118,16 @@ final class GroupCommit {
     InvariantViolation.check(group <= started, "persisted group ≤ started group", group, started);
     Durable newest = null;
     while (!open.isEmpty() && open.getFirst().group() <= group) {
-      newest = open.removeFirst().durable();
+      Open done = open.removeFirst();
+      newest = done.durable();
+      lastWriteTicks = ticks.now() - done.startTick();
     }
     return newest;
+  }
+
+  /** How long the last completed write took; 0 if there was none. */
+  long lastWriteTicks() {
+    return lastWriteTicks;
   }
 
   /** The age in ticks of the oldest write in flight; 0 if there is none. */

@@ -34,7 +34,7 @@ final class Learner {
 
   private int askedMember = NOBODY;
   private long askedAfter = -1;
-  private long askedTick;
+  private final Retry retry;
 
   /** The peer to ask once the state machine has caught up. */
   private int deferredMember = NOBODY;
@@ -47,6 +47,7 @@ final class Learner {
     this.compaction = compaction;
     this.acceptor = acceptor;
     this.log = acceptor.log();
+    this.retry = new Retry(local);
     this.decided = decided;
     this.applied = decided;
     this.heard = decided;
@@ -151,7 +152,7 @@ final class Learner {
         group == Action.NO_WRITE, "I22: what is applied is durable here", slot, group);
     applied = Math.max(applied, slot);
     if (deferredMember != NOBODY && unappliedBytes() <= local.settings().unappliedBytesMax() / 2) {
-      ask(deferredMember, true);
+      wantAtOnce(deferredMember);
       deferredMember = NOBODY;
     }
   }
@@ -179,7 +180,13 @@ final class Learner {
     boolean asked = member == askedMember && decided == askedAfter;
     if (isBacklogged()) {
       deferredMember = member;
-    } else if (!asked || local.ticks().now() - askedTick >= local.timing().retryTicks()) {
+    } else if (!asked || retry.isDue()) {
+      // A request went unanswered only if there was something to send.
+      if (asked && lag() > 0) {
+        retry.repeat();
+      } else {
+        retry.begin();
+      }
       ask(member, false);
     }
   }
@@ -189,6 +196,7 @@ final class Learner {
     if (isBacklogged()) {
       deferredMember = member;
     } else {
+      retry.begin();
       ask(member, true);
     }
   }
@@ -196,7 +204,6 @@ final class Learner {
   private void ask(int member, boolean resumes) {
     askedMember = member;
     askedAfter = decided;
-    askedTick = local.ticks().now();
     Message want = new Message.Want(decided, resumes, local.membership().votesIn());
     local.outbox().sendAfter(local.groups().current(), member, want);
   }

@@ -153,6 +153,10 @@ public sealed interface Message {
    * {@code matched} is its durable match index in {@code ballot}, or -1 if it needs a Sync. {@code
    * decided} is its decided slot. It will elect no other leader for {@code heldMicros} after
    * receiving the heartbeat.
+   *
+   * @param received as {@code matched}, but including entries that it is still writing
+   * @param reluctant it has recently failed as a leader or candidate, so its priority does not
+   *     count
    */
   record HeartbeatReply(
       Ballot ballot,
@@ -161,7 +165,9 @@ public sealed interface Message {
       long matched,
       long decided,
       long applied,
-      long heldMicros)
+      long heldMicros,
+      long received,
+      boolean reluctant)
       implements InBallot {}
 
   /**

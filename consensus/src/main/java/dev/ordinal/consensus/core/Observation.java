@@ -44,10 +44,12 @@ public sealed interface Observation {
   enum Reason {
     /** Someone promised, leads or campaigns in a higher ballot. */
     HIGHER_BALLOT,
-    /** No quorum echoed its heartbeats for one election timeout. */
+    /** No quorum echoed its heartbeats in time. */
     NO_QUORUM,
-    /** A write took longer than an election timeout. */
+    /** One of its writes took much longer than those of the other voters. */
     DISK_STALLED,
+    /** Its oldest unapplied entry stayed undecided, or unapplied, for too long. */
+    NO_PROGRESS,
     /** Its undecided entries conflict with entries that others decided. */
     LOG_DIFFERS,
     /** Its configuration is over. */

@@ -23,6 +23,9 @@ final class Peer {
   /** The match index: the follower's log is durable in this ballot through this slot. */
   private long matched = Acceptor.UNMATCHED;
 
+  /** Its last reported match index, including entries that it is still writing. */
+  private long received = Acceptor.UNMATCHED;
+
   private long applied;
 
   /** Its last reported decided slot; 0 before its first reply. */
@@ -42,9 +45,13 @@ final class Peer {
   private long heldTick = NEVER;
 
   private long fedAfter = NEVER;
-  private long fedTick;
-  private long feedDelay;
+  private final Retry feeding;
   private long progressTick;
+
+  /** When it last reported a higher decided slot while it was catching up from the log. */
+  private long catchUpTick = NEVER;
+
+  private boolean reluctant;
 
   Peer(Local local, Acceptor acceptor, Ballot ballot, int member) {
     this.local = local;
@@ -53,7 +60,7 @@ final class Peer {
     this.ballot = ballot;
     this.member = member;
     this.echoedTick = local.ticks().now();
-    this.feedDelay = local.timing().retryTicks();
+    this.feeding = new Retry(local);
   }
 
   int member() {
@@ -62,6 +69,24 @@ final class Peer {
 
   long matched() {
     return matched;
+  }
+
+  long applied() {
+    return applied;
+  }
+
+  boolean isReluctant() {
+    return reluctant;
+  }
+
+  /**
+   * Whether it is known to be writing, applying or catching up. {@code allowance} is the time that
+   * the group's pace adds to a timeout.
+   */
+  boolean isWorking(long allowance) {
+    long recent = local.ticks().now() - local.timing().electionTicksMax() - allowance;
+    boolean catchesUp = behind && catchUpTick != NEVER && catchUpTick >= recent;
+    return echoedTick >= recent && (received > matched || decided > applied || catchesUp);
   }
 
   long decided() {
@@ -101,21 +126,25 @@ final class Peer {
       matched = reported;
       progressTick = local.ticks().now();
       fedAfter = NEVER;
-      feedDelay = local.timing().retryTicks();
     }
   }
 
   void onEcho(Message.HeartbeatReply reply, long leaderDecided) {
     echoedTick = Math.max(echoedTick, reply.sentTick());
     echoedRound = Math.max(echoedRound, reply.readSequence());
+    if (behind && reply.decided() > decided) {
+      catchUpTick = local.ticks().now();
+    }
     decided = reply.decided();
+    received = reply.received();
+    reluctant = reply.reluctant();
     if (reply.heldMicros() >= local.timing().heldMicros()) {
       heldTick = Math.max(heldTick, reply.sentTick());
     }
     onAccepted(reply.matched(), reply.applied());
     boolean stalled = local.ticks().now() - progressTick >= local.timing().retryTicks();
-    boolean gap = matched < next - 1 && stalled;
-    if (next == 0 || reply.matched() == Acceptor.UNMATCHED || gap) {
+    boolean gap = Math.max(matched, received) < next - 1 && stalled;
+    if (next == 0 || received == Acceptor.UNMATCHED || gap) {
       feed(reply.decided(), leaderDecided);
     }
   }
@@ -132,18 +161,15 @@ final class Peer {
    * Sends the entries after {@code decided}, unless the backoff for the same request still runs.
    */
   void feed(long decided, long leaderDecided) {
-    long now = local.ticks().now();
-    boolean again = decided == fedAfter;
-    if (again && now - fedTick < feedDelay) {
+    if (decided != fedAfter) {
+      feeding.begin();
+    } else if (feeding.isDue()) {
+      feeding.repeat();
+    } else {
       return;
     }
-    feedDelay =
-        again
-            ? Math.min(2 * feedDelay, local.timing().electionTicksMax())
-            : local.timing().retryTicks();
     fedAfter = decided;
-    fedTick = now;
-    progressTick = now;
+    progressTick = local.ticks().now();
     if (decided >= log.base()) {
       sync(Math.min(decided, log.length()), leaderDecided);
     } else {

@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class Proposer {
   private static final long NOT_PROPOSED = 0;
 
-  /** The pause after a failed leadership transfer, in maximum election timeouts. */
-  private static final int TRANSFER_PAUSE_TIMEOUTS = 8;
-
   private final Local local;
   private final Acceptor acceptor;
   private final Learner learner;
@@ -35,6 +32,8 @@ final class Proposer {
   private final NonVoters nonVoters;
   private final CommandQueue queue;
   private final ReadIndex reads;
+  private final Watchdog watchdog;
+  private final Handover handover;
 
   /** The slot of this leader's first own entry, a no-op (rule R8). */
   private long barrier = NOT_PROPOSED;
@@ -44,29 +43,19 @@ final class Proposer {
   /** The membership change to propose as soon as the window has room. */
   private Event.@Nullable Reconfigure change;
 
-  private @Nullable LeaderTransfer transfer;
-
-  /** The caller that requested the leadership transfer. */
-  private @Nullable Long transferTicket;
-
-  /** No transfer to a voter of higher priority starts before this tick. */
-  private long noTransferUntil;
-
-  /** A Transfer was sent. Its target need not wait for the lease, so the lease is void. */
-  private boolean toldToTakeOver;
-
   /** The lease is valid in this step, so reads need no heartbeat round. */
   private boolean leased;
 
-  /** {@code own} are the reads that wait at this replica. */
-  Proposer(Local local, Acceptor acceptor, Learner learner, Reads own, Ballot ballot) {
+  /** For the promised ballot. {@code own} are the reads that wait at this replica. */
+  Proposer(Local local, Acceptor acceptor, Learner learner, Reads own, Watchdog watchdog) {
     this.local = local;
     this.acceptor = acceptor;
     this.learner = learner;
-    this.ballot = ballot;
+    this.ballot = acceptor.promised();
     this.configuration = local.configuration();
     this.nonVoters = new NonVoters(local, acceptor);
-    this.noTransferUntil = local.ticks().now() + local.timing().electionTicksMax();
+    this.watchdog = watchdog;
+    this.handover = new Handover(local, ballot, peers, watchdog.pace());
     this.queue = new CommandQueue(local.settings().queue(), local.settings().batch());
     this.reads = new ReadIndex(local, own);
     for (int member : local.others()) {
@@ -76,6 +65,17 @@ final class Proposer {
 
   Ballot ballot() {
     return ballot;
+  }
+
+  /**
+   * Rule R8: whether it has applied its barrier, and so everything that earlier leaders decided.
+   */
+  boolean isEstablished() {
+    return barrier != NOT_PROPOSED && learner.applied() >= barrier;
+  }
+
+  long paceTicks() {
+    return watchdog.pace().ticks();
   }
 
   int queuedCommands() {
@@ -149,20 +149,21 @@ final class Proposer {
   /** Runs the leader's timers. Returns the reason to step down, or null. */
   Observation.@Nullable Reason onTick() {
     long now = local.ticks().now();
-    int timeout = local.timing().electionTicksMax();
-    if (local.groups().oldestAge() > timeout) {
-      return Observation.Reason.DISK_STALLED;
-    }
-    if (now - quorumValue(Peer::echoedTick, now) > timeout) {
+    long silence = now - quorumValue(Peer::echoedTick, now);
+    if (silence > watchdog.patienceTicks() + watchdog.pace().allowance()) {
       return Observation.Reason.NO_QUORUM;
+    }
+    boolean waits = acceptor.log().length() > learner.applied() || !queue.isEmpty();
+    Observation.Reason stalled = watchdog.onTick(waits, peers.values());
+    if (stalled != null) {
+      return stalled;
     }
     if (now - heartbeatTick >= local.timing().heartbeatTicks()) {
       sendHeartbeats();
     }
-    if (transfer != null && transfer.isOverdue()) {
-      abortTransfer(transfer.target());
-    } else if (now >= noTransferUntil && !isChanging() && barrier != NOT_PROPOSED) {
-      preferHigherPriority();
+    handover.giveUpIfOverdue();
+    if (!isChanging() && barrier != NOT_PROPOSED) {
+      handover.preferHigherPriority(learner.decided());
     }
     return null;
   }
@@ -171,35 +172,6 @@ final class Proposer {
   long ticksUntilDue() {
     boolean waits = isChanging() || !queue.isEmpty() || !reads.isEmpty();
     return waits ? 1 : heartbeatTick + local.timing().heartbeatTicks() - local.ticks().now();
-  }
-
-  private void abortTransfer(int target) {
-    endTransfer(new RequestAnswer.NotTransferred(target));
-    noTransferUntil =
-        local.ticks().now() + (long) TRANSFER_PAUSE_TIMEOUTS * local.timing().electionTicksMax();
-  }
-
-  private void endTransfer(RequestAnswer verdict) {
-    if (transferTicket != null) {
-      local.outbox().answer(transferTicket, verdict);
-    }
-    transferTicket = null;
-    transfer = null;
-  }
-
-  /** Transfers leadership to the up-to-date voter with the highest priority above this one's. */
-  private void preferHigherPriority() {
-    Configuration.Member best = configuration.member(local.self());
-    for (Configuration.Member member : configuration.members()) {
-      Peer peer = peers.get(member.node());
-      boolean preferred = best != null && member.priority() > best.priority();
-      if (preferred && peer != null && peer.isReady(learner.decided())) {
-        best = member;
-      }
-    }
-    if (best != null && best.node() != local.self()) {
-      transfer = new LeaderTransfer(local, ballot, best.node());
-    }
   }
 
   void onAccepted(int from, Message.Accepted accepted) {
@@ -254,13 +226,12 @@ final class Proposer {
     } else if (isChanging()) {
       local.outbox().answer(ticket, new RequestAnswer.ChangeInProgress());
     } else {
-      transfer = new LeaderTransfer(local, ballot, target);
-      transferTicket = ticket;
+      handover.onRequested(ticket, target);
     }
   }
 
   private boolean isChanging() {
-    return change != null || transfer != null || acceptor.isClosing();
+    return change != null || handover.isInProgress() || acceptor.isClosing();
   }
 
   /** The voters of {@code next} that are live and lag by at most one window. */
@@ -328,12 +299,9 @@ final class Proposer {
     for (Peer peer : peers.values()) {
       peer.stream(learner.decided());
     }
-    if (transfer != null) {
-      transfer.advance(peer(transfer.target()).matched(), acceptor.log().length());
-      toldToTakeOver |= transfer.isTold();
-    }
-    boolean settled = barrier != NOT_PROPOSED && learner.applied() >= barrier;
-    if (settled && leased && !acceptor.isClosing() && !toldToTakeOver) {
+    handover.advance(acceptor.log().length());
+    boolean settled = isEstablished();
+    if (settled && leased && !acceptor.isClosing() && !handover.hasVoidedLease()) {
       reads.confirmByLease();
     }
     leased = false;
@@ -359,11 +327,7 @@ final class Proposer {
     if (change != null) {
       local.outbox().answer(change.ticket(), refusal);
     }
-    if (transfer != null) {
-      int successor = leader == 0 ? acceptor.promised().node() : leader;
-      boolean asked = successor == transfer.target();
-      endTransfer(asked ? new RequestAnswer.Transferred(successor) : refusal);
-    }
+    handover.close(leader == 0 ? acceptor.promised().node() : leader, refusal);
     learner.abandonCallers();
   }
 
@@ -391,15 +355,7 @@ final class Proposer {
 
   /** Asks the most up-to-date follower to take over. */
   void transfer() {
-    Peer best = null;
-    for (Peer peer : peers.values()) {
-      if (best == null || peer.matched() > best.matched()) {
-        best = peer;
-      }
-    }
-    if (best != null && best.matched() >= learner.decided()) {
-      local.outbox().send(best.member(), new Message.Transfer(ballot, best.matched()));
-    }
+    handover.offerToAnybody(learner.decided());
   }
 
   void checkInvariants() {

@@ -23,7 +23,7 @@ final class Reads {
   private long asked;
 
   private int askedNode = Role.NOBODY;
-  private long askedTick;
+  private final Retry retry;
 
   /**
    * @param boot how often this disk was started
@@ -31,6 +31,7 @@ final class Reads {
   Reads(Local local, long boot) {
     this.local = local;
     this.boot = boot;
+    this.retry = new Retry(local);
   }
 
   boolean isEmpty() {
@@ -64,9 +65,13 @@ final class Reads {
     if (leader == Role.NOBODY) {
       askedNode = Role.NOBODY;
     } else if (isQuestionDue(leader)) {
+      if (leader == askedNode && waiting.getFirst().question() <= asked && retry.isDue()) {
+        retry.repeat();
+      } else {
+        retry.begin();
+      }
       asked++;
       askedNode = leader;
-      askedTick = local.ticks().now();
       Nonce nonce = new Nonce(local.membership().incarnation(), boot, asked);
       if (role instanceof Role.Leading(Proposer proposer)) {
         proposer.onReadQuestion(leader, nonce);
@@ -83,8 +88,7 @@ final class Reads {
     }
     boolean unasked = waiting.getLast().question() > asked;
     boolean underWay = waiting.getFirst().question() <= asked && leader != local.self();
-    boolean overdue = local.ticks().now() - askedTick >= local.timing().retryTicks();
-    return leader != askedNode || overdue || (unasked && !underWay);
+    return leader != askedNode || retry.isDue() || (unasked && !underWay);
   }
 
   /** See {@link Message.ReadAnswer} for the parameters. */

@@ -63,11 +63,11 @@ public final class Replica {
     LogCompaction compaction = new LogCompaction(settings, recovered);
     acceptor = new Acceptor(local, compaction, recovered);
     learner = new Learner(local, acceptor, compaction, recovered.decided());
-    follower = new Follower(local, acceptor, learner);
     nonVoter = new NonVotingFollower(local, learner);
-    election = new Election(settings.timing(), ticks, random);
+    election = new Election(local, random);
     reads = new Reads(local, boot);
     roles = new Roles(local, acceptor, learner, election, reads);
+    follower = new Follower(local, acceptor, learner, roles.setbacks());
     catchup = new Catchup(acceptor, learner, election, roles);
   }
 
@@ -238,26 +238,14 @@ public final class Replica {
 
   private void onTick() {
     local.ticks().advance();
-    switch (roles.now()) {
-      case Role.Leading(Proposer proposer) -> roles.onLeaderTick(proposer);
-      case Role.Campaigning(Candidacy candidacy) when !election.isDue() -> candidacy.onTick();
-      case Role.Following _, Role.PreVoting _, Role.Campaigning _, Role.Starting _ -> {
-        if (election.isDue()) {
-          onElectionTimeout();
-        }
-      }
-    }
-    acceptor.compact();
-  }
-
-  private void onElectionTimeout() {
     if (membership.votes()) {
-      roles.startPreVote();
-    } else {
+      roles.onTick();
+    } else if (election.isDue()) {
       roles.follow(NOBODY);
       election.resetTimeout();
       nonVoter.pollNextPeer();
     }
+    acceptor.compact();
   }
 
   // Phase 1 (rules R1 and R2).
@@ -295,14 +283,15 @@ public final class Replica {
     if (order > 0) {
       acceptor.promise(ballot);
       roles.follow(NOBODY);
-      election.resetTimeout();
+      election.awaitCandidate();
     }
     answer(from, acceptor.report(ballot, learner.decided()));
   }
 
   private void onPromise(int from, Message.Promise promise) {
-    if (roles.now() instanceof Role.Campaigning(Candidacy candidacy)) {
-      candidacy.onPromise(from, promise);
+    if (roles.now() instanceof Role.Campaigning(Candidacy candidacy)
+        && candidacy.onPromise(from, promise)) {
+      election.renewPatience();
     }
   }
 

@@ -11,6 +11,7 @@ final class Roles {
   private final Learner learner;
   private final Election election;
   private final Reads reads;
+  private final Setbacks setbacks;
   private Role role = new Role.Following(NOBODY);
 
   /** The configuration that {@link #role} belongs to. */
@@ -22,11 +23,19 @@ final class Roles {
     this.learner = learner;
     this.election = election;
     this.reads = reads;
+    this.setbacks = new Setbacks(local);
+    if (acceptor.promised().node() == local.self()) {
+      setbacks.note(); // It stopped as a leader or candidate, and may do so again and again.
+    }
     this.configuration = local.configuration().number();
   }
 
   Role now() {
     return role;
+  }
+
+  Setbacks setbacks() {
+    return setbacks;
   }
 
   /** Who leads, as far as is known here; 0 if nobody. */
@@ -55,6 +64,11 @@ final class Roles {
     if (role instanceof Role.Leading(Proposer proposer)) {
       local.outbox().observe(new Observation.SteppedDown(proposer.ballot(), reason));
     }
+    // A shorter campaign has merely lost a race with another candidate.
+    if (role instanceof Role.Campaigning(Candidacy candidacy)
+        && candidacy.ageTicks() >= local.timing().electionTicksMin()) {
+      setbacks.note();
+    }
     if (!(role instanceof Role.Following(int known) && known == leader)) {
       role = new Role.Following(leader);
     }
@@ -65,15 +79,41 @@ final class Roles {
 
   // Time.
 
-  void onLeaderTick(Proposer proposer) {
+  void onTick() {
+    switch (role) {
+      case Role.Leading(Proposer proposer) -> onLeaderTick(proposer);
+      case Role.PreVoting(PreVote preVote) -> {
+        preVote.onTick();
+        campaignIfGranted(preVote);
+      }
+      case Role.Campaigning(Candidacy candidacy)
+          when !(candidacy.isFetching() && election.isDue() && local.groups().isAllDurable()) ->
+          candidacy.onTick();
+      case Role.Following _, Role.Campaigning _ -> {
+        if (election.isDue()) {
+          startPreVote();
+        }
+      }
+      // It waits only for its own disk. If that hangs, the others elect a leader.
+      case Role.Starting _ -> {}
+    }
+  }
+
+  private void onLeaderTick(Proposer proposer) {
     learner.onHeldByAll(proposer.heldByAll());
     Observation.Reason reason = proposer.onTick();
+    if (reason == null) {
+      return;
+    }
     if (reason == Observation.Reason.DISK_STALLED) {
       proposer.transfer();
     }
-    if (reason != null) {
-      resignAndStepDown(proposer, reason);
+    if (reason == Observation.Reason.NO_PROGRESS || !proposer.isEstablished()) {
+      setbacks.noteStall();
+    } else {
+      setbacks.note();
     }
+    resignAndStepDown(proposer, reason);
   }
 
   void resignAndStepDown(Proposer proposer, Observation.Reason reason) {
@@ -94,6 +134,8 @@ final class Roles {
     if (member == leader()) {
       follow(NOBODY);
       election.suspectLeader(learner.lag());
+    } else if (member == acceptor.promised().node()) {
+      election.suspectCandidate();
     }
   }
 
@@ -117,18 +159,15 @@ final class Roles {
 
   // Phase 1 (rules R1 and R2).
 
-  void startPreVote() {
-    boolean stalled = local.groups().oldestAge() > local.timing().electionTicksMax();
-    if (stalled || learner.isOutOfLog()) {
-      election.resetTimeout();
-      return;
-    }
+  /** A replica whose disk is busy waits, so one whose disk hangs never disturbs the others. */
+  private void startPreVote() {
     follow(NOBODY);
-    PreVote preVote = new PreVote(local, election.nextRound(acceptor.promised()));
-    role = new Role.PreVoting(preVote);
-    election.awaitGrants();
-    preVote.start();
-    campaignIfGranted(preVote);
+    if (local.groups().isAllDurable() && !learner.isOutOfLog()) {
+      PreVote preVote = new PreVote(local, acceptor, election, setbacks.yieldTicks());
+      role = new Role.PreVoting(preVote);
+      preVote.start();
+      campaignIfGranted(preVote);
+    }
   }
 
   void campaignIfGranted(PreVote preVote) {
@@ -143,18 +182,19 @@ final class Roles {
     Ballot ballot = new Ballot(configuration, round, local.self());
     Candidacy candidacy = new Candidacy(local, acceptor, learner, ballot, predecessor);
     role = new Role.Campaigning(candidacy);
-    election.resetTimeout();
+    election.awaitCandidate();
     local.outbox().observe(new Observation.Campaigned(ballot));
     candidacy.start();
   }
 
   /** A write has completed. */
   void onDurable() {
+    election.renewPatience();
     switch (role) {
       case Role.Campaigning(Candidacy candidacy) -> {
         candidacy.advance();
         if (candidacy.isElected()) {
-          Proposer proposer = new Proposer(local, acceptor, learner, reads, candidacy.ballot());
+          Proposer proposer = newProposer(candidacy.ageTicks());
           lead(proposer);
           proposer.start(candidacy.promises());
         }
@@ -170,8 +210,15 @@ final class Roles {
     }
   }
 
+  /** For the promised ballot. {@code paceTicks} is the first estimate of the group's pace. */
+  private Proposer newProposer(long paceTicks) {
+    Watchdog watchdog = new Watchdog(local, learner, paceTicks, setbacks.patienceFactor());
+    return new Proposer(local, acceptor, learner, reads, watchdog);
+  }
+
   private void lead(Proposer proposer) {
     role = new Role.Leading(proposer);
+    election.endCampaigns();
     local.outbox().observe(new Observation.Elected(proposer.ballot()));
     local.outbox().observe(new Observation.LeaderChanged(local.self()));
   }
@@ -205,7 +252,8 @@ final class Roles {
       proposer.announceStopSign(next);
     }
     if (votes && next.firstLeader() == local.self()) {
-      Proposer first = new Proposer(local, acceptor, learner, reads, acceptor.promised());
+      Proposer first =
+          newProposer(before == null ? local.groups().lastWriteTicks() : before.paceTicks());
       if (before != null) {
         first.inherit(before);
       }

@@ -5,8 +5,8 @@ package dev.ordinal.consensus.core;
  *
  * @param heartbeatTicks between two heartbeats of a leader
  * @param electionTicksMin the silence after which a leader counts as lost and pre-votes are granted
- * @param electionTicksMax the upper end of the randomised election timeout. A leader also steps
- *     down after this long without a quorum of heartbeat replies, or if a write takes this long
+ * @param electionTicksMax the upper end of the randomised election timeout. It is also the unit of
+ *     a leader's timeouts, which grow with the time that the group's disks need
  * @param retryTicks before an unanswered request is repeated; doubles up to {@code
  *     electionTicksMax} while there is no progress
  * @param heldMicros the leader lease: how long after a leader's message a follower elects nobody

@@ -141,7 +141,8 @@ class LeaseRulesTest {
     Message.Heartbeat beat = (Message.Heartbeat) sent.message();
     leader.receive(
         2,
-        new Message.HeartbeatReply(OWN, beat.readSequence(), beat.sentTick(), 1, 1, 1, heldMicros));
+        new Message.HeartbeatReply(
+            OWN, beat.readSequence(), beat.sentTick(), 1, 1, 1, heldMicros, 1, false));
     return beat.sentTick();
   }
 

@@ -262,7 +262,9 @@ class MembershipRulesTest {
       assertThat(subject.receive(stranger, new Message.Accepted(OWN, 1, 1))).isEmpty();
       assertThat(subject.receive(stranger, new Message.Prepare(ballot(9, 9), 0, Ballot.NONE)))
           .isEmpty();
-      assertThat(subject.receive(stranger, new Message.HeartbeatReply(OWN, 9, 9, 1, 1, 1, 0)))
+      assertThat(
+              subject.receive(
+                  stranger, new Message.HeartbeatReply(OWN, 9, 9, 1, 1, 1, 0, 1, false)))
           .isEmpty();
       assertThat(subject.replica.view().promised()).isEqualTo(OWN);
     }
@@ -368,10 +370,12 @@ class MembershipRulesTest {
     if (effects.reversed().stream().findFirst().orElse(null)
         instanceof Action.Send(int _, Message.Heartbeat beat, long _)) {
       for (int member : List.of(2, 3)) {
+        long matched = member == 2 ? 1 : 0;
+        long round = beat.readSequence();
         subject.receive(
             member,
             new Message.HeartbeatReply(
-                beat.ballot(), beat.readSequence(), beat.sentTick(), member == 2 ? 1 : 0, 1, 1, 0));
+                beat.ballot(), round, beat.sentTick(), matched, 1, 1, 0, matched, false));
       }
     }
   }

@@ -19,7 +19,7 @@ class ProposerRulesTest {
   // R2: choose.
 
   @Test
-  void aCandidatePromisesItselfBeforeItAsksOthers() {
+  void aCandidateAsksTheOthersWhileItWritesItsOwnPromise() {
     Subject subject = Subject.awake(Subject.empty());
     List<Action> asking = subject.tick(4_000);
     assertThat(asking)
@@ -29,8 +29,8 @@ class ProposerRulesTest {
     assertThat(subject.receive(2, new Message.ProbeReply(1, 1, true, Ballot.NONE)))
         .containsExactly(
             new Action.Observe(new Observation.Campaigned(OWN)),
-            new Action.Send(2, new Message.Prepare(OWN, 0, Ballot.NONE), 1),
-            new Action.Send(3, new Message.Prepare(OWN, 0, Ballot.NONE), 1),
+            new Action.Send(2, new Message.Prepare(OWN, 0, Ballot.NONE), Action.NO_WRITE),
+            new Action.Send(3, new Message.Prepare(OWN, 0, Ballot.NONE), Action.NO_WRITE),
             new Action.Persist(1, List.of(new LogChange.SetBallots(OWN, Ballot.NONE))));
   }
 
@@ -39,7 +39,7 @@ class ProposerRulesTest {
     Subject subject = Subject.awake(Subject.empty());
     subject.tick(4_000);
     assertThat(subject.receive(2, new Message.ProbeReply(1, 1, false, ballot(5, 3)))).isEmpty();
-    assertThat(subject.tick(2 * Subject.PATIENT.retryTicks()))
+    assertThat(subject.tick(Subject.PATIENT.electionTicksMax()))
         .startsWith(new Action.Send(2, new Message.Probe(1, 6), Action.NO_WRITE));
   }
 
@@ -348,6 +348,8 @@ class ProposerRulesTest {
         heartbeat.leaderDecided(),
         heartbeat.leaderDecided(),
         heartbeat.leaderDecided(),
-        0);
+        0,
+        heartbeat.leaderDecided(),
+        false);
   }
 }

@@ -186,6 +186,6 @@ class ReadRulesTest {
   }
 
   private static Message echo(Message.Heartbeat beat, long round) {
-    return new Message.HeartbeatReply(beat.ballot(), round, beat.sentTick(), 1, 1, 1, 0);
+    return new Message.HeartbeatReply(beat.ballot(), round, beat.sentTick(), 1, 1, 1, 0, 1, false);
   }
 }

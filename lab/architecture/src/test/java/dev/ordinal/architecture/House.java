@@ -23,6 +23,7 @@ final class House {
     "dev.ordinal.blox.model..",
     "dev.ordinal.blox.plan..",
     "dev.ordinal.chaos.history..",
+    "dev.ordinal.consensus.disk..",
     "dev.ordinal.consensus.entry..",
     "dev.ordinal.consensus.core..",
     "dev.ordinal.consensus.quorum..",

@@ -61,6 +61,11 @@ record Recipe(long seed, long luck, Map<String, Long> changed) {
     return LongStream.range(0, count).mapToObj(index -> Recipe.of(first + index)).iterator();
   }
 
+  /** Returns the run of this seed that ends with lasting faults. */
+  Recipe lasting() {
+    return with(Conditions.Lasting.NAME, 1);
+  }
+
   Recipe withLuck(long other) {
     return new Recipe(seed, other, changed);
   }
@@ -80,7 +85,9 @@ record Recipe(long seed, long luck, Map<String, Long> changed) {
 
   /** Returns the conditions; throws if they are not possible. */
   Conditions conditions() {
-    return NamedConditions.with(Swarm.draw(Chance.of(seed).split()), changed);
+    Chance chance = Chance.of(seed).split();
+    boolean lasting = changed.getOrDefault(Conditions.Lasting.NAME, 0L) != 0;
+    return NamedConditions.with(lasting ? Swarm.drawLasting(chance) : Swarm.draw(chance), changed);
   }
 
   World world(Trace trace, Coverage coverage) {

@@ -1,5 +1,6 @@
 package dev.ordinal.simulation;
 
+import com.google.common.collect.Iterators;
 import dev.ordinal.simulation.invariant.Violation;
 import dev.ordinal.simulation.trace.Coverage;
 import dev.ordinal.terminal.CommandLines;
@@ -60,6 +61,12 @@ public final class SimMain extends Verb {
       description = "With --seed: override conditions drawn by the seed.")
   private Map<String, Long> changed = Map.of();
 
+  @Option(
+      names = "--lasting",
+      description =
+          "End each run with faults that stay, and require a healthy majority to commit in time.")
+  private boolean lasting;
+
   @Mixin private LongRunOptions longRun = new LongRunOptions();
 
   @Option(names = "--json", description = "Print the result as one JSON object.")
@@ -79,12 +86,19 @@ public final class SimMain extends Verb {
   public Integer call() throws IOException {
     Long seed = seeds.replayed();
     if (seed != null) {
-      return replay(new Recipe(seed, luck, changed));
+      return replay(ofKind(new Recipe(seed, luck, changed)));
     }
     if (luck != 0 || !changed.isEmpty()) {
       throw usage("--luck and --with change the run of one seed; name it with --seed");
     }
+    if (lasting && longRun.given()) {
+      throw usage("--hours runs no lasting faults; give --lasting a number of --seeds instead");
+    }
     return longRun.given() ? runLong() : sweep();
+  }
+
+  private Recipe ofKind(Recipe recipe) {
+    return lasting ? recipe.lasting() : recipe;
   }
 
   private int runLong() throws IOException {
@@ -104,7 +118,8 @@ public final class SimMain extends Verb {
 
   private int sweep() {
     long start = System.nanoTime();
-    Iterator<Recipe> recipes = Recipe.seeds(seeds.first(), seeds.count());
+    Iterator<Recipe> recipes =
+        Iterators.transform(Recipe.seeds(seeds.first(), seeds.count()), this::ofKind);
     SweepReport report = Sweep.run(recipes, threads, this::showProgress);
     double seconds = (System.nanoTime() - start) / 1e9;
     err().println();

@@ -2,6 +2,7 @@ package dev.ordinal.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The core, unharmed, in many different surroundings. */
@@ -13,5 +14,10 @@ class SweepTest {
     SweepReport report = Sweep.run(Recipe.seeds(1, SEEDS), 1, _ -> {});
     assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
     assertThat(report.runs()).isEqualTo(SEEDS);
+  }
+
+  @Test
+  void aHealthyMajorityCommitsInAFewRunsWithLastingFaults() {
+    assertThat(LongStream.rangeClosed(1, 8).mapToObj(new LastingSeedCheck())).containsOnly("");
   }
 }

@@ -101,7 +101,7 @@ final class PeerCodec {
       case READ_QUESTION -> new Message.ReadQuestion(decode(frame.getReadQuestion().getNonce()));
       case READ_ANSWER -> decode(frame.getReadAnswer());
       case HELLO -> throw new IllegalArgumentException("a second hello");
-      case STATE_DIGEST, DISK_REPORT ->
+      case STATE_DIGEST, DISK_REPORT, PULSE ->
           throw new IllegalArgumentException("a frame that is not a consensus message");
       case KIND_NOT_SET ->
           throw new IllegalArgumentException("a message type that this version does not know");
@@ -252,7 +252,9 @@ final class PeerCodec {
         .setVerified(reply.matched())
         .setDecided(reply.decided())
         .setApplied(reply.applied())
-        .setHeldMicros(reply.heldMicros());
+        .setHeldMicros(reply.heldMicros())
+        .setReceived(reply.received())
+        .setReluctant(reply.reluctant());
   }
 
   private static Message decode(HeartbeatReply reply) {
@@ -263,7 +265,9 @@ final class PeerCodec {
         reply.getVerified(),
         reply.getDecided(),
         reply.getApplied(),
-        reply.getHeldMicros());
+        reply.getHeldMicros(),
+        reply.hasReceived() ? reply.getReceived() : reply.getVerified(),
+        reply.getReluctant());
   }
 
   private static Message decode(Commit commit) {

@@ -34,7 +34,15 @@ final class RandomMessages {
       case 8 -> new Message.Heartbeat(ballot(), number(), number(), number(), number());
       case 9 ->
           new Message.HeartbeatReply(
-              ballot(), number(), number(), matched(), number(), number(), number());
+              ballot(),
+              number(),
+              number(),
+              matched(),
+              number(),
+              number(),
+              number(),
+              matched(),
+              random.nextBoolean());
       case 10 -> new Message.Want(number(), random.nextBoolean(), number());
       case 11 -> new Message.CatchUp(entries(1 + slot()), number());
       case 12 -> new Message.Commit(ballot(), number());

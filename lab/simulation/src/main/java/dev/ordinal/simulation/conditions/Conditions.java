@@ -19,12 +19,16 @@ public record Conditions(
     int safetyTicks,
     Changes changes,
     CrashPoint crashPoint,
-    Comparison comparison) {
+    Comparison comparison,
+    Lasting lasting) {
   /** The moments in a tick. */
   public static final long TICK = 1_000;
 
   /** The microseconds that a tick stands for. */
   public static final long TICK_MICROS = 10_000;
+
+  /** The moments in a millisecond. */
+  public static final long MILLISECOND = 1_000 * TICK / TICK_MICROS;
 
   /** The number of nodes, including those that are not members. */
   public int nodes() {
@@ -154,5 +158,28 @@ public record Conditions(
    */
   public record Comparison(boolean steady, int missing) {
     static final Comparison NONE = new Comparison(false, 0);
+  }
+
+  /**
+   * The phase of lasting faults, in which only a chosen majority is healthy.
+   *
+   * @param lasting whether the run ends with this phase
+   * @param healsFirst whether the whole group recovers from the earlier faults before the phase
+   * @param onlyLeaderDies whether the leader's death is the only fault; needs {@code healsFirst}
+   * @param usualSync how long one sync takes on every disk that has no fault
+   * @param usualDelay how long a message takes on every link that has no fault
+   * @param slowBefore whether the group has had time to adapt to these two when the faults begin
+   */
+  public record Lasting(
+      boolean lasting,
+      boolean healsFirst,
+      boolean onlyLeaderDies,
+      long usualSync,
+      long usualDelay,
+      boolean slowBefore) {
+    /** The name of the condition that selects these runs. */
+    public static final String NAME = "lasting";
+
+    static final Lasting NONE = new Lasting(false, false, false, 0, 0, false);
   }
 }

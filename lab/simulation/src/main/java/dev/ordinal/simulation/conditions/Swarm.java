@@ -5,6 +5,7 @@ import dev.ordinal.consensus.core.Settings;
 import dev.ordinal.consensus.core.Timing;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.CountingQuorums;
+import dev.ordinal.consensus.quorum.Incarnation;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -40,7 +41,69 @@ public final class Swarm {
         chance.between(100, 600),
         changes(group.members().nodes().size()),
         crashPoint(),
-        Conditions.Comparison.NONE);
+        Conditions.Comparison.NONE,
+        Conditions.Lasting.NONE);
+  }
+
+  /**
+   * Draws a run that ends with lasting faults. Its replicas have the settings of production, so
+   * that it checks the times that the manual promises.
+   */
+  public static Conditions drawLasting(Chance chance) {
+    return new Swarm(chance).lastingConditions();
+  }
+
+  private Conditions lastingConditions() {
+    Conditions.Group group = productionGroup();
+    Timing timing = group.settings().timing();
+    Conditions.Lasting lasting = lasting();
+    boolean troubled = !lasting.onlyLeaderDies() && (!lasting.healsFirst() || chance.oneIn(4));
+    return new Conditions(
+        group,
+        wire(),
+        new Conditions.Storage(chance.pick(1, 100, 1_000), chance.pick(0, 100), false),
+        new Conditions.Shell(50, 256, chance.pick(0, 5), 50, rate(2, 500_000), 0),
+        load(timing),
+        faults(timing),
+        troubled ? chance.between(100, 400) : 0,
+        changes(group.members().nodes().size()),
+        Conditions.CrashPoint.NONE,
+        Conditions.Comparison.NONE,
+        lasting);
+  }
+
+  private Conditions.Group productionGroup() {
+    boolean priorities = chance.oneIn(3);
+    List<Configuration.Member> members =
+        IntStream.rangeClosed(1, chance.pick(3, 3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 7))
+            .mapToObj(node -> voter(node, priorities ? chance.between(0, 2) : 0))
+            .toList();
+    Timing timing =
+        chance.oneIn(4) ? Timing.DEFAULT.withLeases(Conditions.TICK_MICROS) : Timing.DEFAULT;
+    Settings settings = Settings.DEFAULT.withTiming(timing);
+    return new Conditions.Group(
+        Configuration.ofMajorities(1, 0, members),
+        chance.oneIn(4) ? settings.withLogBytesMax(chance.between(100L, 4_000L)) : settings);
+  }
+
+  private static Configuration.Member voter(int node, int priority) {
+    return new Configuration.Member(
+        node, Configuration.Role.VOTER, priority, new Incarnation(0, node), "");
+  }
+
+  /** Slow disks are the rarer case, because such a run takes many more ticks. */
+  private Conditions.Lasting lasting() {
+    boolean healsFirst = !chance.oneIn(4);
+    int syncMillis =
+        chance.oneIn(5) ? chance.pick(200, 200, 300, 500, 1_000, 2_000) : chance.pick(1, 1, 10, 50);
+    int delayMillis = chance.oneIn(16) ? chance.pick(50, 150, 500) : 0;
+    return new Conditions.Lasting(
+        true,
+        healsFirst,
+        healsFirst && chance.oneIn(4),
+        syncMillis * Conditions.MILLISECOND,
+        delayMillis * Conditions.MILLISECOND,
+        chance.oneIn(2));
   }
 
   private Conditions.Group group() {

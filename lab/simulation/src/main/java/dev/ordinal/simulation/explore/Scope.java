@@ -78,7 +78,7 @@ public record Scope(
           new Scope("repeat", List.of(1, 1, 0), 0, 0, new Faults(1, 1, false), THREE),
           new Scope("slow-disks", List.of(1, 1, 0), 1, 0, new Faults(0, 0, true), THREE),
           new Scope("torn-writes", List.of(1, 1, 0), 0, 0, new Faults(1, 0, true), THREE),
-          new Scope("restarted-leader", List.of(1, 0, 0), 2, 0, new Faults(1, 0, true), THREE),
+          new Scope("restarted-leader", List.of(1, 0, 0), 1, 0, new Faults(1, 0, true), THREE),
           new Scope("comeback", List.of(2, 1, 0), 0, 0, new Faults(1, 0, false), THREE),
           new Scope("heartbeats", List.of(1, 1, 0), 0, 1, new Faults(1, 0, false), THREE),
           new Scope("remove-leader", List.of(1, 0, 0), 0, 1, Faults.NONE, voters(2, 3)),

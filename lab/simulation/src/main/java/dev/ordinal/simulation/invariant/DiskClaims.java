@@ -18,7 +18,6 @@ public record DiskClaims(Decisions decisions, Proposals proposals) implements In
   public void onClaim(int member, Message message, DiskFacts disk) {
     boolean holds =
         switch (message) {
-          case Message.Prepare prepare -> promises(disk, prepare.ballot());
           case Message.Promise promise ->
               promises(disk, promise.ballot()) && reports(disk, promise);
           case Message.Reject reject -> promises(disk, reject.promised());
@@ -32,6 +31,7 @@ public record DiskClaims(Decisions decisions, Proposals proposals) implements In
               Message.Resigned _,
               Message.Report _,
               Message.Probe _,
+              Message.Prepare _,
               Message.Learning _ ->
               true;
         };

@@ -35,7 +35,6 @@ final class PromisesKept implements Invariant {
   @Override
   public void onLeave(int member, Message message) {
     switch (message) {
-      case Message.Prepare prepare -> promise(member, prepare.ballot());
       case Message.Promise promise -> promise(member, promise.ballot());
       case Message.Accepted accepted -> {
         promise(member, accepted.ballot());
@@ -47,6 +46,7 @@ final class PromisesKept implements Invariant {
         }
       }
       case Message.FromLeader _,
+          Message.Prepare _,
           Message.Reject _,
           Message.Transfer _,
           Message.Resigned _,

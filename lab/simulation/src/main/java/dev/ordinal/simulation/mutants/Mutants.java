@@ -23,6 +23,11 @@ public final class Mutants {
     return read(Mutants.class, "consensus.diff");
   }
 
+  /** Those that only show under faults that last. */
+  public static List<Mutant> ofLastingFaults() {
+    return read(Mutants.class, "lasting.diff");
+  }
+
   /** Those of how a log on a real disk is judged when it is opened. */
   public static List<Mutant> ofLogs() {
     return read(Mutants.class, "log.diff");

@@ -104,6 +104,10 @@ public final class Coverage {
     count("fault " + fault);
   }
 
+  public void fault(LastingFault fault) {
+    count(name(fault));
+  }
+
   public void path(RarePath path) {
     count("path " + path);
   }
@@ -112,10 +116,15 @@ public final class Coverage {
     other.counts().forEach((name, count) -> counts.merge(name, count, Long::sum));
   }
 
-  /** Which of {@link #expected} never occurred. */
+  /**
+   * Which of {@link #expected} never occurred. If these are runs with lasting faults, it lists the
+   * missing kinds of those instead, because such runs do not look for rare paths.
+   */
   public List<String> missing() {
     Map<String, Long> found = counts();
-    return expected().stream().filter(name -> !found.containsKey(name)).toList();
+    List<String> lasting = Stream.of(LastingFault.values()).map(Coverage::name).toList();
+    List<String> wanted = lasting.stream().anyMatch(found::containsKey) ? lasting : expected();
+    return wanted.stream().filter(name -> !found.containsKey(name)).toList();
   }
 
   /** By name, in order. */
@@ -147,6 +156,10 @@ public final class Coverage {
 
   private static String name(Observation.Reason reason) {
     return "stepped down for " + reason;
+  }
+
+  private static String name(LastingFault fault) {
+    return "lasting fault " + fault;
   }
 
   private static String cell(Role role, Class<?> taken) {

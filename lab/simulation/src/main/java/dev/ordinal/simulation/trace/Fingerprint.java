@@ -80,7 +80,9 @@ public final class Fingerprint {
               reply.matched(),
               reply.decided(),
               reply.applied(),
-              reply.heldMicros());
+              reply.heldMicros(),
+              reply.received(),
+              reply.reluctant() ? 1 : 0);
       case Message.Report report ->
           mix(
               26,

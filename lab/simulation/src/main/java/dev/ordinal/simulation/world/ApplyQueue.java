@@ -65,6 +65,9 @@ final class ApplyQueue {
   }
 
   private void run() {
+    if (machine.isStateHung()) {
+      return;
+    }
     scheduled = false;
     if (!process.isAwake()) {
       if (!process.isEnded()) {

@@ -68,7 +68,7 @@ final class Client implements Asker {
   }
 
   private void act() {
-    if (stage.isCalm() && isContent()) {
+    if (clients.areDismissed() || (stage.isCalm() && isContent())) {
       return;
     }
     if (!stage.isCalm() && !clients.mayBegin()) {

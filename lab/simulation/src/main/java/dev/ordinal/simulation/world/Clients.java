@@ -18,6 +18,7 @@ final class Clients implements Asker {
   private long tickets;
   private int begun;
   private int served;
+  private boolean dismissed;
 
   Clients(Stage stage) {
     this.stage = stage;
@@ -32,6 +33,15 @@ final class Clients implements Asker {
   /** From now on clients turn to {@code machines} only, as they are at each time. */
   void turnTo(List<Machine> machines) {
     reachable = machines;
+  }
+
+  /** From now on the clients begin no operation. */
+  void dismiss() {
+    dismissed = true;
+  }
+
+  boolean areDismissed() {
+    return dismissed;
   }
 
   boolean areContent() {

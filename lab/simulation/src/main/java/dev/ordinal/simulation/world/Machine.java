@@ -5,6 +5,7 @@ import dev.ordinal.consensus.core.Event;
 import dev.ordinal.consensus.core.Message;
 import dev.ordinal.consensus.core.RecoveredState;
 import dev.ordinal.consensus.core.ReplicaView;
+import dev.ordinal.consensus.driver.DriverSettings;
 import dev.ordinal.consensus.driver.Recovery;
 import dev.ordinal.consensus.driver.StateMismatch;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * another disk is another machine under the same number.
  */
 final class Machine {
+  /** Small, so that catching up takes many pages. Runs that check times use that of production. */
   private static final long CATCH_UP_BYTES_MAX = 256;
 
   private final int node;
@@ -38,6 +40,7 @@ final class Machine {
   private @Nullable ReplicaProcess process;
   private int boot;
   private boolean gone;
+  private boolean stateHung;
 
   Machine(int node, Stage stage, Chance chance, Machines machines, VirtualDisk disk) {
     this.node = node;
@@ -110,6 +113,15 @@ final class Machine {
     return gone;
   }
 
+  boolean isStateHung() {
+    return stateHung;
+  }
+
+  /** From now on its state machine applies nothing. */
+  void hangState() {
+    stateHung = true;
+  }
+
   boolean isUp() {
     return process != null;
   }
@@ -127,6 +139,11 @@ final class Machine {
   /** What the core believes; null while no process runs. */
   @Nullable ReplicaView view() {
     return process == null ? null : process.view();
+  }
+
+  /** Its state, as an indented line of a violation's message. */
+  String describe() {
+    return "%n    node %d, disk %d: %s".formatted(node, number(), view());
   }
 
   /** Starts a process, unless one runs or none can. */
@@ -157,6 +174,7 @@ final class Machine {
       return;
     }
     stage.oracle().onStart(number(), recovered);
+    machines.witnesses().onStart(this);
     stage.trace().surroundings(stage.now(), number(), "start");
     ReplicaProcess started = new ReplicaProcess(stage, chance.split(), this, recovered);
     process = started;
@@ -298,8 +316,12 @@ final class Machine {
 
   private void read(Action.SendDecided request) {
     List<LoggedEntry> entries;
+    long bytesMax =
+        stage.conditions().lasting().lasting()
+            ? DriverSettings.DEFAULT.catchUpBytesMax()
+            : CATCH_UP_BYTES_MAX;
     try {
-      entries = disk.read(request.from(), request.through(), CATCH_UP_BYTES_MAX);
+      entries = disk.read(request.from(), request.through(), bytesMax);
     } catch (LogFailure damage) {
       stage.rarePaths().note(RarePath.DAMAGE_FOUND_FOR_ANOTHER, true);
       machines.renew(node);

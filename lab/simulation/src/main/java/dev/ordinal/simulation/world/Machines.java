@@ -17,6 +17,7 @@ final class Machines extends AbstractList<Machine> {
   private final Asker callers;
   private final Network network;
   private final List<DurableLog> disks;
+  private final Witnesses witnesses = new Witnesses();
   private final List<Machine> now = new ArrayList<>();
 
   /** {@code disks} is the oracle's account of all disks that there ever were. */
@@ -40,6 +41,10 @@ final class Machines extends AbstractList<Machine> {
 
   Network network() {
     return network;
+  }
+
+  Witnesses witnesses() {
+    return witnesses;
   }
 
   /** Who is answered by all processes. */

@@ -9,6 +9,9 @@ import java.util.Arrays;
 
 /** Carries messages between members: late, twice, out of order, or not at all. */
 final class Network {
+  /** An entry of this size does not pass a narrow link. */
+  static final int LARGE_BYTES = 256;
+
   private static final int LATE_COPIES = 3;
 
   private final Stage stage;
@@ -18,8 +21,12 @@ final class Network {
   private final int members;
   private final boolean[][] cut;
   private final boolean[][] promiseless;
+  private final boolean[][] narrow;
   private final long[] slowdown;
   private final long[][] lastArrival;
+
+  /** What every message takes longer, whatever else is healed. */
+  private long distance;
 
   Network(Stage stage, Chance chance, Machines machines) {
     this.stage = stage;
@@ -29,6 +36,7 @@ final class Network {
     this.members = stage.conditions().nodes();
     this.cut = new boolean[members + 1][members + 1];
     this.promiseless = new boolean[members + 1][members + 1];
+    this.narrow = new boolean[members + 1][members + 1];
     this.slowdown = new long[members + 1];
     this.lastArrival = new long[members + 1][members + 1];
   }
@@ -41,6 +49,18 @@ final class Network {
   /** Whether everything that could end in a promise gets lost from now on: nobody is elected. */
   void setPromiseless(int from, int to, boolean isPromiseless) {
     promiseless[from][to] = isPromiseless;
+  }
+
+  /**
+   * From now on, messages from {@code from} to {@code to} get lost if an entry in them is large.
+   */
+  void setNarrow(int from, int to) {
+    narrow[from][to] = true;
+  }
+
+  /** From now on, every message takes {@code delay} longer. */
+  void setDistance(long delay) {
+    distance = delay;
   }
 
   /** Whether the two hear each other. */
@@ -74,9 +94,11 @@ final class Network {
 
   void send(int from, int to, Message message) {
     boolean lost = cut[from][to] || (promiseless[from][to] && asksForPromise(message));
-    if (lost || strikes(SimulatedFault.LOST_MESSAGE, conditions.loss())) {
+    boolean tooLarge = narrow[from][to] && isLarge(message);
+    if (lost || tooLarge || strikes(SimulatedFault.LOST_MESSAGE, conditions.loss())) {
       return;
     }
+    machines.witnesses().onMessage(machines.of(from));
     deliver(from, to, message);
     if (isRare(message) && conditions.late() > 0 && !stage.isCalm()) {
       for (int copy = 1; copy <= LATE_COPIES; copy++) {
@@ -97,6 +119,12 @@ final class Network {
     return struck;
   }
 
+  private static boolean isLarge(Message message) {
+    return message instanceof Message.WithEntries carrier
+        && carrier.entries().stream()
+            .anyMatch(logged -> logged.entry().payload().length() >= LARGE_BYTES);
+  }
+
   /** Repeats rare messages late. Otherwise they would never be late in a sweep. */
   private static boolean isRare(Message message) {
     return message instanceof Message.Transfer;
@@ -109,7 +137,7 @@ final class Network {
   }
 
   private void deliver(int from, int to, Message message) {
-    long delay = stage.delay(chance, conditions.delayMax()) + slowdown[to];
+    long delay = stage.delay(chance, conditions.delayMax()) + distance + slowdown[to];
     if (strikes(SimulatedFault.LATE_MESSAGE, conditions.late())) {
       delay = chance.between(0L, conditions.lateMax());
     }

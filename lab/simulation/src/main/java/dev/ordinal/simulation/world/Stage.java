@@ -3,7 +3,9 @@ package dev.ordinal.simulation.world;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
 import dev.ordinal.simulation.invariant.Oracle;
+import dev.ordinal.simulation.invariant.Violation;
 import dev.ordinal.simulation.trace.Coverage;
+import dev.ordinal.simulation.trace.LastingFault;
 import dev.ordinal.simulation.trace.SimulatedFault;
 import dev.ordinal.simulation.trace.Trace;
 
@@ -11,6 +13,8 @@ import dev.ordinal.simulation.trace.Trace;
 final class Stage {
   /** In calm nothing takes longer than that. */
   private static final long CALM_DELAY_MAX = 50;
+
+  private static final long EVENTS_MAX = 1_000_000;
 
   private final Conditions conditions;
   private final Application application;
@@ -78,9 +82,13 @@ final class Stage {
     }
   }
 
-  /** As {@link Agenda#next}. */
-  boolean next(long end) {
-    return agenda.next(end);
+  /** Lets everything happen that is due until {@code end}. */
+  void runUntil(long end) {
+    while (agenda.next(end)) {
+      if (trace.events() > EVENTS_MAX) {
+        throw new Violation("the work is bounded", "%d events".formatted(trace.events()));
+      }
+    }
   }
 
   Oracle oracle() {
@@ -124,6 +132,12 @@ final class Stage {
   /** Whether a fault that has this chance happens now; never in calm. */
   boolean strikes(Chance chance, int perMillion) {
     return !calm && chance.happens(perMillion);
+  }
+
+  /** From now on, {@code member} has a fault that stays. */
+  void fault(int member, LastingFault what) {
+    coverage.fault(what);
+    trace.surroundings(agenda.now(), member, "for good: " + what);
   }
 
   /** Something goes wrong around {@code member}; 0 for all. */

@@ -29,6 +29,8 @@ final class VirtualDisk implements LogStore {
   /** The slot that cannot be read any more; 0 if there is none. */
   private long rotten;
 
+  private long group;
+
   /**
    * @param number that of its incarnation
    * @param facts the oracle's account of this disk
@@ -46,6 +48,11 @@ final class VirtualDisk implements LogStore {
 
   DiskFacts facts() {
     return facts;
+  }
+
+  /** Its last durable write group. */
+  long group() {
+    return group;
   }
 
   /** Whether something on it is damaged, known to nobody yet. */
@@ -83,6 +90,7 @@ final class VirtualDisk implements LogStore {
     changes.forEach(this::forget);
     facts.write(changes);
     log.write(group, changes);
+    this.group = group;
     oracle.onDurable(number, facts);
   }
 

@@ -15,11 +15,11 @@ import java.util.List;
 /**
  * One run: a group of members in virtual surroundings, all of it decided by a seed. First faults,
  * with every invariant checked after every step; then calm, in which everyone who is healthy has to
- * agree and every client has to be served, within a bounded time.
+ * agree and every client has to be served, within a bounded time. Some runs end with a {@link
+ * LastingPhase}.
  */
 public final class World {
   private static final String PROGRESS = "progress in calm";
-  private static final long EVENTS_MAX = 1_000_000;
   private static final int CALM_TIMEOUTS_MAX = 60;
 
   private final Conditions conditions;
@@ -87,11 +87,15 @@ public final class World {
     if (conditions.faults().silence() > 0) {
       LeaseProber _ = new LeaseProber(stage, machines, clients);
     }
-    long end = conditions.safetyTicks() * Conditions.TICK;
-    while (stage.next(end)) {
-      requireBounded();
+    stage.runUntil(conditions.safetyTicks() * Conditions.TICK);
+    Conditions.Lasting lasting = conditions.lasting();
+    List<Machine> healthy = calmDown(atlas, conditions.faults().coreOnly() && !lasting.lasting());
+    if (!lasting.lasting() || lasting.healsFirst()) {
+      demandProgress(healthy);
     }
-    demandProgress(calmDown(atlas));
+    if (lasting.lasting()) {
+      new LastingPhase(stage, chance.split(), machines, clients, atlas).run();
+    }
   }
 
   private void loseTheMissing() {
@@ -106,21 +110,15 @@ public final class World {
     return conditions.group().settings().timing().heldMicros() > 0;
   }
 
-  private void requireBounded() {
-    if (stage.trace().events() > EVENTS_MAX) {
-      throw new Violation("the work is bounded", "%d events".formatted(stage.trace().events()));
-    }
-  }
-
   /**
    * Heals the members that must make progress from now on. The others stay dead or partly cut off.
    */
-  private List<Machine> calmDown(FaultAtlas atlas) {
+  private List<Machine> calmDown(FaultAtlas atlas, boolean coreOnly) {
     stage.calmDown();
     machines.network().healAll();
     machines.scrub();
     List<Machine> present = machines.stream().filter(machine -> !machine.isGone()).toList();
-    List<Machine> core = conditions.faults().coreOnly() ? atlas.drawCore(chance, present) : present;
+    List<Machine> core = coreOnly ? atlas.drawCore(chance, present) : present;
     for (Machine machine : machines) {
       boolean healthy = core.contains(machine);
       if (healthy || chance.oneIn(2)) {
@@ -145,9 +143,7 @@ public final class World {
         throw new Violation(
             PROGRESS, "none within %d ticks: %s".formatted(calmTicksMax(), describe(healthy)));
       }
-      while (stage.next(end)) {
-        requireBounded();
-      }
+      stage.runUntil(end);
     }
   }
 
@@ -185,10 +181,7 @@ public final class World {
   private String describe(List<Machine> healthy) {
     StringBuilder text = new StringBuilder("clients content: " + clients.areContent());
     text.append(", those of the application: ").append(stage.application().isContent());
-    for (Machine machine : healthy) {
-      text.append(
-          "%n    node %d, disk %d: %s".formatted(machine.node(), machine.number(), machine.view()));
-    }
+    healthy.forEach(machine -> text.append(machine.describe()));
     return text.toString();
   }
 }

@@ -1,6 +1,8 @@
 package dev.ordinal.simulation.world;
 
 import dev.ordinal.consensus.core.Action;
+import dev.ordinal.consensus.core.Ballot;
+import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.simulation.conditions.Chance;
 import dev.ordinal.simulation.conditions.Conditions;
 import java.util.ArrayDeque;
@@ -11,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * what is under way: groups are atomic and ordered, as in a write-ahead log.
  */
 final class WriteQueue {
+  private static final int SYNCS_PER_MARK = 10;
+
   private final Stage stage;
   private final Chance chance;
   private final VirtualDisk disk;
@@ -19,6 +23,11 @@ final class WriteQueue {
   private int epoch;
   private boolean failsNext;
   private long slowUntil;
+
+  /** How long each sync takes from now on; 0: as the conditions say. */
+  private long lastingSync;
+
+  private long markSynced;
 
   WriteQueue(Stage stage, Chance chance, VirtualDisk disk) {
     this.stage = stage;
@@ -49,6 +58,11 @@ final class WriteQueue {
 
   void slowDown(long until) {
     slowUntil = until;
+  }
+
+  /** From now on, each sync takes about {@code sync}, and never longer. */
+  void slowDownForGood(long sync) {
+    lastingSync = sync;
   }
 
   void failNext() {
@@ -86,8 +100,26 @@ final class WriteQueue {
   }
 
   private long syncTime() {
+    if (lastingSync > 0) {
+      return syncsOfNextWrite() * chance.between(lastingSync * 9 / 10, lastingSync);
+    }
     long time = stage.delay(chance, conditions().syncMax());
     return Math.max(time, slowUntil - stage.now());
+  }
+
+  /** The real log also syncs its mark, with each new promise and at intervals. */
+  private int syncsOfNextWrite() {
+    boolean promises =
+        waiting.element().changes().stream()
+            .anyMatch(change ->
+                change instanceof LogChange.SetBallots(Ballot promised, Ballot _)
+                    && !promised.equals(disk.facts().promised()));
+    long interval = Math.max(1_000 * Conditions.MILLISECOND, SYNCS_PER_MARK * lastingSync);
+    if (!promises && stage.now() - markSynced < interval) {
+      return 1;
+    }
+    markSynced = stage.now();
+    return 2;
   }
 
   private void complete() {

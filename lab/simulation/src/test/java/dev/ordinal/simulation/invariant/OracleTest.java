@@ -194,7 +194,7 @@ class OracleTest {
     decideOne();
     oracle.onLeave(1, new Message.Heartbeat(FIRST, 1, 1, 1, 0));
     oracle.onReadRequested(7);
-    oracle.onLeave(2, new Message.HeartbeatReply(FIRST, 1, 1, 1, 1, 1, 0));
+    oracle.onLeave(2, new Message.HeartbeatReply(FIRST, 1, 1, 1, 1, 1, 0, 1, false));
     ReplicaStep answered =
         step(1, FIRST, 1, new Action.Answer(7, new RequestAnswer.ReadableAt(1, 0)));
     assertBroken("confirmed after it began", () -> oracle.onStep(answered));

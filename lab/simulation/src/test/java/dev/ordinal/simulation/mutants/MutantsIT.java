@@ -2,6 +2,7 @@ package dev.ordinal.simulation.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.simulation.LastingSeedCheck;
 import dev.ordinal.simulation.SeedCheck;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,18 @@ class MutantsIT {
   @MethodSource("mutants")
   void isFound(Mutant mutant) {
     assertThat(MutantHunt.ifOutdated(mutant, Path.of("..", ".."), SeedCheck.class))
+        .as("the recorded seed does not show the bug")
+        .isEmpty();
+  }
+
+  static List<Mutant> lastingMutants() {
+    return Mutants.ofLastingFaults();
+  }
+
+  @ParameterizedTest
+  @MethodSource("lastingMutants")
+  void isFoundUnderLastingFaults(Mutant mutant) {
+    assertThat(MutantHunt.ifOutdated(mutant, Path.of("..", ".."), LastingSeedCheck.class))
         .as("the recorded seed does not show the bug")
         .isEmpty();
   }
