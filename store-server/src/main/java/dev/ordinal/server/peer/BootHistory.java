@@ -1,5 +1,6 @@
 package dev.ordinal.server.peer;
 
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.log.SealedText;
 import dev.ordinal.server.files.Folders;
 import java.nio.file.Path;
@@ -19,15 +20,19 @@ public final class BootHistory {
 
   private BootHistory() {}
 
-  /** Appends this boot to {@code file}, and returns the history, oldest first. */
-  public static List<Boot> note(Path file, long boot) {
+  /**
+   * Appends this boot to {@code file}, and returns the history, oldest first.
+   *
+   * @param foundGroup the last write group in the log
+   */
+  public static List<Boot> note(Path file, long boot, long foundGroup) {
     List<Boot> starts = new ArrayList<>();
     // If the file is corrupt, peers can check only the boot count.
-    Folders.read(file, text -> SealedText.open(text).lines().map(Boot::parse).toList())
+    Folders.read(file, text -> SealedText.open(text).lines().map(BootText::parse).toList())
         .ifPresent(starts::addAll);
-    starts.add(new Boot(boot, ThreadLocalRandom.current().nextLong()));
+    starts.add(new Boot(boot, ThreadLocalRandom.current().nextLong(), foundGroup));
     List<Boot> last = starts.subList(Math.max(0, starts.size() - REMEMBERED_MAX), starts.size());
-    String lines = last.stream().map(one -> one + "\n").collect(Collectors.joining());
+    String lines = last.stream().map(one -> BootText.of(one) + "\n").collect(Collectors.joining());
     Folders.replace(file, SealedText.seal(lines));
     return List.copyOf(last);
   }

@@ -1,23 +1,37 @@
 package dev.ordinal.server.peer;
 
+import dev.ordinal.consensus.disk.Boot;
+import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.proto.peer.v1.Hello;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Checks the boot history of connecting peers on its own thread. A new boot is written to disk,
- * which an event loop must not wait for.
+ * Checks the boot history of connecting peers on its own thread, and saves what is known of their
+ * disks. An event loop must not wait for these writes.
  */
 final class DiskVerifier implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskVerifier.class);
+
+  /** A save takes two syncs, and commits may wait behind them. */
+  private static final long SAVE_SECONDS = 5;
+
   private final KnownDisks disks;
   private final Executor loop;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          Thread.ofPlatform().name("disk-verifier").daemon().factory());
+  private final ScheduledThreadPoolExecutor thread =
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("disk-verifier").daemon().factory());
+
+  /** Whether a save is scheduled. An idle store schedules none. */
+  private final AtomicBoolean saveIsDue = new AtomicBoolean();
 
   /**
    * Takes ownership of {@code disks}.
@@ -27,6 +41,7 @@ final class DiskVerifier implements AutoCloseable {
   DiskVerifier(KnownDisks disks, Executor loop) {
     this.disks = disks;
     this.loop = loop;
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /** Passes to {@code then} why the sender of {@code hello} must not vote; null if it may. */
@@ -41,9 +56,38 @@ final class DiskVerifier implements AutoCloseable {
     }
   }
 
-  /** Waits for the current write, because a restarted server may open the file at once. */
+  /** See {@link KnownDisks#reported}. */
+  void reported(Incarnation disk, Boot boot, long group) {
+    disks.reported(disk, boot, group);
+    if (!saveIsDue.getAndSet(true)) {
+      try {
+        var _ = thread.schedule(this::save, SAVE_SECONDS, TimeUnit.SECONDS);
+      } catch (RejectedExecutionException closed) {
+        // The last save has begun.
+      }
+    }
+  }
+
+  /** See {@link KnownDisks#groupOf}. */
+  long groupOf(Incarnation disk) {
+    return disks.groupOf(disk);
+  }
+
+  private void save() {
+    saveIsDue.set(false);
+    try {
+      disks.save();
+    } catch (UncheckedIOException e) {
+      LOG.warn("cannot save how far the peers' disks have come: {}", e.getCause().toString());
+    }
+  }
+
+  /** Waits for the last write, because a restarted server may open the file at once. */
   @Override
   public void close() {
+    if (!thread.isShutdown()) {
+      thread.execute(this::save);
+    }
     thread.close();
   }
 }

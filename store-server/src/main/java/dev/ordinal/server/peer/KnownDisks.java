@@ -1,5 +1,7 @@
 package dev.ordinal.server.peer;
 
+import dev.ordinal.consensus.disk.Boot;
+import dev.ordinal.consensus.disk.Sighting;
 import dev.ordinal.consensus.log.SealedText;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
@@ -7,20 +9,29 @@ import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.server.files.Folders;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects disks that were rolled back or cloned, by recording the last boot of each peer's disk. A
- * node on an older copy of its disk has forgotten votes that may have decided a slot. Two nodes on
- * copies of one disk do not know each other's votes. Not safe for use by several threads.
+ * Remembers the latest {@link Sighting} of each peer's disk, to refuse disks that were rolled back
+ * or cloned. A node on an older copy of its disk has forgotten votes that may have decided a slot.
+ * Two nodes on copies of one disk do not know each other's votes.
  *
  * <p>Invariant: a disk is admitted only after its boot is durable here. So a node that counted its
- * vote detects an older copy, even after all nodes restart at once.
+ * vote detects a copy from an earlier boot, even after all nodes restart at once. Write groups
+ * change too often for that, and are durable only after the next {@link #save}.
+ *
+ * <p>{@link #reported} and {@link #groupOf} never block, and are safe from any thread. The other
+ * methods are for one thread.
  */
 final class KnownDisks {
 
@@ -29,9 +40,13 @@ final class KnownDisks {
 
   private final Path file;
   private final Predicate<Incarnation> isMember;
+  private final Map<Incarnation, Sighting> sightings = new ConcurrentHashMap<>();
 
-  /** Ordered by the time of their last boot. */
-  private final Map<Incarnation, Boot> starts = new LinkedHashMap<>();
+  /** The disks of {@link #sightings}, ordered by the time of their last boot. */
+  private SequencedSet<Incarnation> order = new LinkedHashSet<>();
+
+  /** The text that was last written, or read. */
+  private String saved;
 
   /**
    * Loads {@code file}, if it exists.
@@ -42,7 +57,12 @@ final class KnownDisks {
     this.file = file;
     this.isMember = isMember;
     // A corrupt file is ignored. That matters only if a peer's disk is rolled back too.
-    Folders.read(file, KnownDisks::decode).ifPresent(starts::putAll);
+    Folders.read(file, KnownDisks::decode)
+        .ifPresent(found -> {
+          sightings.putAll(found);
+          order.addAll(found.keySet());
+        });
+    saved = encode(order, sightings);
   }
 
   /**
@@ -50,62 +70,81 @@ final class KnownDisks {
    */
   @Nullable Refusal refusalOf(Hello hello) {
     Incarnation disk = PeerIdentity.disk(hello);
-    Boot said = PeerIdentity.start(hello);
-    Boot seen = starts.get(disk);
-    if (said.equals(seen)) {
-      return null;
+    List<Boot> boots = PeerIdentity.boots(hello);
+    Sighting seen = sightings.get(disk);
+    if (seen == null) {
+      return note(disk, boots.getLast());
     }
-    if (seen != null && said.boot() < seen.boot()) {
-      return Refusal.staleDisk(
-          "runs on an older copy of its disk: its boot count is %d, but %d was already seen"
-              .formatted(said.boot(), seen.boot()));
+    String objection = seen.objectionTo(boots);
+    if (objection != null) {
+      return Refusal.staleDisk(objection);
     }
-    if (seen != null && (said.boot() == seen.boot() || hasForgotten(hello, seen))) {
-      return Refusal.staleDisk(
-          "runs on a copy of its disk: another process already used boot count %d"
-              .formatted(seen.boot()));
-    }
-    return note(disk, said);
+    return seen.boot().isSameAs(boots.getLast()) ? null : note(disk, boots.getLast());
   }
 
-  /** Whether the disk's boot history reaches back to {@code seen} and does not contain it. */
-  private static boolean hasForgotten(Hello hello, Boot seen) {
-    List<Boot> earlier = PeerIdentity.earlier(hello);
-    return earlier.stream().anyMatch(one -> one.boot() <= seen.boot()) && !earlier.contains(seen);
+  /** The process {@code boot} has said that {@code group} is durable on {@code disk}. */
+  void reported(Incarnation disk, Boot boot, long group) {
+    sightings.computeIfPresent(
+        disk, (_, seen) -> seen.boot().isSameAs(boot) ? seen.reaching(group) : seen);
   }
 
-  private @Nullable Refusal note(Incarnation disk, Boot start) {
-    Map<Incarnation, Boot> next = new LinkedHashMap<>(starts);
-    next.remove(disk);
-    next.put(disk, start);
-    List<Incarnation> others = next.keySet().stream().filter(isMember.negate()).toList();
-    others.reversed().stream().skip(OTHERS_MAX).forEach(next::remove);
+  /** The highest write group that {@code disk} is known to have had; 0 if none is. */
+  long groupOf(Incarnation disk) {
+    Sighting seen = sightings.get(disk);
+    return seen == null ? 0 : seen.group();
+  }
+
+  /** Makes the reported write groups durable. Throws {@link UncheckedIOException} if it cannot. */
+  void save() {
+    write(encode(order, sightings));
+  }
+
+  private @Nullable Refusal note(Incarnation disk, Boot boot) {
+    SequencedSet<Incarnation> nextOrder = new LinkedHashSet<>(order);
+    nextOrder.addLast(disk);
+    List<Incarnation> others = nextOrder.stream().filter(isMember.negate()).toList();
+    others.reversed().stream().skip(OTHERS_MAX).forEach(nextOrder::remove);
+    Map<Incarnation, Sighting> next = new HashMap<>(sightings);
+    next.put(disk, Sighting.of(boot));
     try {
-      Folders.replace(file, encode(next));
+      write(encode(nextOrder, next));
     } catch (UncheckedIOException e) {
       return Refusal.plain(
           "cannot be admitted, because its boot count cannot be saved: " + e.getCause());
     }
-    starts.clear();
-    starts.putAll(next);
+    order = nextOrder;
+    sightings.put(disk, Sighting.of(boot));
+    sightings.keySet().retainAll(nextOrder);
     return null;
   }
 
-  private static String encode(Map<Incarnation, Boot> starts) {
+  private void write(String text) {
+    if (!text.equals(saved)) {
+      Folders.replace(file, text);
+      saved = text;
+    }
+  }
+
+  /** A line has the disk and its boot, with the highest reported group for the one it found. */
+  private static String encode(SequencedSet<Incarnation> disks, Map<Incarnation, Sighting> of) {
     StringBuilder lines = new StringBuilder();
-    starts.forEach((disk, start) ->
-        lines.append(new UUID(disk.high(), disk.low())).append(' ').append(start).append('\n'));
+    for (Incarnation disk : disks) {
+      Sighting seen = Objects.requireNonNull(of.get(disk));
+      Boot reached = new Boot(seen.boot().boot(), seen.boot().process(), seen.group());
+      lines.append(new UUID(disk.high(), disk.low())).append(' ');
+      lines.append(BootText.of(reached)).append('\n');
+    }
     return SealedText.seal(lines.toString());
   }
 
-  private static Map<Incarnation, Boot> decode(String sealed) {
-    Map<Incarnation, Boot> starts = new LinkedHashMap<>();
+  private static Map<Incarnation, Sighting> decode(String sealed) {
+    Map<Incarnation, Sighting> found = new LinkedHashMap<>();
     for (String line : SealedText.open(sealed).lines().toList()) {
       String[] words = line.split(" ", 2);
       UUID id = UUID.fromString(words[0]);
       var disk = new Incarnation(id.getMostSignificantBits(), id.getLeastSignificantBits());
-      starts.put(disk, Boot.parse(words[1]));
+      found.put(disk, Sighting.of(BootText.parse(words[1])));
     }
-    return starts;
+    return found;
   }
 }

@@ -39,7 +39,7 @@ import java.util.List;
 final class PeerCodec {
   private PeerCodec() {}
 
-  static PeerFrame encode(Message message) {
+  static PeerFrame.Builder encode(Message message) {
     PeerFrame.Builder frame = PeerFrame.newBuilder();
     switch (message) {
       case Message.Probe probe ->
@@ -72,7 +72,7 @@ final class PeerCodec {
           frame.setReadQuestion(ReadQuestion.newBuilder().setNonce(encode(nonce)));
       case Message.ReadAnswer answer -> frame.setReadAnswer(encode(answer));
     }
-    return frame.build();
+    return frame;
   }
 
   /** Throws {@link IllegalArgumentException} if {@code frame} is not a consensus message. */

@@ -1,13 +1,16 @@
 package dev.ordinal.server.peer;
 
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.Known;
+import dev.ordinal.proto.peer.v1.Start;
 import dev.ordinal.server.net.NodeAddress;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,14 +101,24 @@ public record PeerIdentity(
 
   /** The current boot of the sender of {@code hello}. */
   static Boot start(Hello hello) {
-    return new Boot(hello.getBoot(), hello.getProcess());
+    long found = hello.hasFoundGroup() ? hello.getFoundGroup() : Boot.UNKNOWN;
+    return new Boot(hello.getBoot(), hello.getProcess(), found);
   }
 
-  /** The earlier boots of the sender of {@code hello}. */
-  static List<Boot> earlier(Hello hello) {
-    return hello.getEarlierList().stream()
-        .map(one -> new Boot(one.getBoot(), one.getProcess()))
-        .toList();
+  /** The recent boots of the sender of {@code hello}, the current one last. */
+  static List<Boot> boots(Hello hello) {
+    Stream<Boot> earlier = hello.getEarlierList().stream().map(PeerIdentity::decode);
+    return Stream.concat(earlier, Stream.of(start(hello))).toList();
+  }
+
+  private static Boot decode(Start start) {
+    long found = start.hasFoundGroup() ? start.getFoundGroup() : Boot.UNKNOWN;
+    return new Boot(start.getBoot(), start.getProcess(), found);
+  }
+
+  private static Start.Builder encode(Boot boot) {
+    Start.Builder start = Start.newBuilder().setBoot(boot.boot()).setProcess(boot.process());
+    return boot.foundGroup() == Boot.UNKNOWN ? start : start.setFoundGroup(boot.foundGroup());
   }
 
   /** To {@code to}, or to {@link #ANYBODY}. */
@@ -123,7 +136,10 @@ public record PeerIdentity(
     Boot now = disk.starts().getLast();
     Hello.Builder hello = Hello.newBuilder();
     for (Boot earlier : disk.starts().subList(0, disk.starts().size() - 1)) {
-      hello.addEarlierBuilder().setBoot(earlier.boot()).setProcess(earlier.process());
+      hello.addEarlier(encode(earlier));
+    }
+    if (now.foundGroup() != Boot.UNKNOWN) {
+      hello.setFoundGroup(now.foundGroup());
     }
     return hello
         .setVersionLow(versionLow())

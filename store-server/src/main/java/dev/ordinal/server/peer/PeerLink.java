@@ -56,6 +56,9 @@ final class PeerLink implements AutoCloseable {
     /** Whether anything may be sent to {@code claim}. Asked inside the lock. */
     boolean admits(Claim claim);
 
+    /** The last write group that is durable on this node's disk. */
+    long durableGroup();
+
     /** The handshake succeeded, and frames can be sent. */
     void greeted(Hello answer);
 
@@ -99,10 +102,22 @@ final class PeerLink implements AutoCloseable {
   }
 
   /** Sends or drops {@code frame}, at once; nothing waits for a peer that is not connected. */
-  synchronized void send(PeerFrame frame) {
-    if (attempt != null && attempt.greeted && outbox.offer(frame)) {
-      attempt.drain();
+  synchronized void send(PeerFrame.Builder frame) {
+    if (attempt != null && attempt.greeted) {
+      attempt.probe.padIfDue(frame, System.nanoTime());
+      if (outbox.offer(frame.build())) {
+        attempt.drain();
+      }
     }
+  }
+
+  /** Replaces the connection, if it is in use. Returns whether it was. */
+  synchronized boolean reconnect() {
+    if (attempt == null || !attempt.greeted) {
+      return false;
+    }
+    attempt.channel.shutdownNow();
+    return true;
   }
 
   @Override
@@ -204,6 +219,7 @@ final class PeerLink implements AutoCloseable {
   private final class Attempt extends ClientCall.Listener<PeerFrame> {
     private final ManagedChannel channel;
     private final ClientCall<PeerFrame, PeerFrame> call;
+    private final PathProbe probe = new PathProbe(System.nanoTime());
     private @Nullable Claim answered;
     private boolean greeted;
 
@@ -233,8 +249,16 @@ final class PeerLink implements AutoCloseable {
 
     @Override
     public void onMessage(PeerFrame frame) {
-      if (greeted(this, frame.getHello())) {
-        watch.greeted(frame.getHello());
+      Hello answer = frame.getHello();
+      long durable = watch.durableGroup();
+      if (answer.getSeenGroup() > durable) {
+        // A machine was reverted together with its memory, so its boot has not changed.
+        watch.reportedStale(
+            peerName(),
+            "this node has gone back in time: it has %d log writes, but %d were durable"
+                .formatted(durable, answer.getSeenGroup()));
+      } else if (greeted(this, answer)) {
+        watch.greeted(answer);
       }
     }
 

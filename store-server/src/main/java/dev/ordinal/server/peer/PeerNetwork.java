@@ -1,5 +1,6 @@
 package dev.ordinal.server.peer;
 
+import com.google.common.util.concurrent.RateLimiter;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.common.Printable;
@@ -11,6 +12,7 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.proto.peer.v1.DiskReport;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.proto.peer.v1.PeerFrame;
+import dev.ordinal.proto.peer.v1.Pulse;
 import dev.ordinal.proto.peer.v1.StateDigest;
 import dev.ordinal.server.membership.Claim;
 import dev.ordinal.server.membership.NodePolicy;
@@ -26,15 +28,16 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The peer transport: all connections of one replica to the members, and to other nodes that are
@@ -46,13 +49,22 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** A Sync or a Promise carries a whole window, and a command may exceed it by itself. */
   static final int MESSAGE_BYTES_MAX = 64 << 20;
 
+  private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
+  private static final double SILENCE_WARNINGS_PER_SECOND = 1 / 30.0;
+
   private final PeerIdentity self;
   private final Sockets sockets;
   private final PeerDirectory directory;
   private final List<HostPort> seeds;
   private final Watch watch;
   private final AtomicReference<PeerTransport.@Nullable Inbound> inbound;
-  private final Map<Integer, PeerLanes> links = new ConcurrentSkipListMap<>();
+  private final PeerLinks links;
+  private final DurableGroups groups;
+  private final RateLimiter silenceWarnings = RateLimiter.create(SILENCE_WARNINGS_PER_SECOND);
+
+  /** The next {@link #checkPeers}; used only on the peers' thread. */
+  private @Nullable Future<?> checking;
+
   private volatile @Nullable Discovery discovery;
   private volatile boolean closed;
 
@@ -75,13 +87,6 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
     /** {@code node} has measured its disk. */
     void diskOf(int node, DiskReport report);
-  }
-
-  /** All lanes to one peer, and the address that they were opened to. */
-  private record PeerLanes(HostPort to, Map<Lane, PeerLink> lanes) {
-    void close() {
-      lanes.values().forEach(PeerLink::close);
-    }
   }
 
   /**
@@ -118,6 +123,9 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     this.seeds = start.seeds();
     this.watch = start.watch();
     this.inbound = inbound;
+    this.links = new PeerLinks(self, sockets.loops());
+    long found = Math.max(0, self.disk().starts().getLast().foundGroup());
+    this.groups = new DurableGroups(sockets.loops().timer(), found, this::sendPulse);
   }
 
   /**
@@ -209,13 +217,12 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
 
   /** Closes the lanes before it removes the filter, so that no later entry is sent on them. */
   private void endGraces(long successor) {
-    links.forEach((node, line) -> {
+    for (int node : links.peers()) {
       RemovalGrace grace = directory.grace(node);
       if (grace != null && grace.successor() == successor) {
-        links.remove(node);
-        line.close();
+        links.close(node);
       }
-    });
+    }
     directory.endGraces(successor);
     reviewNow();
   }
@@ -237,7 +244,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   private void reviewNow() {
     if (!closed) {
       sockets.service().review();
-      links.values().forEach(line -> line.lanes().values().forEach(PeerLink::review));
+      links.all().forEach(PeerLink::review);
       followNow();
     }
   }
@@ -310,34 +317,26 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     if (closed || inbox == null) {
       return;
     }
-    Map<Integer, HostPort> wanted = directory.wanted();
-    links.forEach((peer, line) -> {
-      if (!line.to().equals(wanted.get(peer))) {
-        links.remove(peer);
-        line.close();
-      }
-    });
-    wanted.forEach((peer, to) -> {
-      if (!links.containsKey(peer)) {
-        open(peer, to, inbox);
-      }
-    });
+    links.follow(directory.wanted(), to -> new LinkWatch(to.peer(), to.lane(), inbox));
+    if (checking == null && !links.peers().isEmpty()) {
+      checking = loop().schedule(this::checkPeers, 1, TimeUnit.SECONDS);
+    }
   }
 
-  private void open(int peer, HostPort to, PeerTransport.Inbound inbox) {
-    Map<Lane, PeerLink> lanes = new EnumMap<>(Lane.class);
-    for (Lane lane : Lane.values()) {
-      lanes.put(
-          lane,
-          new PeerLink(
-              new PeerLink.Destination(peer, lane),
-              self,
-              () -> sockets.loops().dial(to, MESSAGE_BYTES_MAX),
-              sockets.loops().timer(),
-              new LinkWatch(peer, lane, inbox)));
+  /** Runs every second while there are peers, so a lone replica is not woken for it. */
+  private void checkPeers() {
+    checking = null;
+    sendPulse();
+    for (int peer : sockets.service().silence().check(links.peers())) {
+      if (links.reconnect(peer) && silenceWarnings.tryAcquire()) {
+        LOG.atWarn()
+            .addKeyValue("peer", peer)
+            .log(
+                "a peer is silent, so its connections are replaced: it is frozen, or the network"
+                    + " drops packets; if that recurs while ping works, compare the MTUs");
+      }
     }
-    links.put(peer, new PeerLanes(to, lanes));
-    lanes.values().forEach(PeerLink::open);
+    followNow();
   }
 
   private final class LinkWatch implements PeerLink.Watch {
@@ -354,6 +353,11 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     @Override
     public boolean admits(Claim claim) {
       return directory.keeps(claim);
+    }
+
+    @Override
+    public long durableGroup() {
+      return groups.last();
     }
 
     @Override
@@ -382,10 +386,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   /** One line on why some peer refuses this node, or has not admitted it; null if none does. */
   public @Nullable String refusal() {
     Discovery seeking = discovery;
-    Stream<String> ofPeers =
-        links.values().stream()
-            .flatMap(line -> line.lanes().values().stream())
-            .flatMap(link -> Stream.ofNullable(link.refusal()));
+    Stream<String> ofPeers = links.all().flatMap(link -> Stream.ofNullable(link.refusal()));
     return Stream.concat(ofPeers, Stream.ofNullable(seeking == null ? null : seeking.refusal()))
         .findFirst()
         .map(Printable::line)
@@ -393,9 +394,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   }
 
   private boolean isConnected() {
-    return links.values().stream()
-        .flatMap(line -> line.lanes().values().stream())
-        .anyMatch(PeerLink::isGreeted);
+    return links.all().anyMatch(PeerLink::isGreeted);
   }
 
   @Override
@@ -408,17 +407,29 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
   public void send(int to, Message message) {
     RemovalGrace grace = directory.grace(to);
     Message allowed = grace == null ? message : grace.allowed(message);
-    if (allowed != null && links.containsKey(to)) {
+    if (allowed != null) {
       send(to, Lane.of(allowed), PeerCodec.encode(allowed));
     }
   }
 
-  private void send(int to, Lane lane, PeerFrame frame) {
-    PeerLanes line = links.get(to);
-    PeerLink link = line == null ? null : line.lanes().get(lane);
-    if (link != null) {
-      link.send(frame);
-    }
+  private void send(int to, Lane lane, PeerFrame.Builder frame) {
+    links.send(to, lane, frame.setDurableGroup(groups.last()));
+  }
+
+  /** Sends a frame to the peers that support {@code level}. Older ones would refuse it. */
+  private void broadcast(FeatureLevel level, PeerFrame.Builder frame) {
+    links.peers().stream()
+        .filter(peer -> directory.supports(peer, level))
+        .forEach(peer -> send(peer, Lane.CONTROL, frame));
+  }
+
+  @Override
+  public void durable(long group) {
+    groups.reached(group);
+  }
+
+  private void sendPulse() {
+    broadcast(FeatureLevel.V0_9, PeerFrame.newBuilder().setPulse(Pulse.getDefaultInstance()));
   }
 
   /** Tells all peers that the state here has {@code digest} after {@code slot}. */
@@ -428,16 +439,12 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
             .setSlot(slot)
             .setDigest(UnsafeByteOperations.unsafeWrap(digest.bytes()))
             .build();
-    PeerFrame frame = PeerFrame.newBuilder().setStateDigest(state).build();
-    links.keySet().forEach(peer -> send(peer, Lane.CONTROL, frame));
+    broadcast(FeatureLevel.V0_1, PeerFrame.newBuilder().setStateDigest(state));
   }
 
-  /** Tells the peers how full the disk here is. Version 0.2 would refuse the frame. */
+  /** Tells the peers how full the disk here is. */
   public void broadcastDisk(DiskReport report) {
-    PeerFrame frame = PeerFrame.newBuilder().setDiskReport(report).build();
-    links.keySet().stream()
-        .filter(peer -> directory.supports(peer, FeatureLevel.V0_3))
-        .forEach(peer -> send(peer, Lane.CONTROL, frame));
+    broadcast(FeatureLevel.V0_3, PeerFrame.newBuilder().setDiskReport(report));
   }
 
   @Override
@@ -447,7 +454,7 @@ public final class PeerNetwork implements PeerTransport, AutoCloseable {
     if (seeking != null) {
       seeking.close();
     }
-    links.values().forEach(PeerLanes::close);
+    links.peers().forEach(links::close);
     sockets.listener().close();
     sockets.verifier().close();
   }

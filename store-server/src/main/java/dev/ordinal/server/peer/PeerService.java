@@ -2,6 +2,7 @@ package dev.ordinal.server.peer;
 
 import com.google.common.cache.CacheBuilder;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.record.Digest;
@@ -10,15 +11,18 @@ import dev.ordinal.proto.peer.v1.PeerFrame;
 import dev.ordinal.proto.peer.v1.PeerGrpc;
 import dev.ordinal.proto.peer.v1.StateDigest;
 import dev.ordinal.server.membership.Claim;
+import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.NodeAddress;
 import dev.ordinal.server.net.NodesOnly;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +41,14 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   private static final int WAITING_LANES_OF_NAME_MAX = 8 * Lane.values().length;
 
   private static final int LOGGED_NODES_MAX = 1_024;
+  private static final Duration RIVAL_POLL = Duration.ofMillis(100);
+
+  /** A process that is heard this long after its successor's hello is still running. */
+  private static final Duration RIVAL_ALIVE_AFTER = Duration.ofSeconds(1);
+
+  /** A running process sends a frame every second, so one that is silent this long is gone. */
+  private static final Duration RIVAL_GONE_AFTER = Duration.ofMillis(2_500);
+
   private static final String PLAINTEXT = "accepted a node without a certificate";
 
   private final PeerIdentity self;
@@ -54,6 +66,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
    * off.
    */
   private final Map<Integer, Boot> newest = new ConcurrentHashMap<>();
+
+  private final Silence silence = new Silence();
 
   /** The lanes that are in use. */
   private final Map<InboundLane, Claim> admitted = new ConcurrentHashMap<>();
@@ -86,6 +100,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     return new InboundLane(answers, NodesOnly.callerName());
   }
 
+  Silence silence() {
+    return silence;
+  }
+
   /** The nodes that wait for an administrator, ascending by node. */
   List<Guest> applicants() {
     return waiting.values().stream()
@@ -115,6 +133,9 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     private int from;
     private @Nullable Incarnation disk;
     private @Nullable Boot start;
+    private String address = "";
+    private long durableGroup;
+    private long heardNanos;
     private boolean examined;
     private boolean ended;
 
@@ -145,8 +166,40 @@ final class PeerService extends PeerGrpc.PeerImplBase {
         reject(hello, flaw);
       } else if (!hold(hello)) {
         // Only after admission: a recorded boot can make the disk's real owner discard its log.
-        verifier.examine(hello, ofDisk -> greet(hello, ofDisk));
+        awaitEndOfRival(hello, System.nanoTime());
       }
+    }
+
+    /**
+     * A clone of a running node starts with the next boot count, like the node itself after a
+     * crash. So a new boot waits until it is clear whether the previous process is still running.
+     */
+    private void awaitEndOfRival(Hello hello, long arrivedNanos) {
+      if (ended) {
+        return;
+      }
+      InboundLane rival =
+          admitted.keySet().stream()
+              .filter(lane -> lane.precedes(hello))
+              .max(Comparator.comparingLong(lane -> lane.heardNanos - arrivedNanos))
+              .orElse(null);
+      if (rival == null || System.nanoTime() - rival.heardNanos > RIVAL_GONE_AFTER.toNanos()) {
+        verifier.examine(hello, ofDisk -> greet(hello, ofDisk));
+      } else if (rival.heardNanos - arrivedNanos > RIVAL_ALIVE_AFTER.toNanos()) {
+        String why =
+            "runs on a copy of a disk whose original is still running at %s: stop the copy";
+        reject(hello, Refusal.plain(why.formatted(rival.address)));
+      } else {
+        Runnable again = () -> awaitEndOfRival(hello, arrivedNanos);
+        var _ = EventLoops.current().schedule(again, RIVAL_POLL.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    }
+
+    /** Whether this lane belongs to an earlier boot of the disk in {@code hello}. */
+    private boolean precedes(Hello hello) {
+      return start != null
+          && PeerIdentity.disk(hello).equals(disk)
+          && start.boot() < hello.getBoot();
     }
 
     private Claim claim(Hello hello) {
@@ -200,10 +253,14 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       from = hello.getNode();
       disk = PeerIdentity.disk(hello);
       start = PeerIdentity.start(hello);
+      address = Refusal.quoted(hello.getAddress());
+      heardNanos = System.nanoTime();
       newest.put(from, PeerIdentity.start(hello));
       admitted.put(this, claim(hello));
       noteArrival(claim(hello));
-      Hello answer = self.answer(from, directory.members());
+      long seenGroup = verifier.groupOf(PeerIdentity.disk(hello));
+      Hello answer =
+          self.answer(from, directory.members()).toBuilder().setSeenGroup(seenGroup).build();
       answers.onNext(PeerFrame.newBuilder().setHello(answer).build());
       listeners.onChange.run();
     }
@@ -224,6 +281,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     private void receive(PeerFrame frame) {
       if (!Objects.equals(start, newest.get(from))) {
         refuse(Refusal.plain("has restarted since this connection was opened"));
+        return;
+      }
+      noteHeard(frame.getDurableGroup());
+      if (frame.hasPulse()) {
         return;
       }
       if (frame.hasStateDigest()) {
@@ -247,6 +308,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       PeerTransport.Inbound inbox = inbound.get();
       if (inbox != null) {
         inbox.received(from, message);
+      }
+    }
+
+    private void noteHeard(long group) {
+      heardNanos = System.nanoTime();
+      silence.heard(from);
+      if (group > durableGroup && disk != null && start != null) {
+        durableGroup = group;
+        verifier.reported(disk, start, group);
       }
     }
 

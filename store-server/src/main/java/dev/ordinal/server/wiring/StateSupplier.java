@@ -1,13 +1,13 @@
 package dev.ordinal.server.wiring;
 
 import dev.ordinal.common.Backoff;
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.log.Identity;
 import dev.ordinal.journal.store.StateOwner;
 import dev.ordinal.server.config.Members;
 import dev.ordinal.server.data.Formatting;
 import dev.ordinal.server.data.Repair;
 import dev.ordinal.server.net.EventLoops;
-import dev.ordinal.server.peer.Boot;
 import dev.ordinal.server.peer.PeerIdentity;
 import dev.ordinal.server.snapshot.SnapshotFetcher;
 import java.nio.file.Path;

@@ -279,7 +279,8 @@ public final class StoreServer implements AutoCloseable {
     PeerIdentity.Disk disk =
         new PeerIdentity.Disk(
             owner.incarnation(),
-            BootHistory.note(folder.bootHistory(), folder.log().boot()),
+            BootHistory.note(
+                folder.bootHistory(), folder.log().boot(), folder.recovered().writeGroup()),
             folder.profile().label());
     EtcdSettings etcd = config.etcd();
     boolean tls = config.tls().clients().credentials() != null;

@@ -168,7 +168,7 @@ class FlippedBytesIT {
       new Repair(dir, _ -> {}).run();
       try (DataFolder data = new DataFolder(node, StateMemory.SMALL, Stores.DIRECT, _ -> {})) {
         assertThat(data.profile()).isEqualTo(Profile.SMALL);
-        assertThat(BootHistory.note(data.bootHistory(), data.log().boot())).isNotEmpty();
+        assertThat(BootHistory.note(data.bootHistory(), data.log().boot(), 0)).isNotEmpty();
         readAll(data.log(), data.recovered());
         LogReplay.run(data.journal(), data.log(), data.recovered());
         check(data.journal());

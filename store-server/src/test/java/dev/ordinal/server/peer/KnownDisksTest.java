@@ -2,6 +2,8 @@ package dev.ordinal.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.consensus.disk.Boot;
+import dev.ordinal.consensus.log.SealedText;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.proto.peer.v1.Hello;
 import dev.ordinal.server.net.HostPort;
@@ -86,6 +88,27 @@ class KnownDisksTest {
   }
 
   @Test
+  void savedWriteGroupsAreRememberedAfterARestartOfThisNode() {
+    Boot seen = new Boot(7, 70, 100);
+    disks.refusalOf(hello(MEMBER, List.of(seen)));
+    disks.reported(new Incarnation(0, MEMBER), seen, 120);
+    disks.save();
+    load();
+
+    assertThat(disks.refusalOf(hello(MEMBER, List.of(seen, new Boot(8, 80, 119))))).isNotNull();
+    assertThat(disks.refusalOf(hello(MEMBER, List.of(seen, new Boot(8, 81, 120))))).isNull();
+  }
+
+  @Test
+  void theFileOfAReleaseWithoutWriteGroupsIsRead() throws IOException {
+    Files.writeString(dir.resolve("disks"), SealedText.seal(new UUID(0, MEMBER) + " 7 70\n"));
+    load();
+
+    assertThat(disks.refusalOf(start(MEMBER, 6, 60))).isNotNull();
+    assertThat(disks.refusalOf(start(MEMBER, 7, 70))).isNull();
+  }
+
+  @Test
   void membersAreRememberedHoweverManyOthersCome() {
     disks.refusalOf(start(MEMBER, 7, 70));
     for (int other = 1; other <= KnownDisks.OTHERS_MAX + 1; other++) {
@@ -122,6 +145,10 @@ class KnownDisksTest {
   private static Hello start(int disk, long boot, long process, Boot... earlier) {
     List<Boot> starts = new ArrayList<>(List.of(earlier));
     starts.add(new Boot(boot, process));
+    return hello(disk, starts);
+  }
+
+  private static Hello hello(int disk, List<Boot> starts) {
     PeerIdentity.Disk with = new PeerIdentity.Disk(new UUID(0, disk), starts, "small");
     HostPort nowhere = new HostPort("127.0.0.1", 1);
     NodeAddress address = new NodeAddress(nowhere, nowhere);

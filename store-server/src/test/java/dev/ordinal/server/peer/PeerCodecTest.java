@@ -19,7 +19,7 @@ class PeerCodecTest {
     RandomMessages messages = new RandomMessages(new Random(1));
     for (int number = 1; number <= 500; number++) {
       Message message = messages.next();
-      PeerFrame received = PeerFrame.parseFrom(PeerCodec.encode(message).toByteArray());
+      PeerFrame received = PeerFrame.parseFrom(PeerCodec.encode(message).build().toByteArray());
       assertThat(PeerCodec.decode(received)).as("message %d", number).isEqualTo(message);
       seen.add(message.getClass());
     }

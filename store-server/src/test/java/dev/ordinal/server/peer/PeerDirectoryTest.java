@@ -2,6 +2,7 @@ package dev.ordinal.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.quorum.Configuration;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.journal.settings.FeatureLevel;

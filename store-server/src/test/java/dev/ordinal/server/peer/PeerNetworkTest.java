@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.ordinal.common.ListenFailure;
 import dev.ordinal.consensus.core.Ballot;
 import dev.ordinal.consensus.core.Message;
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.driver.PeerTransport;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
@@ -129,12 +130,12 @@ class PeerNetworkTest {
   void whatAPeerThatDoesNotReadCannotTakeIsDropped() {
     Outbox outbox = new Outbox();
     for (int i = 0; i < Outbox.FRAMES_MAX; i++) {
-      assertThat(outbox.offer(PeerCodec.encode(new Message.Want(i, false, 1)))).isTrue();
+      assertThat(outbox.offer(frame(new Message.Want(i, false, 1)))).isTrue();
     }
-    assertThat(outbox.offer(PeerCodec.encode(new Message.Want(99, false, 1)))).isFalse();
+    assertThat(outbox.offer(frame(new Message.Want(99, false, 1)))).isFalse();
     outbox.clear();
-    assertThat(outbox.offer(PeerCodec.encode(accept(1, 9 << 20)))).isTrue();
-    assertThat(outbox.offer(PeerCodec.encode(new Message.Want(1, false, 1)))).isFalse();
+    assertThat(outbox.offer(frame(accept(1, 9 << 20)))).isTrue();
+    assertThat(outbox.offer(frame(new Message.Want(1, false, 1)))).isFalse();
   }
 
   @Test
@@ -249,23 +250,72 @@ class PeerNetworkTest {
   }
 
   @Test
-  void aDiskThatIsStartedAgainElsewhereEndsTheFirst() {
+  void aCloneBesideItsOriginalIsRefusedAndTheOriginalGoesOn() {
     PeerNetwork two = network(identity(2), ANY, Map.of(1, NOWHERE), inboxOfTwo);
-    PeerNetwork first = network(identity(1), ANY, Map.of(2, two.listening()), inboxOfOne);
-    awaitConnected(first, inboxOfTwo);
+    PeerNetwork original = network(identity(1), ANY, Map.of(2, two.listening()), inboxOfOne);
+    awaitConnected(original, inboxOfTwo);
     PeerIdentity copy = identity(1, disk(DISK.incarnation(), 6));
-    PeerNetwork second = network(copy, ANY, Map.of(2, two.listening()), inboxOfOne);
-    inboxOfTwo.messages.clear();
-    awaitConnected(second, inboxOfTwo);
+    PeerNetwork clone = network(copy, ANY, Map.of(2, two.listening()), new Inbox());
 
-    Message late = new Message.Want(666, false, 1);
+    Message vote = new Message.Want(666, false, 1);
     await()
         .until(() -> {
-          first.send(2, late);
-          return !doubts.isEmpty();
+          clone.send(2, vote);
+          awaitConnected(original, inboxOfTwo);
+          return clone.refusal() != null;
         });
-    assertThat(doubts.peek()).startsWith("this node runs on an older copy");
-    assertThat(inboxOfTwo.has(late)).isFalse();
+    assertThat(clone.refusal()).contains("whose original is still running");
+    assertThat(inboxOfTwo.has(vote)).isFalse();
+    assertThat(doubts).isEmpty();
+  }
+
+  @Test
+  void aSnapshotOfARunningDiskIsRefusedAndTheDiskItselfIsNot() {
+    PeerNetwork two = network(identity(2), ANY, Map.of(1, NOWHERE), inboxOfTwo);
+    Boot first = new Boot(5, 5, 10);
+    writeAndStop(two, 20, first);
+
+    PeerNetwork reverted = network(bootedAs(first, new Boot(6, 6, 19)), two);
+    await().until(() -> !doubts.isEmpty());
+    assertThat(doubts.peek()).endsWith("it started with 19 log writes, but 20 were durable");
+    open.remove(reverted);
+    reverted.close();
+
+    awaitConnected(network(bootedAs(first, new Boot(6, 7, 20)), two), inboxOfTwo);
+  }
+
+  @Test
+  void aMachineThatIsRevertedWithItsMemoryNoticesThat() {
+    PeerNetwork two = network(identity(2), ANY, Map.of(1, NOWHERE), inboxOfTwo);
+    Boot boot = new Boot(5, 5, 10);
+    writeAndStop(two, 20, boot);
+
+    PeerNetwork _ = network(bootedAs(boot), two);
+
+    await().until(() -> !doubts.isEmpty());
+    assertThat(doubts.peek())
+        .isEqualTo("this node has gone back in time: it has 10 log writes, but 20 were durable");
+  }
+
+  /** Node 1 runs as {@code boot} until {@code witness} has seen it write {@code group}. */
+  private void writeAndStop(PeerNetwork witness, long group, Boot boot) {
+    PeerNetwork one = network(bootedAs(boot), witness);
+    one.durable(group);
+    awaitConnected(one, inboxOfTwo);
+    open.remove(one);
+    one.close();
+  }
+
+  private PeerNetwork network(PeerIdentity one, PeerNetwork two) {
+    return network(one, ANY, Map.of(2, two.listening()), inboxOfOne);
+  }
+
+  private static PeerIdentity bootedAs(Boot... boots) {
+    return identity(1, new PeerIdentity.Disk(DISK.incarnation(), List.of(boots), "small"));
+  }
+
+  private static PeerFrame frame(Message message) {
+    return PeerCodec.encode(message).build();
   }
 
   @Test

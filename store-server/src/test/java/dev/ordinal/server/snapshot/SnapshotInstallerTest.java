@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.consensus.core.LogChange;
 import dev.ordinal.consensus.core.RecoveredState;
+import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.entry.Entry;
 import dev.ordinal.consensus.entry.EntryHash;
 import dev.ordinal.consensus.entry.LoggedEntry;
@@ -24,7 +25,6 @@ import dev.ordinal.journal.validation.Horizon;
 import dev.ordinal.proto.peer.v1.SnapshotManifest;
 import dev.ordinal.server.net.EventLoops;
 import dev.ordinal.server.net.NodeAddress;
-import dev.ordinal.server.peer.Boot;
 import dev.ordinal.server.peer.PeerIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
