@@ -17,6 +17,7 @@ import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.local.LocalTls;
+import dev.ordinal.testbed.Ordinal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,6 +86,16 @@ class ChaosIT {
       run(seed, cluster, "kill-leader,cut-leader,break-connections,lose-disk", 3, 1);
     } finally {
       System.clearProperty(TlsSettings.CERTIFICATE);
+    }
+  }
+
+  /** Other tests spare the optimising compiler, so they would miss a flag that makes it err. */
+  @Tag("store")
+  @Tag("heavy")
+  @Test
+  void everyPromiseIsKeptWithTheReleasedFlagsAndCompilers(TestInfo test) throws Exception {
+    try (ChaosCluster cluster = ProcessCluster.start(Ordinal.asReleased(), 3, folder)) {
+      run(Seed.of(3, test), cluster, "kill-follower", 8, 20);
     }
   }
 

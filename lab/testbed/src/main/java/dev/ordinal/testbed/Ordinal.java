@@ -55,6 +55,11 @@ public final class Ordinal {
     return new Launcher(words, List.of());
   }
 
+  /** Returns a launcher with the flags and compilers that users get, also if nothing is measured. */
+  public static Launcher asReleased() {
+    return new Launcher(List.of("env", "ORDINAL_BRIEF=", script().toString()), List.of());
+  }
+
   /** Returns the command for a verb and its arguments. */
   public static ProcessBuilder command(String... words) {
     return new ProcessBuilder(launcher().command(List.of(words)));
