@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @Tag("system")
 class SystemSweepIT {
   /** Together with those of the planted bugs, these seeds reach every rare event. */
-  private static final List<Long> RARE_SEEDS = List.of(2L, 10L, 18L, 192L, 304L, 366L);
+  private static final List<Long> RARE_SEEDS = List.of(2L, 10L, 18L, 49L, 192L, 238L, 304L, 366L);
 
   private static final int SEARCHED_MAX = 1_000;
 
