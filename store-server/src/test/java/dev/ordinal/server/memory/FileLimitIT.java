@@ -16,6 +16,7 @@ import dev.ordinal.server.testing.TestCluster;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class FileLimitIT {
       int peerPort = members.member(1).peers().port();
       for (int port : List.of(clientPort, peerPort, otherPorts.get(0), otherPorts.get(1))) {
         for (int i = 0; i < FILES * 2 / 3; i++) {
-          leaked.add(new Socket("127.0.0.1", port));
+          leaked.add(new Socket(InetAddress.ofLiteral("127.0.0.1"), port));
         }
       }
       assertThat(write()).as("a new client is served").isPositive();

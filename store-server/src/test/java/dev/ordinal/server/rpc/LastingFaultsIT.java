@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A client's subscription, mirror and pool watch on a follower that has a fault for good. */
 @Tag("store")
+@SuppressWarnings("NullAway.Init") // each test begins by starting its own cluster
 class LastingFaultsIT {
   private static final List<Key> NODES = List.of(Key.of("node/"));
   private static final int PACKET_BYTES_MAX = 1_500;

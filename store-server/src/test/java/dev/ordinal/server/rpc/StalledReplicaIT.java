@@ -46,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a replica that makes no progress tells its probes and its streams. */
 @Tag("store")
+@SuppressWarnings("NullAway.Init") // each test begins by starting its own cluster
 class StalledReplicaIT {
   private final HttpClient http = HttpClient.newHttpClient();
   private final List<HeldLog> logs = Stream.generate(HeldLog::new).limit(3).toList();

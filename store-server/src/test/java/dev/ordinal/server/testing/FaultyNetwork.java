@@ -80,7 +80,7 @@ public final class FaultyNetwork implements AutoCloseable {
 
   private void relay(HostPort advertised, int node, HostPort real) {
     try {
-      ServerSocket door = new ServerSocket(advertised.port(), 0, InetAddress.getByName(HOST));
+      ServerSocket door = new ServerSocket(advertised.port(), 0, InetAddress.ofLiteral(HOST));
       sockets.add(door);
       untilClosed(() -> {
         while (true) {
@@ -98,7 +98,7 @@ public final class FaultyNetwork implements AutoCloseable {
     try (caller;
         Socket replica = new Socket()) {
       sockets.addAll(List.of(caller, replica));
-      replica.connect(new InetSocketAddress(HOST, real.port()));
+      replica.connect(new InetSocketAddress(InetAddress.ofLiteral(HOST), real.port()));
       untilClosed(() -> copy(replica, node, caller, from));
       copy(caller, from, replica, node);
     }
