@@ -304,12 +304,7 @@ class BackupServiceIT {
     assertThat(saved.end()).isEqualTo(2);
     assertThat(restored(saved).settings().level()).isEqualTo(FeatureLevel.V0_4);
     saved.catchUp(store.channel(1));
-    // The backup has the level that pools need. A restored store raises it by itself.
-    LogicalState now = LogicalState.of(journal());
-    Interlude.Settings settings =
-        new Interlude.Settings(
-            FeatureLevel.V0_7, now.settings().quotaBytes(), now.settings().retention());
-    assertThat(restored(saved)).isEqualTo(new LogicalState(now.rows(), now.leases(), settings));
+    assertThat(restored(saved)).isEqualTo(presentAt(FeatureLevel.V0_7));
   }
 
   @Test
@@ -336,7 +331,15 @@ class BackupServiceIT {
 
     assertThat(saved.end()).isEqualTo(2);
     saved.catchUp(store.channel(1));
-    assertThat(restored(saved)).isEqualTo(LogicalState.of(journal()));
+    assertThat(restored(saved)).isEqualTo(presentAt(FeatureLevel.V0_8));
+  }
+
+  /** A backup that an older program began has the level that its pools need, and no higher one. */
+  private LogicalState presentAt(FeatureLevel level) {
+    LogicalState now = LogicalState.of(journal());
+    Interlude.Settings settings =
+        new Interlude.Settings(level, now.settings().quotaBytes(), now.settings().retention());
+    return new LogicalState(now.rows(), now.leases(), settings);
   }
 
   private LogicalState restored(SavedStore saved) {
