@@ -82,7 +82,12 @@ record PlantedBug(
             Kind.LEAKED),
         ofPools("M36 an overcommitted pool admits ordinary allocations", Kind.MISFIT),
         ofPools("M37 a move takes a row off its lease", Kind.WRONG_END),
-        ofPools("M38 clearing a pool leaves one of several holders", Kind.WRONG_EFFECT));
+        ofPools("M38 clearing a pool leaves one of several holders", Kind.WRONG_EFFECT),
+        bug(
+            "M49 subscribers stay on a replica that is cut off",
+            List.of(),
+            List.of(),
+            "broken-link"));
   }
 
   private static PlantedBug ofPools(String name, Kind anomaly) {
