@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -62,7 +63,7 @@ class MovedReplicaIT {
       int follower = Servers.awaitLeader(client) % NODES.size() + 1;
       Servers.awaitOrder(client, address(follower), commit(client));
       for (String host : List.of("127.0.0.2", "127.0.0.3")) {
-        replicas.get(follower).destroyForcibly().waitFor();
+        Objects.requireNonNull(replicas.get(follower)).destroyForcibly().waitFor();
         OrderId missed = commit(client);
         publish(follower, host);
         start(processes, follower);

@@ -4,12 +4,14 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.cluster.ProcessCluster;
+import dev.ordinal.client.MemberList;
 import dev.ordinal.local.ReplicaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Snapshots of a running replica's disk, as of a virtual machine. They need a process cluster. */
 final class CopiedDisks {
@@ -41,6 +43,7 @@ final class CopiedDisks {
 
   private static Harm startClone(FaultScene scene) throws IOException {
     Machine original = scene.follower();
+    String incarnation = incarnation(scene, original);
     ReplicaProcess clone =
         ((ProcessCluster) scene.cluster()).startClone(original.node(), snapshot(original));
     try {
@@ -55,8 +58,22 @@ final class CopiedDisks {
         "started a clone of node " + original.node(),
         () -> {
           clone.kill();
+          scene.awaitHealthy();
+          if (!incarnation(scene, original).equals(incarnation)) {
+            throw new IllegalStateException(
+                "node %d lost its log and its vote because of its clone"
+                    .formatted(original.node()));
+          }
           return serves(clone);
         });
+  }
+
+  /** It changes if the member has to join again. */
+  private static String incarnation(FaultScene scene, Machine machine) {
+    return scene.list().members().stream()
+        .filter(member -> member.node() == machine.node())
+        .map(MemberList.Member::incarnation)
+        .collect(Collectors.joining());
   }
 
   private static boolean serves(ReplicaProcess clone) throws IOException {

@@ -74,8 +74,8 @@ final class DoubleFaults {
   }
 
   /**
-   * {@code forgetful} returns to {@code copy}, and so loses what it has committed with the leader.
-   * All other followers are behind.
+   * {@code forgetful} returns to {@code copy}, and so loses what it has committed in the smallest
+   * majority. The rest of that majority is killed, and all other followers are behind.
    */
   static Harm meetOldDisk(FaultScene scene, Machine forgetful, Path copy) throws IOException {
     scene.awaitHealthy();
@@ -83,20 +83,25 @@ final class DoubleFaults {
       MemberFaults.lead(scene, scene.follower());
     }
     Machine leader = scene.leader();
-    List<Machine> ahead = List.of(leader, forgetful);
-    List<Machine> behind = scene.drawn().stream().filter(each -> !ahead.contains(each)).toList();
+    List<Machine> behind =
+        scene.followers().stream()
+            .filter(each -> !each.equals(forgetful))
+            .limit(scene.spare())
+            .toList();
+    List<Machine> ahead = scene.drawn().stream().filter(each -> !behind.contains(each)).toList();
+    List<Machine> witnesses = ahead.stream().filter(each -> !each.equals(forgetful)).toList();
     scene.between(behind, ahead, NetworkFaults.both(new LinkState.Cut()));
     scene.awaitOrders(leader, ORDERS);
     DiskFaults.restore(forgetful, copy);
-    leader.kill();
+    witnesses.forEach(Machine::kill);
     // What the leader had sent is still under way to those who are behind: it gets lost.
     scene.between(behind, ahead, Network::reset);
     scene.cluster().network().heal();
     forgetful.start();
     scene.awaitAnswer(forgetful);
     return Harm.certain(
-        "restored an old disk of node %d, and killed node %d, which alone had newer data"
-            .formatted(forgetful.node(), leader.node()),
-        leader::start);
+        "restored an old disk of node %d, and killed %s, which alone had newer data"
+            .formatted(forgetful.node(), FaultScene.names(witnesses)),
+        () -> witnesses.forEach(Machine::start));
   }
 }
