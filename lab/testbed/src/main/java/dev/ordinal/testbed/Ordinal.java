@@ -55,7 +55,9 @@ public final class Ordinal {
     return new Launcher(words, List.of());
   }
 
-  /** Returns a launcher with the flags and compilers that users get, also if nothing is measured. */
+  /**
+   * Returns a launcher with the flags and compilers that users get, also if nothing is measured.
+   */
   public static Launcher asReleased() {
     return new Launcher(List.of("env", "ORDINAL_BRIEF=", script().toString()), List.of());
   }
