@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import dev.ordinal.common.Backoff;
 import dev.ordinal.common.Host;
+import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
@@ -165,15 +166,25 @@ final class Calls {
           failedBefore ? replicas.channelAfterFailure(address) : replicas.channel(address);
       boolean connected = channel.getState(false) == ConnectivityState.READY;
       askedNanos = loop.nanoTime();
+      ClientCall<Q, R> call = channel.newCall(method, loop.deadline(attemptTimeout(connected)));
+      Runnable leave = () -> call.cancel("another replica leads", null);
+      if (route == Route.LEADER) {
+        replicas.leaderCheck().watch(address, leave);
+      }
+      Runnable onReply =
+          () -> {
+            replicas.leaderCheck().forget(leave);
+            patience.answered(askedNanos, loop.nanoTime());
+          };
+      Consumer<RpcStatus> onStatus =
+          status -> {
+            replicas.leaderCheck().forget(leave);
+            orEnd(future, () -> onFailure(address, status.failure(address)));
+          };
       ClientCalls.asyncUnaryCall(
-          channel.newCall(method, loop.deadline(attemptTimeout(connected))),
+          call,
           request,
-          new Answer<>(
-              future,
-              () -> patience.answered(askedNanos, loop.nanoTime()),
-              status ->
-                  loop.run(
-                      () -> orEnd(future, () -> onFailure(address, status.failure(address))))));
+          new Answer<>(future, onReply, status -> loop.run(() -> onStatus.accept(status))));
     }
 
     /** A timeout that has grown still leaves some time for one more replica. */

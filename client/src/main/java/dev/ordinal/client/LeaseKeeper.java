@@ -286,6 +286,7 @@ final class LeaseKeeper {
   private final class Stream implements StreamObserver<KeepAliveReply> {
     private final String address;
     private final StreamObserver<KeepAliveRequest> requests;
+    private final Runnable leaveReplaced = () -> leave("another replica leads");
     private List<HeldLease> asked = List.of();
     private long askedNanos;
     private boolean ended;
@@ -317,6 +318,7 @@ final class LeaseKeeper {
         lease.sent(now);
         request.addLeases(lease.id());
       }
+      replicas.leaderCheck().watch(address, leaveReplaced);
       requests.onNext(request.build());
     }
 
@@ -331,6 +333,7 @@ final class LeaseKeeper {
       }
       List<HeldLease> answered = asked;
       asked = List.of();
+      replicas.leaderCheck().forget(leaveReplaced);
       patience.answered(askedNanos, loop.nanoTime());
       backoff.reset();
       refusal = null;
@@ -411,6 +414,7 @@ final class LeaseKeeper {
 
     private void detach() {
       ended = true;
+      replicas.leaderCheck().forget(leaveReplaced);
       asked.forEach(HeldLease::unanswered);
       asked = List.of();
       if (this == stream) {

@@ -48,6 +48,7 @@ final class Replicas {
   private final List<ManagedChannel> retired = new ArrayList<>();
 
   private final SlowestAnswer slowest = new SlowestAnswer();
+  private final LeaderCheck leaderCheck;
   private String leader;
   private String reader;
 
@@ -70,6 +71,7 @@ final class Replicas {
     this.leader = known.get(0);
     this.reader = known.get(readerIndex % known.size());
     this.shown = ownCertificates();
+    this.leaderCheck = new LeaderCheck(loop, this);
   }
 
   /** The timeout for a commit at one replica, before failing over. */
@@ -117,6 +119,18 @@ final class Replicas {
   /** Where commits and linearizable reads go: the leader, or the next guess. */
   String leader() {
     return leader;
+  }
+
+  LeaderCheck leaderCheck() {
+    return leaderCheck;
+  }
+
+  boolean knowsSeveral() {
+    return known.size() > 1;
+  }
+
+  List<String> othersThan(String address) {
+    return known.stream().filter(each -> !each.equals(address)).toList();
   }
 
   /** Where other reads go. */

@@ -7,7 +7,6 @@ import dev.ordinal.proto.store.v1.StoreGrpc;
 import dev.ordinal.proto.store.v1.TaggedOutcome;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
@@ -37,6 +36,8 @@ final class StreamPath implements CommitPath {
   private final Events events;
   private final ClientLoop loop;
   private final AdaptiveTimeout patience;
+  private final LeaderCheck leaderCheck;
+  private final Runnable leave = () -> abandon("another replica leads");
   private final ClientCall<CommitFrame, CommitReplyFrame> call;
 
   /** By tag, in the order of sending. */
@@ -58,16 +59,16 @@ final class StreamPath implements CommitPath {
   private boolean ended;
 
   StreamPath(
-      String address,
-      ManagedChannel channel,
-      ClientLoop loop,
-      Events events,
-      AdaptiveTimeout patience) {
+      String address, Replicas replicas, ClientLoop loop, Events events, AdaptiveTimeout patience) {
     this.patience = patience;
     this.address = address;
     this.events = events;
     this.loop = loop;
-    this.call = channel.newCall(StoreGrpc.getCommitStreamMethod(), CallOptions.DEFAULT);
+    this.leaderCheck = replicas.leaderCheck();
+    this.call =
+        replicas
+            .channelAfterFailure(address)
+            .newCall(StoreGrpc.getCommitStreamMethod(), CallOptions.DEFAULT);
   }
 
   @Override
@@ -121,6 +122,11 @@ final class StreamPath implements CommitPath {
     if (first != oldest) {
       oldest = first;
       waitingSinceNanos = loop.nanoTime();
+      if (first == NONE) {
+        leaderCheck.forget(leave);
+      } else {
+        leaderCheck.watch(address, leave);
+      }
     }
   }
 
@@ -197,6 +203,7 @@ final class StreamPath implements CommitPath {
 
   private void end(String reason, CommitAnswer toLastFrame) {
     ended = true;
+    leaderCheck.forget(leave);
     List<PendingCommit> lost = new ArrayList<>(unanswered.values());
     lost.sort(Comparator.comparingLong(PendingCommit::tag));
     unanswered.clear();

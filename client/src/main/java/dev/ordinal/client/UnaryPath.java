@@ -62,7 +62,9 @@ final class UnaryPath implements CommitPath {
           channel.newCall(StoreGrpc.getCommitMethod(), loop.deadline(timeout));
       commit.sent(0);
       unanswered.put(commit, call);
-      call.start(new Reply(commit), new Metadata());
+      Runnable leave = () -> call.cancel("another replica leads", null);
+      replicas.leaderCheck().watch(address, leave);
+      call.start(new Reply(commit, leave), new Metadata());
       call.request(2);
       call.sendMessage(CommitMessages.request(commit));
       call.halfClose();
@@ -97,11 +99,13 @@ final class UnaryPath implements CommitPath {
   /** The reply to one transaction. */
   private final class Reply extends ClientCall.Listener<CommitReply> {
     private final PendingCommit commit;
+    private final Runnable leave;
     private final long sentNanos = loop.nanoTime();
     private @Nullable CommitReply reply;
 
-    Reply(PendingCommit commit) {
+    Reply(PendingCommit commit, Runnable leave) {
       this.commit = commit;
+      this.leave = leave;
     }
 
     @Override
@@ -116,6 +120,7 @@ final class UnaryPath implements CommitPath {
               ? new CommitAnswer.Final(OutcomeCodec.outcome(reply))
               : new RpcStatus(status, trailers).commitAnswer(address);
       loop.run(() -> {
+        replicas.leaderCheck().forget(leave);
         if (answer instanceof CommitAnswer.Final) {
           patience.answered(sentNanos, loop.nanoTime());
         } else if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {

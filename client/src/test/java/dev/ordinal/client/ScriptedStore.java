@@ -7,6 +7,7 @@ import dev.ordinal.proto.store.v1.CommitReply;
 import dev.ordinal.proto.store.v1.CommitReplyFrame;
 import dev.ordinal.proto.store.v1.CommitRequest;
 import dev.ordinal.proto.store.v1.Committed;
+import dev.ordinal.proto.store.v1.LeaderHint;
 import dev.ordinal.proto.store.v1.Member;
 import dev.ordinal.proto.store.v1.OpenSessionReply;
 import dev.ordinal.proto.store.v1.OpenSessionRequest;
@@ -293,6 +294,7 @@ final class ScriptedStore extends StoreGrpc.StoreImplBase implements AutoCloseab
         StatusReply.newBuilder()
             .setNode(1)
             .setRole(StatusReply.Role.LEADER)
+            .setLeader(LeaderHint.newBuilder().setAddress(address()))
             .setCurrentOrder(journal.lastOrder())
             .addAllMembers(
                 members.stream()

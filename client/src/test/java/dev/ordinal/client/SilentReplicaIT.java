@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.ordinal.proto.store.v1.Heartbeat;
 import dev.ordinal.proto.store.v1.Progress;
+import dev.ordinal.proto.store.v1.ReadReply;
 import dev.ordinal.proto.store.v1.ReadRequest;
 import dev.ordinal.proto.store.v1.SubscribeReply;
 import io.grpc.Context;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +72,36 @@ class SilentReplicaIT {
       return journal.read(read);
     });
     assertThat(client.snapshot().get(Key.of("absent"))).isEmpty();
+  }
+
+  @Test
+  void aSilentLeaderIsLeftBeforeItsTimeoutOnceAnotherReplicaLeads() {
+    CompletableFuture<Long> millisLeft = new CompletableFuture<>();
+    Context.CancellationListener noteEnd =
+        call -> millisLeft.complete(call.getDeadline().timeRemaining(TimeUnit.MILLISECONDS));
+    Function<ReadRequest, ReadReply> silentOnce =
+        read -> {
+          Context.current().addListener(noteEnd, Runnable::run);
+          var unused = millisLeft.join();
+          return journal.read(read);
+        };
+    try (ScriptedStore other = new ScriptedStore(journal)) {
+      List<String> members = List.of(store.address(), other.address());
+      try (OrdinalClient both = OrdinalClient.builder(members).build()) {
+        // It connects first, because an attempt without a connection is short anyway.
+        readAtLeader(both);
+        for (ScriptedStore each : List.of(store, other)) {
+          each.tellMembers(members);
+          each.readBy(silentOnce);
+        }
+        readAtLeader(both);
+      }
+    }
+    assertThat(millisLeft.join()).as("the attempt was cancelled, not expired").isGreaterThan(100);
+  }
+
+  private static void readAtLeader(OrdinalClient client) {
+    var unused = client.transact(transaction -> transaction.get(Key.of("absent")));
   }
 
   private CompletableFuture<OrderId> subscribe() {

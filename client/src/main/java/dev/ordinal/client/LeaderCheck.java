@@ -1,0 +1,134 @@
+package dev.ordinal.client;
+
+import dev.ordinal.common.Backoff;
+import dev.ordinal.proto.store.v1.StatusReply;
+import dev.ordinal.proto.store.v1.StatusRequest;
+import dev.ordinal.proto.store.v1.StoreGrpc;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Asks another replica who leads, while a request waits at the presumed leader. A leader that is
+ * frozen or cut off closes no connection. The store replaces it much sooner than the request would
+ * time out, and a shorter timeout would abandon a leader that is merely slow. Confined to the loop.
+ */
+final class LeaderCheck {
+  /** The store replaces no silent leader sooner. */
+  private static final Duration SUSPECT_AFTER = Duration.ofMillis(400);
+
+  private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
+
+  private record Waiting(String address, long sinceNanos) {}
+
+  private final ClientLoop loop;
+  private final Replicas replicas;
+  private final Backoff pauses;
+
+  /** By the action that leaves the replica, oldest first. */
+  private final Map<Runnable, Waiting> requests = new LinkedHashMap<>();
+
+  private boolean isScheduled;
+  private int turn;
+
+  LeaderCheck(ClientLoop loop, Replicas replicas) {
+    this.loop = loop;
+    this.replicas = replicas;
+    this.pauses = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(1), loop.host().random());
+  }
+
+  /**
+   * From now on a request waits at {@code address}. Runs {@code leave} if another replica leads.
+   */
+  void watch(String address, Runnable leave) {
+    forget(leave);
+    if (replicas.knowsSeveral()) {
+      requests.put(leave, new Waiting(address, loop.nanoTime()));
+      checkAfter(SUSPECT_AFTER);
+    }
+  }
+
+  /** The request of {@code leave} has ended. */
+  void forget(Runnable leave) {
+    requests.remove(leave);
+  }
+
+  private void checkAfter(Duration delay) {
+    if (!isScheduled) {
+      isScheduled = true;
+      loop.after(delay, this::check);
+    }
+  }
+
+  private void check() {
+    isScheduled = false;
+    Waiting oldest = requests.isEmpty() ? null : requests.values().iterator().next();
+    long waited = oldest == null ? 0 : loop.nanoTime() - oldest.sinceNanos();
+    if (oldest != null && waited >= SUSPECT_AFTER.toNanos()) {
+      checkAfter(pauses.next());
+      ask(oldest.address());
+      return;
+    }
+    pauses.reset();
+    if (oldest != null) {
+      checkAfter(SUSPECT_AFTER.minusNanos(waited));
+    }
+  }
+
+  private void ask(String suspect) {
+    List<String> others = replicas.othersThan(suspect);
+    if (!others.isEmpty()) {
+      turn = (turn + 1) % others.size();
+      ClientCalls.asyncUnaryCall(
+          replicas
+              .channel(others.get(turn))
+              .newCall(StoreGrpc.getStatusMethod(), loop.deadline(ANSWER_MAX)),
+          StatusRequest.getDefaultInstance(),
+          new Answer(suspect));
+    }
+  }
+
+  /** An address that no member has may be another name of the leader, so it is given its time. */
+  private void leaveIfReplaced(String suspect, StatusReply status) {
+    String leader = status.getLeader().getAddress();
+    boolean isMember =
+        status.getMembersList().stream().anyMatch(member -> member.getAddress().equals(suspect));
+    if (!isMember || !Address.isOne(leader) || leader.equals(suspect)) {
+      return;
+    }
+    replicas.hinted(suspect, leader);
+    List<Runnable> leaving = new ArrayList<>(requests.keySet());
+    for (Runnable leave : leaving) {
+      Waiting waiting = requests.get(leave);
+      if (waiting != null && waiting.address().equals(suspect)) {
+        forget(leave);
+        leave.run();
+      }
+    }
+  }
+
+  private final class Answer implements StreamObserver<StatusReply> {
+    private final String suspect;
+
+    Answer(String suspect) {
+      this.suspect = suspect;
+    }
+
+    @Override
+    public void onNext(StatusReply status) {
+      loop.run(() -> leaveIfReplaced(suspect, status));
+    }
+
+    @Override
+    public void onError(Throwable error) {
+      // The next check asks another replica.
+    }
+
+    @Override
+    public void onCompleted() {}
+  }
+}
