@@ -20,11 +20,10 @@ final class Pace {
   private long windowEnd;
   private long slowestInWindow = NO_STEP;
 
-  /** Starts with a step that took {@code firstTicks}. */
+  /** Starts with the estimate {@code firstTicks}, which the first step replaces. */
   Pace(Local local, long firstTicks) {
     this.local = local;
     this.ticks = bounded(local.timing(), firstTicks);
-    openWindow();
   }
 
   /** The time that a timeout must allow for a step of {@code stepTicks}. */
@@ -51,12 +50,8 @@ final class Pace {
     if (local.ticks().now() >= windowEnd && slowestInWindow != NO_STEP) {
       ticks = slowestInWindow;
       slowestInWindow = NO_STEP;
-      openWindow();
+      windowEnd = local.ticks().now() + local.timing().electionTicksMax() + allowance();
     }
-  }
-
-  private void openWindow() {
-    windowEnd = local.ticks().now() + local.timing().electionTicksMax() + allowance();
   }
 
   private static long bounded(Timing timing, long stepTicks) {

@@ -53,7 +53,7 @@ final class Setbacks {
 
   /** How long this replica waits for others to campaign, once a quorum would elect it. */
   long yieldTicks() {
-    return isForgotten() ? 0 : timeout() << Math.min(count - 1, YIELD_DOUBLINGS_MAX);
+    return isReluctant() ? timeout() << Math.min(count - 1, YIELD_DOUBLINGS_MAX) : 0;
   }
 
   /**

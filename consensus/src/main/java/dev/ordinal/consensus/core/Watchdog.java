@@ -4,6 +4,7 @@ import dev.ordinal.consensus.quorum.QuorumSystem;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,10 @@ final class Watchdog {
   /** The ticks of the current wait in which the others could have done better. */
   private long blamedTicks;
 
-  /** The ticks of the current wait in which they could not. */
+  /** Those of the blamed ticks in which a quorum of the others had already done better. */
+  private long overtakenTicks;
+
+  /** The ticks of the current wait in which the others could not have done better. */
   private long excusedTicks;
 
   Watchdog(Local local, Learner learner, long paceTicks, int patienceFactor) {
@@ -57,35 +61,38 @@ final class Watchdog {
   Observation.@Nullable Reason onTick(boolean waits, Collection<Peer> peers) {
     pace.onTick();
     if (learner.applied() > applied) {
-      // A wait that is the leader's own fault may confirm a slow pace, but must not establish one.
-      pace.note(Math.max(excusedTicks, Math.min(blamedTicks + excusedTicks, pace.ticks())));
+      // A wait that may be the leader's own fault can confirm a slow pace, but not establish one.
+      long unexplained = blamedTicks + excusedTicks - overtakenTicks;
+      pace.note(Math.max(excusedTicks, Math.min(unexplained, pace.ticks())));
     }
     if (learner.applied() > applied || !waits) {
       applied = learner.applied();
       blamedTicks = 0;
+      overtakenTicks = 0;
       excusedTicks = 0;
       return null;
     }
-    if (couldDoBetter(peers)) {
+    // A silent voter counts as able, because only its link to the leader may be broken.
+    if (isQuorum(peers, peer -> isAhead(peer) || !peer.isWorking(pace.allowance()))) {
       blamedTicks++;
+      overtakenTicks += isQuorum(peers, this::isAhead) ? 1 : 0;
     } else {
       excusedTicks++;
     }
     return verdict();
   }
 
-  /** A voter that is silent counts as able, because only its link to the leader may be broken. */
-  private boolean couldDoBetter(Collection<Peer> peers) {
+  /** Whether {@code peer} has done its part for the entry that the leader waits for. */
+  private boolean isAhead(Peer peer) {
     long slot = applied + 1;
-    Set<Integer> able = new TreeSet<>();
-    for (Peer peer : peers) {
-      boolean done = (slot > learner.decided() ? peer.matched() : peer.applied()) >= slot;
-      if (done || !peer.isWorking(pace.allowance())) {
-        able.add(peer.member());
-      }
-    }
+    return (slot > learner.decided() ? peer.matched() : peer.applied()) >= slot;
+  }
+
+  private boolean isQuorum(Collection<Peer> peers, Predicate<Peer> test) {
+    Set<Integer> voters = new TreeSet<>();
+    peers.stream().filter(test).forEach(peer -> voters.add(peer.member()));
     QuorumSystem quorums = local.configuration().quorums();
-    return quorums.elects(able) && quorums.decides(able);
+    return quorums.elects(voters) && quorums.decides(voters);
   }
 
   private Observation.@Nullable Reason verdict() {

@@ -71,6 +71,25 @@ class LastingFaultRulesTest {
   }
 
   @Test
+  void aLeaderWhoseDiskStaysSlowAfterAPauseOfAllDisksHandsOver() {
+    Cluster cluster = new Cluster(Settings.DEFAULT, 3);
+    int leader = cluster.elect();
+    List.of(1, 2, 3).forEach(cluster::stall);
+    cluster.propose(leader, "paused");
+    cluster.tick(5 * TIMEOUT);
+    List.of(1, 2, 3).forEach(cluster::resume);
+
+    for (int write = 0; write < 6 && cluster.leaders().contains(leader); write++) {
+      cluster.stall(leader);
+      cluster.propose(leader, "slow");
+      cluster.tick(5 * TIMEOUT);
+      cluster.resume(leader);
+      cluster.tick(1);
+    }
+    assertThat(cluster.leaders()).hasSize(1).doesNotContain(leader);
+  }
+
+  @Test
   void aVoterGivesACandidateTwiceTheTimeOfItsOwnPromise() {
     Subject voter = Subject.awake(Settings.DEFAULT, Subject.empty());
     voter.receive(2, new Message.Prepare(ballot(1, 2), 0, Ballot.NONE));

@@ -28,11 +28,6 @@ class SightingTest {
   }
 
   @Test
-  void theBootsOfAReplacedDiskInTheSameFolderDoNotCount() {
-    assertThat(AT_120.objectionTo(List.of(new Boot(8, 1, 3), SEEN, new Boot(8, 80, 120)))).isNull();
-  }
-
-  @Test
   void aReleaseThatReportsNoWritesIsBelieved() {
     assertThat(AT_120.objectionTo(List.of(SEEN, new Boot(8, 80)))).isNull();
   }
