@@ -17,7 +17,8 @@ class ManualTest {
   private static final Path DOCS = Page.PROJECT.resolve("docs");
   private static final Pattern TEST = Pattern.compile("`(\\w+(?:Test|IT))\\.(\\w+)`");
   private static final List<String> MODULES =
-      List.of("journal", "store-server", "store-embedded", "client", "chaos-tests");
+      List.of(
+          "journal", "store-server", "store-embedded", "client", "chaos-tests", "lab/simulation");
 
   @Test
   void theIndexListsEveryPage() throws IOException {

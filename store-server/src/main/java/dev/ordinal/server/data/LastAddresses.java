@@ -20,7 +20,7 @@ public final class LastAddresses {
 
   private LastAddresses() {}
 
-  /** Does not sync, because it runs on the consensus thread. A failure is only logged. */
+  /** Does not sync, because the file is only a cache. A failure is only logged. */
   public static void remember(Path dir, Members members) {
     try {
       Path draft = Files.writeString(dir.resolve(FILE + ".new"), members + "\n");

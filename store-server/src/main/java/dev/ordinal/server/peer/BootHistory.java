@@ -27,12 +27,14 @@ public final class BootHistory {
    */
   public static List<Boot> note(Path file, long boot, long foundGroup) {
     List<Boot> starts = new ArrayList<>();
+    GroupsFile groups = new GroupsFile(file);
     // If the file is corrupt, peers can check only the boot count.
     Folders.read(file, text -> SealedText.open(text).lines().map(BootText::parse).toList())
-        .ifPresent(starts::addAll);
+        .ifPresent(found -> found.forEach(one -> starts.add(groups.complete(one))));
     starts.add(new Boot(boot, ThreadLocalRandom.current().nextLong(), foundGroup));
     List<Boot> last = starts.subList(Math.max(0, starts.size() - REMEMBERED_MAX), starts.size());
     String lines = last.stream().map(one -> BootText.of(one) + "\n").collect(Collectors.joining());
+    groups.save(last.stream());
     Folders.replace(file, SealedText.seal(lines));
     return List.copyOf(last);
   }

@@ -4,6 +4,7 @@ import dev.ordinal.consensus.disk.Boot;
 import dev.ordinal.consensus.quorum.Incarnation;
 import dev.ordinal.proto.peer.v1.Hello;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -21,8 +22,11 @@ import org.slf4j.LoggerFactory;
 final class DiskVerifier implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskVerifier.class);
 
-  /** A save takes two syncs, and commits may wait behind them. */
-  private static final long SAVE_SECONDS = 5;
+  /** A save takes two syncs, and commits may wait behind them. So saves are this far apart. */
+  private static final Duration PAUSE_MIN = Duration.ofSeconds(5);
+
+  /** On a slow disk, the pause is this many times as long as the last save. */
+  private static final int PAUSE_PER_SAVE = 10;
 
   private final KnownDisks disks;
   private final Executor loop;
@@ -32,6 +36,8 @@ final class DiskVerifier implements AutoCloseable {
 
   /** Whether a save is scheduled. An idle store schedules none. */
   private final AtomicBoolean saveIsDue = new AtomicBoolean();
+
+  private volatile long pauseNanos = PAUSE_MIN.toNanos();
 
   /**
    * Takes ownership of {@code disks}.
@@ -46,6 +52,10 @@ final class DiskVerifier implements AutoCloseable {
 
   /** Passes to {@code then} why the sender of {@code hello} must not vote; null if it may. */
   void examine(Hello hello, Consumer<@Nullable Refusal> then) {
+    if (disks.knows(hello)) {
+      then.accept(null);
+      return;
+    }
     try {
       thread.execute(() -> {
         Refusal refusal = disks.refusalOf(hello);
@@ -61,7 +71,7 @@ final class DiskVerifier implements AutoCloseable {
     disks.reported(disk, boot, group);
     if (!saveIsDue.getAndSet(true)) {
       try {
-        var _ = thread.schedule(this::save, SAVE_SECONDS, TimeUnit.SECONDS);
+        var _ = thread.schedule(this::save, pauseNanos, TimeUnit.NANOSECONDS);
       } catch (RejectedExecutionException closed) {
         // The last save has begun.
       }
@@ -75,8 +85,10 @@ final class DiskVerifier implements AutoCloseable {
 
   private void save() {
     saveIsDue.set(false);
+    long began = System.nanoTime();
     try {
       disks.save();
+      pauseNanos = Math.max(PAUSE_MIN.toNanos(), PAUSE_PER_SAVE * (System.nanoTime() - began));
     } catch (UncheckedIOException e) {
       LOG.warn("cannot save how far the peers' disks have come: {}", e.getCause().toString());
     }

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * vote detects a copy from an earlier boot, even after all nodes restart at once. Write groups
  * change too often for that, and are durable only after the next {@link #save}.
  *
- * <p>{@link #reported} and {@link #groupOf} never block, and are safe from any thread. The other
- * methods are for one thread.
+ * <p>{@link #knows}, {@link #reported} and {@link #groupOf} never block, and are safe from any
+ * thread. The other methods are for one thread.
  */
 final class KnownDisks {
 
@@ -39,14 +39,12 @@ final class KnownDisks {
   static final int OTHERS_MAX = Configuration.MEMBERS_MAX;
 
   private final Path file;
+  private final GroupsFile groups;
   private final Predicate<Incarnation> isMember;
   private final Map<Incarnation, Sighting> sightings = new ConcurrentHashMap<>();
 
   /** The disks of {@link #sightings}, ordered by the time of their last boot. */
   private SequencedSet<Incarnation> order = new LinkedHashSet<>();
-
-  /** The text that was last written, or read. */
-  private String saved;
 
   /**
    * Loads {@code file}, if it exists.
@@ -55,14 +53,14 @@ final class KnownDisks {
    */
   KnownDisks(Path file, Predicate<Incarnation> isMember) {
     this.file = file;
+    this.groups = new GroupsFile(file);
     this.isMember = isMember;
     // A corrupt file is ignored. That matters only if a peer's disk is rolled back too.
-    Folders.read(file, KnownDisks::decode)
+    Folders.read(file, this::decode)
         .ifPresent(found -> {
           sightings.putAll(found);
           order.addAll(found.keySet());
         });
-    saved = encode(order, sightings);
   }
 
   /**
@@ -79,7 +77,13 @@ final class KnownDisks {
     if (objection != null) {
       return Refusal.staleDisk(objection);
     }
-    return seen.boot().isSameAs(boots.getLast()) ? null : note(disk, boots.getLast());
+    return knows(hello) ? null : note(disk, boots.getLast());
+  }
+
+  /** Whether the sender of {@code hello} is the process that was seen last on its disk. */
+  boolean knows(Hello hello) {
+    Sighting seen = sightings.get(PeerIdentity.disk(hello));
+    return seen != null && seen.boot().isSameAs(PeerIdentity.start(hello));
   }
 
   /** The process {@code boot} has said that {@code group} is durable on {@code disk}. */
@@ -96,7 +100,9 @@ final class KnownDisks {
 
   /** Makes the reported write groups durable. Throws {@link UncheckedIOException} if it cannot. */
   void save() {
-    write(encode(order, sightings));
+    groups.save(
+        sightings.values().stream()
+            .map(seen -> new Boot(seen.boot().boot(), seen.boot().process(), seen.group())));
   }
 
   private @Nullable Refusal note(Incarnation disk, Boot boot) {
@@ -107,7 +113,7 @@ final class KnownDisks {
     Map<Incarnation, Sighting> next = new HashMap<>(sightings);
     next.put(disk, Sighting.of(boot));
     try {
-      write(encode(nextOrder, next));
+      Folders.replace(file, encode(nextOrder, next));
     } catch (UncheckedIOException e) {
       return Refusal.plain(
           "cannot be admitted, because its boot count cannot be saved: " + e.getCause());
@@ -118,32 +124,22 @@ final class KnownDisks {
     return null;
   }
 
-  private void write(String text) {
-    if (!text.equals(saved)) {
-      Folders.replace(file, text);
-      saved = text;
-    }
-  }
-
-  /** A line has the disk and its boot, with the highest reported group for the one it found. */
   private static String encode(SequencedSet<Incarnation> disks, Map<Incarnation, Sighting> of) {
     StringBuilder lines = new StringBuilder();
     for (Incarnation disk : disks) {
-      Sighting seen = Objects.requireNonNull(of.get(disk));
-      Boot reached = new Boot(seen.boot().boot(), seen.boot().process(), seen.group());
       lines.append(new UUID(disk.high(), disk.low())).append(' ');
-      lines.append(BootText.of(reached)).append('\n');
+      lines.append(BootText.of(Objects.requireNonNull(of.get(disk)).boot())).append('\n');
     }
     return SealedText.seal(lines.toString());
   }
 
-  private static Map<Incarnation, Sighting> decode(String sealed) {
+  private Map<Incarnation, Sighting> decode(String sealed) {
     Map<Incarnation, Sighting> found = new LinkedHashMap<>();
     for (String line : SealedText.open(sealed).lines().toList()) {
       String[] words = line.split(" ", 2);
       UUID id = UUID.fromString(words[0]);
       var disk = new Incarnation(id.getMostSignificantBits(), id.getLeastSignificantBits());
-      found.put(disk, Sighting.of(BootText.parse(words[1])));
+      found.put(disk, Sighting.of(groups.complete(BootText.parse(words[1]))));
     }
     return found;
   }

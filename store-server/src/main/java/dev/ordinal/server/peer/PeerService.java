@@ -49,6 +49,8 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /** A running process sends a frame every second, so one that is silent this long is gone. */
   private static final Duration RIVAL_GONE_AFTER = Duration.ofMillis(2_500);
 
+  private static final Duration CLONE_MEMORY = Duration.ofSeconds(30);
+
   private static final String PLAINTEXT = "accepted a node without a certificate";
 
   private final PeerIdentity self;
@@ -66,6 +68,17 @@ final class PeerService extends PeerGrpc.PeerImplBase {
    * off.
    */
   private final Map<Integer, Boot> newest = new ConcurrentHashMap<>();
+
+  /**
+   * The processes that were found to run on clones, and why. They stay refused for a while, or one
+   * would take the place of its original while that reconnects.
+   */
+  private final Map<Long, Refusal> clones =
+      CacheBuilder.newBuilder()
+          .maximumSize(LOGGED_NODES_MAX)
+          .expireAfterWrite(CLONE_MEMORY)
+          .<Long, Refusal>build()
+          .asMap();
 
   private final Silence silence = new Silence();
 
@@ -184,14 +197,25 @@ final class PeerService extends PeerGrpc.PeerImplBase {
               .max(Comparator.comparingLong(lane -> lane.heardNanos - arrivedNanos))
               .orElse(null);
       if (rival == null || System.nanoTime() - rival.heardNanos > RIVAL_GONE_AFTER.toNanos()) {
-        verifier.examine(hello, ofDisk -> greet(hello, ofDisk));
+        examineDisk(hello);
       } else if (rival.heardNanos - arrivedNanos > RIVAL_ALIVE_AFTER.toNanos()) {
         String why =
             "runs on a copy of a disk whose original is still running at %s: stop the copy";
-        reject(hello, Refusal.plain(why.formatted(rival.address)));
+        Refusal refusal = Refusal.plain(why.formatted(rival.address));
+        clones.put(hello.getProcess(), refusal);
+        reject(hello, refusal);
       } else {
         Runnable again = () -> awaitEndOfRival(hello, arrivedNanos);
         var _ = EventLoops.current().schedule(again, RIVAL_POLL.toNanos(), TimeUnit.NANOSECONDS);
+      }
+    }
+
+    private void examineDisk(Hello hello) {
+      Refusal asClone = clones.get(hello.getProcess());
+      if (asClone == null) {
+        verifier.examine(hello, ofDisk -> greet(hello, ofDisk));
+      } else {
+        reject(hello, asClone);
       }
     }
 

@@ -9,16 +9,20 @@ import dev.ordinal.server.net.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the addresses of this node and the members. It caches them outside the log, for a start
  * after the log was discarded.
  */
-final class AddressTracker {
+final class AddressTracker implements AutoCloseable {
   private final DataFolder folder;
   private final int node;
   private final Members before;
+  private final ExecutorService writer =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().name("addresses").daemon().factory());
   private volatile @Nullable NodeAddress own;
 
   AddressTracker(DataFolder folder, int node) {
@@ -51,8 +55,12 @@ final class AddressTracker {
         : before.without(node).byNode().values().stream().map(NodeAddress::peers).toList();
   }
 
-  /** Called when {@code now} takes effect. */
-  void follow(Configuration now) {
+  /** Called on the consensus thread when {@code now} takes effect. Never waits for the disk. */
+  void followSoon(Configuration now) {
+    writer.execute(() -> follow(now));
+  }
+
+  private void follow(Configuration now) {
     Map<Integer, NodeAddress> known = new TreeMap<>();
     for (Configuration.Member member : now.members()) {
       NodeAddress address = NodeAddress.parseOrNull(member.address());
@@ -72,5 +80,10 @@ final class AddressTracker {
 
   private boolean isMember(Configuration configuration) {
     return configuration.names(node, folder.identity().disk());
+  }
+
+  @Override
+  public void close() {
+    writer.close();
   }
 }

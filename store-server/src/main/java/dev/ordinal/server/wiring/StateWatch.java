@@ -10,6 +10,7 @@ import dev.ordinal.server.data.Part;
 import dev.ordinal.server.disk.DiskReports;
 import dev.ordinal.server.peer.PeerNetwork;
 import dev.ordinal.server.replica.DigestQuorum;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +26,7 @@ final class StateWatch implements PeerNetwork.Watch {
   private final Restarter restarter;
   private final Halt halt;
   private final DiskReports disks = new DiskReports();
+  private final AtomicBoolean repairRequested = new AtomicBoolean();
   private volatile Configuration now;
 
   StateWatch(int node, Configuration now, Restarter restarter, Halt halt) {
@@ -60,7 +62,14 @@ final class StateWatch implements PeerNetwork.Watch {
 
   @Override
   public void reportedStale(String why) {
-    restarter.restartToRepair(Part.LOG, why);
+    repair(Part.LOG, why);
+  }
+
+  /** The request syncs a marker, which the consensus thread must not wait for. */
+  private void repair(Part part, String why) {
+    if (!repairRequested.getAndSet(true)) {
+      Thread.ofPlatform().name("repair").start(() -> restarter.restartToRepair(part, why));
+    }
   }
 
   @Override
@@ -68,7 +77,7 @@ final class StateWatch implements PeerNetwork.Watch {
     switch (quorum.hear(from, slot, digest, now)) {
       case OPEN, AGREED -> {}
       case OUTVOTED ->
-          restarter.restartToRepair(
+          repair(
               Part.STATE,
               "the state digest at slot %d differs from that of the majority".formatted(slot));
       case NO_MAJORITY -> {

@@ -133,7 +133,7 @@ public final class StoreServer implements AutoCloseable {
     try {
       folder = opened(new DataFolder(config.node(), config.memory().state(), stores, this::failed));
       TlsRequirements.checkPeers(config.tls(), folder.configuration().nodes().size() != 1);
-      addresses = new AddressTracker(folder, config.node().number());
+      addresses = opened(new AddressTracker(folder, config.node().number()));
       endpoints = config.addressing().endpoints(addresses.own());
       addresses.settle(endpoints.address());
       metrics = opened(new ServerMetrics());
@@ -438,7 +438,7 @@ public final class StoreServer implements AutoCloseable {
     }
     if (observation instanceof Observation.ConfigurationChanged(Configuration now, boolean _)) {
       peers.configure(now);
-      addresses.follow(now);
+      addresses.followSoon(now);
       states.follow(now);
     }
   }

@@ -37,6 +37,9 @@ class BootHistoryTest {
 
     assertThat(eighth.foundGroup()).isEqualTo(4_711);
     assertThat(BootHistory.note(file, 9, 4_712)).startsWith(new Boot(7, 70), eighth);
+    assertThat(SealedText.open(Files.readString(file)).lines())
+        .as("that release can still read it")
+        .allMatch(line -> line.matches("\\d+ -?\\d+"));
   }
 
   @Test

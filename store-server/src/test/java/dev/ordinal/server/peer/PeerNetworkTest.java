@@ -267,6 +267,12 @@ class PeerNetworkTest {
     assertThat(clone.refusal()).contains("whose original is still running");
     assertThat(inboxOfTwo.has(vote)).isFalse();
     assertThat(doubts).isEmpty();
+
+    open.remove(original);
+    original.close();
+    PeerNetwork sameClone = network(copy, two);
+    await().until(() -> sameClone.refusal() != null);
+    awaitConnected(network(identity(1), two), inboxOfTwo);
   }
 
   @Test
