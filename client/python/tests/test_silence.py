@@ -115,6 +115,14 @@ def test_an_outage_is_an_error_that_passes(replicas: list[Replica], follow: Any)
         assert (next(records).order, records.outage, follower.outage) == (3, None, None)
 
 
+def test_the_quick_pages_of_a_load_do_not_lower_a_limit_that_has_grown() -> None:
+    pages = [message("SubscribeReply", state={"order": 1})] * 5
+    timer = _silence.SilenceTimer(pages, 12.0, lambda _: True, lambda: None)
+    assert list(timer.replies()) == pages
+    timer.stop()
+    assert timer.limit >= 12.0
+
+
 def test_a_reader_may_want_stale_data(replicas: list[Replica]) -> None:
     replicas[0].replies, replicas[0].is_stalled = [state(5)], True
     with connect(replicas[:1], allow_stale_streams=True) as client, client.mirror() as mirror:

@@ -30,6 +30,7 @@ class SilenceTimer:
         self._began = self._probed = time.monotonic()
         self._waiting_since: float | None = None
         self._has_heartbeats = False
+        self._is_loading = False
         self._ended = threading.Event()
 
     def replies(self) -> Iterator[Message]:
@@ -37,6 +38,8 @@ class SilenceTimer:
         self._waiting_since = time.monotonic()
         threading.Thread(target=self._watch, name="ordinal-silence", daemon=True).start()
         for reply in self._stream:
+            if reply.HasField("state"):
+                self._is_loading = not reply.state.last
             self._heard(max(self._waiting_since, self._probed))
             self._waiting_since = None
             if reply.HasField("records"):
@@ -51,9 +54,10 @@ class SilenceTimer:
         self._ended.set()
 
     def _heard(self, since: float) -> None:
-        """A slow answer raises the limit, and fast ones lower it again."""
+        """A slow answer raises the limit. Fast ones lower it, but not during a load, whose slow page may follow."""
         now = time.monotonic()
-        self.limit = min(max(SILENCE_SECONDS, 2 * (now - since), self.limit * 3 / 4), SILENCE_SECONDS_MAX)
+        kept = self.limit if self._is_loading else self.limit * 3 / 4
+        self.limit = min(max(SILENCE_SECONDS, 2 * (now - since), kept), SILENCE_SECONDS_MAX)
         if now - self._began >= SERVED_SECONDS_MIN:
             self._served()
 

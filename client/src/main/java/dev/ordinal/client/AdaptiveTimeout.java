@@ -28,6 +28,11 @@ final class AdaptiveTimeout {
   /** The attempt that began at {@code sinceNanos} has its answer. */
   void answered(long sinceNanos, long nowNanos) {
     inVainNanos = 0;
+    partlyAnswered(sinceNanos, nowNanos);
+  }
+
+  /** A part of an answer has come. A timeout that has grown stays, as the slow part may follow. */
+  void partlyAnswered(long sinceNanos, long nowNanos) {
     slowest.note(nowNanos - sinceNanos, nowNanos);
   }
 

@@ -1,5 +1,7 @@
 package dev.ordinal.client;
 
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Longs;
 import dev.ordinal.common.Backoff;
 import dev.ordinal.proto.store.v1.StatusReply;
 import dev.ordinal.proto.store.v1.StatusRequest;
@@ -8,9 +10,11 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Asks another replica who leads, while a request waits at the presumed leader. A leader that is
@@ -34,6 +38,11 @@ final class LeaderCheck {
 
   private boolean isScheduled;
   private int turn;
+
+  /** The highest ballot that a replica has reported, and the history that it belongs to. */
+  private long[] highestBallot = {};
+
+  private long history;
 
   LeaderCheck(ClientLoop loop, Replicas replicas) {
     this.loop = loop;
@@ -92,12 +101,27 @@ final class LeaderCheck {
     }
   }
 
+  /** A replica that hangs may keep naming a leader that others know to be replaced. */
+  private boolean isOutdated(StatusReply status) {
+    long[] ballot =
+        Splitter.on('.')
+            .splitToStream(status.getBallot())
+            .mapToLong(part -> Objects.requireNonNullElse(Longs.tryParse(part), 0L))
+            .toArray();
+    if (status.getHistory() == history && Arrays.compare(ballot, highestBallot) < 0) {
+      return true;
+    }
+    history = status.getHistory();
+    highestBallot = ballot;
+    return false;
+  }
+
   /** An address that no member has may be another name of the leader, so it is given its time. */
   private void leaveIfReplaced(String suspect, StatusReply status) {
     String leader = status.getLeader().getAddress();
     boolean isMember =
         status.getMembersList().stream().anyMatch(member -> member.getAddress().equals(suspect));
-    if (!isMember || !Address.isOne(leader) || leader.equals(suspect)) {
+    if (isOutdated(status) || !isMember || !Address.isOne(leader) || leader.equals(suspect)) {
       return;
     }
     replicas.hinted(suspect, leader);

@@ -53,6 +53,6 @@ final class Outage {
     if (reports == 1) {
       LOG.atWarn().log(text);
     }
-    report.accept(new OrdinalException(cause.kind(), text));
+    report.accept(new OrdinalException(OrdinalException.Kind.TIMED_OUT, text));
   }
 }

@@ -46,9 +46,17 @@ final class SilenceTimer {
     next = thread.schedule(OVERDUE, this::check);
   }
 
-  /** The replica has given a sign of life. */
-  void heard() {
-    timeout.answered(sinceNanos, host.nanoTime());
+  /**
+   * The replica has given a sign of life.
+   *
+   * @param isLoading whether the stream would have to start again from its first page
+   */
+  void heard(boolean isLoading) {
+    if (isLoading) {
+      timeout.partlyAnswered(sinceNanos, host.nanoTime());
+    } else {
+      timeout.answered(sinceNanos, host.nanoTime());
+    }
     if (isOverdue) {
       stop();
       start();

@@ -26,6 +26,13 @@ class AdaptiveTimeoutTest {
   }
 
   @Test
+  void aQuickPartOfAnAnswerLeavesTimeForASlowOne() {
+    timeout.failed(nanos(3));
+    timeout.partlyAnswered(nanos(3), nanos(3));
+    assertThat(timeout.at(nanos(3))).isEqualTo(ofSeconds(6));
+  }
+
+  @Test
   void aSlowAnswerCountsForOtherCallsTooAndForAMinute() {
     new AdaptiveTimeout(() -> ofSeconds(3), slowest).answered(0, nanos(4));
     timeout.answered(nanos(10), nanos(10));

@@ -121,6 +121,9 @@ class LastingFaultsIT {
       assertThatThrownBy(wait::join).hasCauseInstanceOf(OrdinalException.class);
     }
     assertThat(unavailable.join()).hasMessageStartingWith("no replica has served the subscription");
+    assertThat(unavailable.join().kind())
+        .as("programs that start wait again after this kind")
+        .isEqualTo(OrdinalException.Kind.TIMED_OUT);
     assertThat(mirror.view().size()).as("the last view").isPositive();
     try (OrdinalClient stale = at(follower).allowStaleStreams(true).build()) {
       assertThat(stale.mirror(NODES).awaitLoaded().join().size()).isEqualTo(mirror.view().size());
