@@ -159,10 +159,14 @@ final class Roles {
 
   // Phase 1 (rules R1 and R2).
 
-  /** A replica whose disk is busy waits, so one whose disk hangs never disturbs the others. */
+  /**
+   * A replica first finishes writing and applying, as it would have to before it could serve. So
+   * one whose disk or state machine hangs never disturbs the others.
+   */
   private void startPreVote() {
     follow(NOBODY);
-    if (local.groups().isAllDurable() && !learner.isOutOfLog()) {
+    boolean isIdle = local.groups().isAllDurable() && learner.applied() == learner.decided();
+    if (isIdle && !learner.isOutOfLog()) {
       PreVote preVote = new PreVote(local, acceptor, election, setbacks.yieldTicks());
       role = new Role.PreVoting(preVote);
       preVote.start();

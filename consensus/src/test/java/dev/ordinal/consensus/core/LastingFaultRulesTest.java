@@ -103,6 +103,17 @@ class LastingFaultRulesTest {
   }
 
   @Test
+  void aReplicaThatDoesNotApplyDoesNotCampaign() {
+    Subject subject = Subject.awake(Settings.DEFAULT, Subject.empty());
+    subject.receive(2, Subject.sync(ballot(1, 2), 0, Subject.log("|"), 1));
+    subject.persisted();
+    assertThat(subject.tick(10 * TIMEOUT)).noneMatch(Action.Send.class::isInstance);
+
+    subject.step(new Event.Applied(1));
+    assertThat(ticksUntil(subject, Message.Probe.class::isInstance)).isOne();
+  }
+
+  @Test
   void eachFailedCampaignDoublesTheTimeForTheNext() {
     Subject voter = Subject.awake(Settings.DEFAULT, Subject.empty());
     List<Integer> waits = new ArrayList<>();
