@@ -101,7 +101,7 @@ class LastingFaultsIT {
   }
 
   @Test
-  void streamsLeaveAFollowerWhoseHungDiskBlocksItsEventLoop() throws Exception {
+  void streamsLeaveASmallFollowerWhoseDiskHangs() throws Exception {
     followAt(
         TestCluster.start(
             folder, 3, config -> config.withProcessors(2), node -> logs.get(node - 1)));
