@@ -286,7 +286,7 @@ final class LeaseKeeper {
   private final class Stream implements StreamObserver<KeepAliveReply> {
     private final String address;
     private final StreamObserver<KeepAliveRequest> requests;
-    private final Runnable leaveReplaced = () -> leave("another replica leads");
+    private final Runnable onReplaced = this::leaveReplaced;
     private List<HeldLease> asked = List.of();
     private long askedNanos;
     private boolean ended;
@@ -318,7 +318,7 @@ final class LeaseKeeper {
         lease.sent(now);
         request.addLeases(lease.id());
       }
-      replicas.leaderCheck().watch(address, leaveReplaced);
+      replicas.leaderCheck().watch(address, onReplaced);
       requests.onNext(request.build());
     }
 
@@ -333,7 +333,7 @@ final class LeaseKeeper {
       }
       List<HeldLease> answered = asked;
       asked = List.of();
-      replicas.leaderCheck().forget(leaveReplaced);
+      replicas.leaderCheck().forget(onReplaced);
       patience.answered(askedNanos, loop.nanoTime());
       backoff.reset();
       refusal = null;
@@ -412,9 +412,13 @@ final class LeaseKeeper {
       notBeforeNanos = loop.nanoTime() + backoff.next().toNanos();
     }
 
+    private void leaveReplaced() {
+      leave("another replica leads");
+    }
+
     private void detach() {
       ended = true;
-      replicas.leaderCheck().forget(leaveReplaced);
+      replicas.leaderCheck().forget(onReplaced);
       asked.forEach(HeldLease::unanswered);
       asked = List.of();
       if (this == stream) {

@@ -37,7 +37,7 @@ final class StreamPath implements CommitPath {
   private final ClientLoop loop;
   private final AdaptiveTimeout patience;
   private final LeaderCheck leaderCheck;
-  private final Runnable leave = () -> abandon("another replica leads");
+  private final Runnable onReplaced = this::leaveReplaced;
   private final ClientCall<CommitFrame, CommitReplyFrame> call;
 
   /** By tag, in the order of sending. */
@@ -123,9 +123,9 @@ final class StreamPath implements CommitPath {
       oldest = first;
       waitingSinceNanos = loop.nanoTime();
       if (first == NONE) {
-        leaderCheck.forget(leave);
+        leaderCheck.forget(onReplaced);
       } else {
-        leaderCheck.watch(address, leave);
+        leaderCheck.watch(address, onReplaced);
       }
     }
   }
@@ -201,9 +201,13 @@ final class StreamPath implements CommitPath {
     end(reason, new CommitAnswer.Lost(reason));
   }
 
+  private void leaveReplaced() {
+    abandon("another replica leads");
+  }
+
   private void end(String reason, CommitAnswer toLastFrame) {
     ended = true;
-    leaderCheck.forget(leave);
+    leaderCheck.forget(onReplaced);
     List<PendingCommit> lost = new ArrayList<>(unanswered.values());
     lost.sort(Comparator.comparingLong(PendingCommit::tag));
     unanswered.clear();

@@ -90,7 +90,7 @@ final class DiskVerifier implements AutoCloseable {
       disks.save();
       pauseNanos = Math.max(PAUSE_MIN.toNanos(), PAUSE_PER_SAVE * (System.nanoTime() - began));
     } catch (UncheckedIOException e) {
-      LOG.warn("cannot save how far the peers' disks have come: {}", e.getCause().toString());
+      LOG.warn("cannot save how far the peers' disks have come: {}", String.valueOf(e.getCause()));
     }
   }
 

@@ -199,9 +199,10 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       if (rival == null || System.nanoTime() - rival.heardNanos > RIVAL_GONE_AFTER.toNanos()) {
         examineDisk(hello);
       } else if (rival.heardNanos - arrivedNanos > RIVAL_ALIVE_AFTER.toNanos()) {
-        String why =
-            "runs on a copy of a disk whose original is still running at %s: stop the copy";
-        Refusal refusal = Refusal.plain(why.formatted(rival.address));
+        Refusal refusal =
+            Refusal.plain(
+                "runs on a copy of a disk whose original is still running at %s: stop the copy"
+                    .formatted(rival.address));
         clones.put(hello.getProcess(), refusal);
         reject(hello, refusal);
       } else {

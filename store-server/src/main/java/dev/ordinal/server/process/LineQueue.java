@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * An output stream that never waits for its reader. A thread of its own passes the text on. Text
@@ -24,7 +25,7 @@ final class LineQueue extends OutputStream {
   private final Monitor.Guard isWritten = monitor.newGuard(queue::isEmpty);
 
   private long bytes;
-  private volatile long droppedLines;
+  private final AtomicLong droppedLines = new AtomicLong();
 
   /** The dropped lines that the output has mentioned. */
   private long mentionedLines;
@@ -41,7 +42,7 @@ final class LineQueue extends OutputStream {
   }
 
   long droppedLines() {
-    return droppedLines;
+    return droppedLines.get();
   }
 
   @Override
@@ -57,7 +58,7 @@ final class LineQueue extends OutputStream {
       if (queue.isEmpty() || bytes + length <= bytesMax) {
         add(copy);
       } else {
-        droppedLines = droppedLines + linesIn(copy);
+        droppedLines.addAndGet(linesIn(copy));
       }
     } finally {
       monitor.leave();
@@ -102,10 +103,13 @@ final class LineQueue extends OutputStream {
 
   private void removeWritten() {
     bytes -= queue.remove().length;
-    if (queue.isEmpty() && droppedLines > mentionedLines) {
-      String notice = "ordinal: %d lines of this log were dropped, because nothing read them\n";
-      add(notice.formatted(droppedLines - mentionedLines).getBytes(StandardCharsets.UTF_8));
-      mentionedLines = droppedLines;
+    long unmentioned = droppedLines.get() - mentionedLines;
+    if (queue.isEmpty() && unmentioned > 0) {
+      String notice =
+          "ordinal: %d lines of this log were dropped, because nothing read them\n"
+              .formatted(unmentioned);
+      add(notice.getBytes(StandardCharsets.UTF_8));
+      mentionedLines += unmentioned;
     }
   }
 }
