@@ -28,6 +28,9 @@ final class DiskVerifier implements AutoCloseable {
   /** On a slow disk, the pause is this many times as long as the last save. */
   private static final int PAUSE_PER_SAVE = 10;
 
+  /** Keeps a disk that hung once from suspending the saves for long afterwards. */
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(40);
+
   private final KnownDisks disks;
   private final Executor loop;
   private final ScheduledThreadPoolExecutor thread =
@@ -67,8 +70,10 @@ final class DiskVerifier implements AutoCloseable {
   }
 
   /** See {@link KnownDisks#reported}. */
-  void reported(Incarnation disk, Boot boot, long group) {
-    disks.reported(disk, boot, group);
+  boolean reported(Incarnation disk, Boot boot, long group) {
+    if (!disks.reported(disk, boot, group)) {
+      return false;
+    }
     if (!saveIsDue.getAndSet(true)) {
       try {
         var _ = thread.schedule(this::save, pauseNanos, TimeUnit.NANOSECONDS);
@@ -76,6 +81,7 @@ final class DiskVerifier implements AutoCloseable {
         // The last save has begun.
       }
     }
+    return true;
   }
 
   /** See {@link KnownDisks#groupOf}. */
@@ -88,7 +94,8 @@ final class DiskVerifier implements AutoCloseable {
     long began = System.nanoTime();
     try {
       disks.save();
-      pauseNanos = Math.max(PAUSE_MIN.toNanos(), PAUSE_PER_SAVE * (System.nanoTime() - began));
+      long pause = PAUSE_PER_SAVE * (System.nanoTime() - began);
+      pauseNanos = Math.clamp(pause, PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos());
     } catch (UncheckedIOException e) {
       LOG.warn("cannot save how far the peers' disks have come: {}", String.valueOf(e.getCause()));
     }

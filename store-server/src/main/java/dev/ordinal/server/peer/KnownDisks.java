@@ -70,14 +70,11 @@ final class KnownDisks {
     Incarnation disk = PeerIdentity.disk(hello);
     List<Boot> boots = PeerIdentity.boots(hello);
     Sighting seen = sightings.get(disk);
-    if (seen == null) {
-      return note(disk, boots.getLast());
-    }
-    String objection = seen.objectionTo(boots);
+    String objection = seen == null ? null : seen.objectionTo(boots);
     if (objection != null) {
       return Refusal.staleDisk(objection);
     }
-    return knows(hello) ? null : note(disk, boots.getLast());
+    return knows(hello) ? null : note(disk, boots);
   }
 
   /** Whether the sender of {@code hello} is the process that was seen last on its disk. */
@@ -86,10 +83,16 @@ final class KnownDisks {
     return seen != null && seen.boot().isSameAs(PeerIdentity.start(hello));
   }
 
-  /** The process {@code boot} has said that {@code group} is durable on {@code disk}. */
-  void reported(Incarnation disk, Boot boot, long group) {
-    sightings.computeIfPresent(
-        disk, (_, seen) -> seen.boot().isSameAs(boot) ? seen.reaching(group) : seen);
+  /**
+   * The process {@code boot} has said that {@code group} is durable on {@code disk}. Returns false
+   * if another process has taken its place. That one may lack the group, so the votes in it must
+   * not count.
+   */
+  boolean reported(Incarnation disk, Boot boot, long group) {
+    Sighting now =
+        sightings.computeIfPresent(
+            disk, (_, seen) -> seen.boot().isSameAs(boot) ? seen.reaching(group) : seen);
+    return now == null || now.boot().isSameAs(boot);
   }
 
   /** The highest write group that {@code disk} is known to have had; 0 if none is. */
@@ -105,21 +108,30 @@ final class KnownDisks {
             .map(seen -> new Boot(seen.boot().boot(), seen.boot().process(), seen.group())));
   }
 
-  private @Nullable Refusal note(Incarnation disk, Boot boot) {
+  private @Nullable Refusal note(Incarnation disk, List<Boot> boots) {
     SequencedSet<Incarnation> nextOrder = new LinkedHashSet<>(order);
     nextOrder.addLast(disk);
     List<Incarnation> others = nextOrder.stream().filter(isMember.negate()).toList();
     others.reversed().stream().skip(OTHERS_MAX).forEach(nextOrder::remove);
     Map<Incarnation, Sighting> next = new HashMap<>(sightings);
-    next.put(disk, Sighting.of(boot));
+    Sighting started = Sighting.of(boots.getLast());
+    next.put(disk, started);
     try {
       Folders.replace(file, encode(nextOrder, next));
+      // During that write, the previous process may have come back and voted.
+      Sighting kept =
+          sightings.merge(
+              disk, started, (seen, _) -> seen.objectionTo(boots) == null ? started : seen);
+      String objection = kept.objectionTo(boots);
+      if (objection != null) {
+        Folders.replace(file, encode(order, sightings));
+        return Refusal.staleDisk(objection);
+      }
     } catch (UncheckedIOException e) {
       return Refusal.plain(
           "cannot be admitted, because its boot count cannot be saved: " + e.getCause());
     }
     order = nextOrder;
-    sightings.put(disk, Sighting.of(boot));
     sightings.keySet().retainAll(nextOrder);
     return null;
   }

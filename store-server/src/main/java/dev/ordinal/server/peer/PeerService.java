@@ -49,7 +49,11 @@ final class PeerService extends PeerGrpc.PeerImplBase {
   /** A running process sends a frame every second, so one that is silent this long is gone. */
   private static final Duration RIVAL_GONE_AFTER = Duration.ofMillis(2_500);
 
-  private static final Duration CLONE_MEMORY = Duration.ofSeconds(30);
+  /**
+   * Long enough for an original to reconnect. A real restart that was mistaken for a clone waits
+   * this long.
+   */
+  private static final Duration CLONE_MEMORY = Duration.ofSeconds(5);
 
   private static final String PLAINTEXT = "accepted a node without a certificate";
 
@@ -304,11 +308,12 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     private void receive(PeerFrame frame) {
-      if (!Objects.equals(start, newest.get(from))) {
+      if (!Objects.equals(start, newest.get(from)) || !noteDurable(frame.getDurableGroup())) {
         refuse(Refusal.plain("has restarted since this connection was opened"));
         return;
       }
-      noteHeard(frame.getDurableGroup());
+      heardNanos = System.nanoTime();
+      silence.heard(from);
       if (frame.hasPulse()) {
         return;
       }
@@ -336,13 +341,13 @@ final class PeerService extends PeerGrpc.PeerImplBase {
       }
     }
 
-    private void noteHeard(long group) {
-      heardNanos = System.nanoTime();
-      silence.heard(from);
-      if (group > durableGroup && disk != null && start != null) {
-        durableGroup = group;
-        verifier.reported(disk, start, group);
+    /** Returns false if another process has taken over this lane's disk. */
+    private boolean noteDurable(long group) {
+      if (group <= durableGroup || disk == null || start == null) {
+        return true;
       }
+      durableGroup = group;
+      return verifier.reported(disk, start, group);
     }
 
     private void left() {

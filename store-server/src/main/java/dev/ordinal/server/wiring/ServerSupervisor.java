@@ -104,8 +104,14 @@ public final class ServerSupervisor implements AutoCloseable {
     @Override
     public void restartToRepair(Part part, String why) {
       if (granted.compareAndSet(false, true)) {
-        markers.note(part, why);
-        restartSoon("to repair its data: " + why);
+        try {
+          markers.note(part, why);
+          restartSoon("to repair its data: " + why);
+        } catch (UncheckedIOException e) {
+          // Without the marker, a restart would serve the same damaged data.
+          LOG.error("cannot note that the data needs repair: {}", why);
+          halt.halt(Halt.Reason.UNEXPECTED, e);
+        }
       }
     }
   }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,35 @@ class KnownDisksTest {
 
     assertThat(disks.refusalOf(hello(MEMBER, List.of(seen, new Boot(8, 80, 119))))).isNotNull();
     assertThat(disks.refusalOf(hello(MEMBER, List.of(seen, new Boot(8, 81, 120))))).isNull();
+  }
+
+  @Test
+  void aCloneIsRefusedIfItsOriginalVotesWhileItsBootIsSaved() {
+    Incarnation disk = new Incarnation(0, MEMBER);
+    Boot original = new Boot(7, 70, 100);
+    AtomicLong durable = new AtomicLong(100);
+    // The question about membership comes between the check of a boot and its write.
+    disks =
+        new KnownDisks(dir.resolve("disks"), _ -> disks.reported(disk, original, durable.get()));
+    disks.refusalOf(hello(MEMBER, List.of(original)));
+    durable.set(101);
+
+    assertThat(
+            String.valueOf(disks.refusalOf(hello(MEMBER, List.of(original, new Boot(8, 80, 100))))))
+        .contains("it started with 100 log writes, but 101 were durable");
+    load();
+    assertThat(disks.refusalOf(hello(MEMBER, List.of(original)))).isNull();
+  }
+
+  @Test
+  void theVotesOfAnOriginalStopCountingOnceItsSuccessorIsAdmitted() {
+    Incarnation disk = new Incarnation(0, MEMBER);
+    Boot original = new Boot(7, 70, 100);
+    disks.refusalOf(hello(MEMBER, List.of(original)));
+    assertThat(disks.reported(disk, original, 101)).isTrue();
+
+    assertThat(disks.refusalOf(hello(MEMBER, List.of(original, new Boot(8, 80, 101))))).isNull();
+    assertThat(disks.reported(disk, original, 102)).isFalse();
   }
 
   @Test
