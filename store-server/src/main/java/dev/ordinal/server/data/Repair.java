@@ -80,7 +80,7 @@ public final class Repair {
               .formatted(why, dir));
     }
     LOG.warn(
-        "the log cannot be trusted; node {} discards it and rejoins as a non-voter: {}",
+        "the log cannot be trusted; node {} sets it aside and rejoins by itself as a non-voter: {}",
         identity.nodeId(),
         why);
     renewal.begin(identity, Formatting.profile(dir));

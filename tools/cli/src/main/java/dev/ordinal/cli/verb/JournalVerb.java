@@ -83,8 +83,9 @@ public final class JournalVerb extends StoreVerb {
 
   private RecordLines lines(Printer out, OrderId head) {
     return follow
-        ? new RecordLines(out, RecordLines::description, Long.MAX_VALUE, RecordLines.FOR_EVER)
-        : new RecordLines(out, RecordLines::description, count, head);
+        ? new RecordLines(
+            out, store::say, RecordLines::description, Long.MAX_VALUE, RecordLines.FOR_EVER)
+        : new RecordLines(out, store::say, RecordLines::description, count, head);
   }
 
   @Command(

@@ -18,12 +18,14 @@ import dev.ordinal.terminal.MomentArgument;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records as they come, until there were enough or the subscription ends. */
 final class RecordLines implements Subscription.StampedHandler {
   private final Printer out;
+  private final Consumer<String> warn;
   private final BiFunction<JournalRecord, RecordStamp, String> text;
   private final long countMax;
   private final OrderId until;
@@ -34,10 +36,12 @@ final class RecordLines implements Subscription.StampedHandler {
   /** Ends after {@code countMax} records, or when everything through {@code until} was printed. */
   RecordLines(
       Printer out,
+      Consumer<String> warn,
       BiFunction<JournalRecord, RecordStamp, String> text,
       long countMax,
       OrderId until) {
     this.out = out;
+    this.warn = warn;
     this.text = text;
     this.countMax = countMax;
     this.until = until;
@@ -94,10 +98,12 @@ final class RecordLines implements Subscription.StampedHandler {
     finished.countDown();
   }
 
-  /** A command that follows for ever waits for the store. The client has logged a warning. */
+  /** A command that follows for ever says so, and waits for the store. */
   @Override
   public void onUnavailable(OrdinalException cause) {
-    if (!until.equals(FOR_EVER)) {
+    if (until.equals(FOR_EVER)) {
+      warn.accept(String.valueOf(cause.getMessage()));
+    } else {
       onEnd(cause);
     }
   }

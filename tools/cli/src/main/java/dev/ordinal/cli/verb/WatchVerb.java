@@ -50,7 +50,11 @@ public final class WatchVerb extends StoreVerb {
     long countMax = count == null ? Long.MAX_VALUE : count;
     RecordLines lines =
         new RecordLines(
-            out, (record, _) -> RecordLines.changes(record), countMax, RecordLines.FOR_EVER);
+            out,
+            store::say,
+            (record, _) -> RecordLines.changes(record),
+            countMax,
+            RecordLines.FOR_EVER);
     boolean first = true;
     while (!follow(lines, client, start, first)) {
       start = showState(client, out);
