@@ -18,7 +18,7 @@ class SpoiledHistoriesIT {
   private static final int SPOILED_MIN = 5;
 
   private static final List<History> SOUND =
-      LongStream.rangeClosed(1, 20).mapToObj(seed -> SystemRun.of(seed, null).history()).toList();
+      LongStream.rangeClosed(1, 25).mapToObj(seed -> SystemRun.of(seed, null).history()).toList();
 
   @Test
   void nobodyCondemnsWhatIsSound() {
