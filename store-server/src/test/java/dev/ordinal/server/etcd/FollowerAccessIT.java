@@ -9,6 +9,7 @@ import dev.ordinal.client.tls.NettyTls;
 import dev.ordinal.client.tls.TlsCredentials;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.settings.SettingsChange;
+import dev.ordinal.journal.store.PageLimit;
 import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.proto.admin.v1.AccessRule;
 import dev.ordinal.proto.admin.v1.Right;
@@ -23,9 +24,9 @@ import dev.ordinal.server.access.Demand;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Principal;
 import dev.ordinal.server.config.ServerConfig;
-import dev.ordinal.server.error.Errors;
 import dev.ordinal.server.error.RequestFailure;
 import dev.ordinal.server.forward.WriteCallback;
+import dev.ordinal.server.membership.Roster;
 import dev.ordinal.server.testing.AccessChanges;
 import dev.ordinal.server.testing.Configs;
 import dev.ordinal.server.testing.ForeignCertificate;
@@ -41,7 +42,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,6 +75,8 @@ class FollowerAccessIT {
     rules.add(AccessChanges.grant("app", Right.WRITE, "etcd/own/"));
     rules.add(WATCHES);
     var _ = AccessChanges.add(cluster.channel(cluster.awaitLeader()), rules);
+    // The leader now writes the roster. That must not come between the writes of a test.
+    await().atMost(Duration.ofMinutes(1)).until(() -> membersInRoster() == states.size());
     int follower = cluster.aFollower();
     // A linearizable read, after which the follower knows the rules.
     Etcd.get(cluster.etcdChannel(follower), "any");
@@ -82,6 +84,11 @@ class FollowerAccessIT {
         NettyChannelBuilder.forAddress(cluster.server(follower).etcdAddress().socketAddress())
             .sslContext(NettyTls.grpcClient(credentials("app", folder)))
             .build();
+  }
+
+  private int membersInRoster() {
+    var reader = cluster.server(cluster.awaitLeader()).replica().journal().reader();
+    return reader.scan(Roster.ROWS, reader.lastOrder(), new PageLimit(10, 1 << 20)).rows().size();
   }
 
   private static ServerConfig encrypted(ServerConfig usual, Encryption tls) {
@@ -152,11 +159,11 @@ class FollowerAccessIT {
       AccessRule rule, Function<KVGrpc.KVFutureStub, Future<?>> call) {
     ManagedChannel leader = cluster.channel(cluster.awaitLeader());
     HeldState follower = states.get(cluster.aFollower() - 1);
-    untilAccepted(() -> AccessChanges.add(leader, List.of(rule)));
+    var _ = AccessChanges.add(leader, List.of(rule));
     Etcd.get(app, "own/any");
     follower.hold();
     try {
-      untilAccepted(() -> AccessChanges.remove(leader, rule));
+      var _ = AccessChanges.remove(leader, rule);
       Future<?> answer = call.apply(KVGrpc.newFutureStub(app));
       // The calls of one connection start in order.
       var _ = Etcd.kv(app).range(Etcd.under("own").setSerializable(true).build());
@@ -164,16 +171,6 @@ class FollowerAccessIT {
     } finally {
       follower.release();
     }
-  }
-
-  /** The leader's own write of the roster counts as a change of the rules, and may come between. */
-  private static void untilAccepted(LongSupplier change) {
-    await()
-        .pollDelay(Duration.ZERO)
-        .atMost(Duration.ofMinutes(1))
-        .ignoreExceptionsMatching(
-            e -> String.valueOf(e.getMessage()).contains(Errors.RULES_CHANGED))
-        .until(() -> change.getAsLong() > 0);
   }
 
   @Test
@@ -240,7 +237,7 @@ class FollowerAccessIT {
       Etcd.put(cluster.etcdChannel(leader), "app/a", "seen");
       assertThat(watching.events(1)).hasSize(1);
 
-      untilAccepted(() -> AccessChanges.remove(cluster.channel(leader), WATCHES));
+      var _ = AccessChanges.remove(cluster.channel(leader), WATCHES);
       Etcd.put(cluster.etcdChannel(leader), "app/a", "secret");
       assertThat(watching.end().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
     }
