@@ -3,6 +3,7 @@ package dev.ordinal.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterators;
+import dev.ordinal.simulation.trace.Coverage;
 import dev.ordinal.testsupport.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -10,9 +11,14 @@ import org.junit.jupiter.api.Test;
 /** The guarantee of progress, under faults that stay. */
 @Tag("simulation")
 class LastingSweepIT {
+  /** Only a fault that lasts leads to this, so {@link SweepIT} need not reach it. */
+  static final String NO_PROGRESS = "stepped down for NO_PROGRESS";
+
   @Test
   void aHealthyMajorityCommitsInTimeWhateverTheOthersDo() {
-    assertThat(sweep(1, 200).coverage().missing()).isEmpty();
+    Coverage coverage = sweep(1, 200).coverage();
+    assertThat(coverage.missing()).isEmpty();
+    assertThat(coverage.counts()).containsKey(NO_PROGRESS);
   }
 
   @Test

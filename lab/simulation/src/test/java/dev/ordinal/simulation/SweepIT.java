@@ -36,6 +36,6 @@ class SweepIT {
     SweepReport report = Sweep.run(Recipe.seeds(SHORT_THROUGH + 1, SEEDS), 1, _ -> {});
     assertThat(report.violations()).as(new SweepText(report, 0).table()).isEmpty();
     assertThat(report.runs()).isEqualTo(SEEDS);
-    assertThat(report.coverage().missing()).isEmpty();
+    assertThat(report.coverage().missing()).isSubsetOf(LastingSweepIT.NO_PROGRESS);
   }
 }
