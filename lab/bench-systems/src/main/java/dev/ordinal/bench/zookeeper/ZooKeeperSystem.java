@@ -59,6 +59,7 @@ public final class ZooKeeperSystem implements TestedSystem {
     Set<BenchRow> rows = BenchRow.common();
     rows.remove(BenchRow.PAGES); // it has no ranges
     rows.remove(BenchRow.DELIVERIES); // its watchers may miss a value
+    rows.remove(BenchRow.LONG_LIVED); // one answer cannot list that many children
     return rows;
   }
 

@@ -38,8 +38,8 @@ final class CompareOptions {
       paramLabel = "ROW",
       completionCandidates = RowIds.class,
       description =
-          "Rows of the table: ${COMPLETION-CANDIDATES} (default: all but steady-early, put-10m and"
-              + " those with 64 or 256 schedulers).")
+          "Rows of the table: ${COMPLETION-CANDIDATES} (default: all but steady-early, put-10m,"
+              + " long-lived, single-* and those with 64 or 256 schedulers).")
   private List<String> rows = List.of();
 
   @Option(
@@ -316,6 +316,9 @@ final class CompareOptions {
 
   /** The batches to choose from in a row of schedulers, the largest first. */
   List<Integer> batches(BenchRow row) {
+    if (row.placesSingly()) {
+      return List.of(1);
+    }
     return batches.stream()
         .map(batch -> Math.min(batch, CompetingScheduler.TASKS_UNDER_WAY_MAX / row.clients()))
         .distinct()

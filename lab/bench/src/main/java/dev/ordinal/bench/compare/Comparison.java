@@ -65,11 +65,14 @@ final class Comparison implements AutoCloseable {
   /** How long the rows put load on the systems; creating keys and connecting adds to it. */
   private Duration loadTime() {
     int warmed = fullRows().isEmpty() ? 0 : contenders.size();
-    return options.rows().stream()
-        .filter(row -> !row.places())
-        .map(this::loadTime)
-        .reduce(Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmed), Duration::plus)
-        .plus(new SchedulerRows(options, contenders, progress).loadTime());
+    return Stream.concat(
+            options.rows().stream().filter(row -> !row.places()).map(this::loadTime),
+            schedulerRows().stream().map(SchedulerRows::loadTime))
+        .reduce(Duration.ofSeconds(options.warmUpSeconds()).multipliedBy(warmed), Duration::plus);
+  }
+
+  private List<SchedulerRows> schedulerRows() {
+    return SchedulerRows.byCluster(options, contenders, progress);
   }
 
   private Duration loadTime(BenchRow row) {
@@ -116,7 +119,9 @@ final class Comparison implements AutoCloseable {
     if (hasOtherRows) {
       examineAll();
     }
-    results.addAll(new SchedulerRows(options, contenders, progress).measure());
+    for (SchedulerRows rows : schedulerRows()) {
+      results.addAll(rows.measure());
+    }
     if (!hasOtherRows) {
       examineAll();
     }

@@ -2,6 +2,7 @@ package dev.ordinal.bench.compare;
 
 import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.placement.Scenario;
+import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.demo.workload.BuiltInWorkload;
 import dev.ordinal.demo.workload.PlacementWorkload;
 import dev.ordinal.demo.workload.WorkloadReader;
@@ -15,6 +16,12 @@ import picocli.CommandLine.Option;
 
 /** What the rows of schedulers place, and by which policy. */
 final class ScenarioOptions {
+  /**
+   * A task lives for as many placements as the cluster holds tasks. On the openb trace, this factor
+   * makes that about 220,000.
+   */
+  private static final int LONG_LIVED_NODE_FACTOR = 32;
+
   @Option(
       names = "--own-nodes",
       description = "Each scheduler tries its own part of the nodes first, on every system.")
@@ -62,8 +69,10 @@ final class ScenarioOptions {
     return bothPolicies && schedulers > 1 ? List.of(true, false) : List.of(ownNodes);
   }
 
-  Scenario scenario(boolean withOwnNodes) {
-    return new Scenario(trace(), withOwnNodes);
+  Scenario scenario(BenchRow row, boolean withOwnNodes) {
+    return new Scenario(
+        row == BenchRow.LONG_LIVED ? trace().withNodesTimes(LONG_LIVED_NODE_FACTOR) : trace(),
+        withOwnNodes);
   }
 
   private ClusterTrace trace() {

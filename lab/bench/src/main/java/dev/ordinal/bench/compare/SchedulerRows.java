@@ -9,14 +9,16 @@ import dev.ordinal.bench.system.Setting;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.TreeMap;
 
 /**
- * Measures the rows of schedulers. All that are compared with each other, because they have the
- * same number of schedulers and the same policy, form a heat, in which their windows alternate.
+ * Measures the rows of schedulers that share one cluster of nodes. All that are compared with each
+ * other under the same policy form a heat, in which their windows alternate.
  */
 final class SchedulerRows {
   /**
@@ -29,7 +31,7 @@ final class SchedulerRows {
 
   private final CompareOptions options;
   private final PrintWriter progress;
-  private final List<Entry> entries = new ArrayList<>();
+  private final List<Entry> entries;
 
   /** One system in one row. */
   private record Entry(Contender contender, BenchRow row) {
@@ -39,7 +41,7 @@ final class SchedulerRows {
 
     /** Equal for the entries that run the same code. */
     List<?> mechanism() {
-      return List.of(contender, row.placesByPools(), row.placesByReadSets());
+      return List.of(contender, row.placesByPools(), row.placesByReadSets(), row.placesSingly());
     }
 
     List<Setting> settings() {
@@ -49,24 +51,34 @@ final class SchedulerRows {
 
   private record Heat(List<Entry> entries, boolean ownNodes) {}
 
-  SchedulerRows(CompareOptions options, List<Contender> contenders, PrintWriter progress) {
+  private SchedulerRows(CompareOptions options, List<Entry> entries, PrintWriter progress) {
     this.options = options;
+    this.entries = entries;
     this.progress = progress;
-    for (BenchRow row : BenchRow.values()) {
-      contenders.stream()
-          .filter(contender -> row.places() && contender.does(row))
-          .forEach(contender -> entries.add(new Entry(contender, row)));
-    }
+  }
+
+  /** The row {@code long-lived} has other nodes, so it needs new replicas and its own warm-up. */
+  static List<SchedulerRows> byCluster(
+      CompareOptions options, List<Contender> contenders, PrintWriter progress) {
+    return Arrays.stream(BenchRow.values())
+        .filter(BenchRow::places)
+        .flatMap(row ->
+            contenders.stream().filter(each -> each.does(row)).map(each -> new Entry(each, row)))
+        .collect(groupingBy(entry -> entry.row == BenchRow.LONG_LIVED, TreeMap::new, toList()))
+        .values()
+        .stream()
+        .map(entries -> new SchedulerRows(options, entries, progress))
+        .toList();
   }
 
   private List<Heat> heats() {
     List<Heat> heats = new ArrayList<>();
     entries.stream()
-        .collect(groupingBy(Entry::schedulers, LinkedHashMap::new, toList()))
-        .forEach((schedulers, rivals) ->
+        .collect(groupingBy(entry -> entry.row.ofOthers(), LinkedHashMap::new, toList()))
+        .forEach((row, rivals) ->
             options
                 .placing()
-                .policies(schedulers)
+                .policies(row.clients())
                 .forEach(own -> heats.add(new Heat(rivals, own))));
     return heats;
   }
@@ -185,7 +197,8 @@ final class SchedulerRows {
     }
     return new Course(
         new Course.Subject(entry.row, entry.contender.name(), ownNodes),
-        new SchedulerStretches(entry.contender, entry.row, options.placing().scenario(ownNodes)),
+        new SchedulerStretches(
+            entry.contender, entry.row, options.placing().scenario(entry.row, ownNodes)),
         first,
         options.trialSeconds(),
         progress);

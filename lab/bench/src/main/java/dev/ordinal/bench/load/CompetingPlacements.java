@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  */
 public final class CompetingPlacements implements RowLoad {
   private static final int ROW_BYTES = 256;
-  private static final int FILLING_ROUNDS_MAX = 1_000;
+  private static final int FILLING_ROUNDS_MAX = 10_000;
   private static final int ROUND_SECONDS_MAX = 120;
 
   private final List<PlacementStore> stores = new ArrayList<>();

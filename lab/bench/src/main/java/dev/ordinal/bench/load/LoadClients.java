@@ -111,7 +111,11 @@ public final class LoadClients implements AutoCloseable {
           PLACEMENTS_64,
           POOLS_64,
           PLACEMENTS_256,
-          POOLS_256 ->
+          POOLS_256,
+          SINGLE_1,
+          SINGLE_16,
+          SINGLE_256,
+          LONG_LIVED ->
           throw new IllegalArgumentException(workload + " have no lanes");
     };
   }

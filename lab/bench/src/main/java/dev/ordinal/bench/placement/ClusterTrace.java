@@ -33,6 +33,11 @@ public record ClusterTrace(List<Resources> nodes, List<Resources> requests) {
             .toList());
   }
 
+  /** The same requests, on nodes that each have {@code factor} times their capacity. */
+  public ClusterTrace withNodesTimes(int factor) {
+    return new ClusterTrace(nodes.stream().map(node -> node.times(factor)).toList(), requests);
+  }
+
   /** What the task with this number needs. */
   public Resources need(long task) {
     return requests.get((int) (task % requests.size()));

@@ -12,6 +12,10 @@ public record Resources(long cpuMilli, long memoryMib, long gpuMilli) {
         cpuMilli - other.cpuMilli, memoryMib - other.memoryMib, gpuMilli - other.gpuMilli);
   }
 
+  Resources times(int factor) {
+    return new Resources(cpuMilli * factor, memoryMib * factor, gpuMilli * factor);
+  }
+
   boolean covers(Resources need) {
     return gpuMilli >= need.gpuMilli && cpuMilli >= need.cpuMilli && memoryMib >= need.memoryMib;
   }

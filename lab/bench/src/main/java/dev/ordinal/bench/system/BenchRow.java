@@ -72,7 +72,15 @@ public enum BenchRow {
   /** As {@link #PLACEMENTS_1}, with 256 competing schedulers. */
   PLACEMENTS_256("placements-256", 256, 1, Figure.RATE),
   /** The same on Ordinal with resource pools. */
-  POOLS_256("pools-256", 256, 1, Figure.RATE);
+  POOLS_256("pools-256", 256, 1, Figure.RATE),
+  /** One scheduler places one task in a commit. Ordinal uses resource pools. */
+  SINGLE_1("single-1", 1, 1, Figure.RATE),
+  /** As {@link #SINGLE_1}, with 16 competing schedulers. */
+  SINGLE_16("single-16", 16, 1, Figure.RATE),
+  /** As {@link #SINGLE_1}, with 256 competing schedulers. */
+  SINGLE_256("single-256", 256, 1, Figure.RATE),
+  /** As {@link #POOLS_16}, on every system, with tasks that outlive several checkpoints. */
+  LONG_LIVED("long-lived", 16, 1, Figure.RATE);
 
   /** By which figure systems are compared. */
   public enum Figure {
@@ -135,8 +143,9 @@ public enum BenchRow {
 
   /** Whether it runs if no rows are named. The others take long. */
   public boolean isDefault() {
-    return !EnumSet.of(STEADY_EARLY, PUT_10M, PLACEMENTS_64, POOLS_64, PLACEMENTS_256, POOLS_256)
-        .contains(this);
+    return !EnumSet.of(STEADY_EARLY, PUT_10M, LONG_LIVED).contains(this)
+        && !placesSingly()
+        && !(places() && clients >= 64);
   }
 
   /** The row of the other systems that this one is compared with. */
@@ -154,8 +163,14 @@ public enum BenchRow {
 
   /** Whether its clients are schedulers. */
   public boolean places() {
-    return EnumSet.of(PLACEMENTS_1, PLACEMENTS, PLACEMENTS_16, PLACEMENTS_64, PLACEMENTS_256)
-        .contains(ofOthers());
+    return placesByPools()
+        || EnumSet.of(PLACEMENTS_1, PLACEMENTS, PLACEMENTS_16, PLACEMENTS_64, PLACEMENTS_256)
+            .contains(ofOthers());
+  }
+
+  /** Whether its clients are schedulers that place one task in a commit. */
+  public boolean placesSingly() {
+    return EnumSet.of(SINGLE_1, SINGLE_16, SINGLE_256).contains(this);
   }
 
   /** Whether its clients are schedulers that do without Ordinal's counters and alternatives. */
@@ -163,8 +178,10 @@ public enum BenchRow {
     return EnumSet.of(READ_SETS_1, READ_SETS, READ_SETS_16).contains(this);
   }
 
+  /** Whether its clients are schedulers that use resource pools on Ordinal. */
   public boolean placesByPools() {
-    return EnumSet.of(POOLS_1, POOLS, POOLS_16, POOLS_64, POOLS_256).contains(this);
+    return placesSingly()
+        || EnumSet.of(POOLS_1, POOLS, POOLS_16, POOLS_64, POOLS_256, LONG_LIVED).contains(this);
   }
 
   public int clients() {

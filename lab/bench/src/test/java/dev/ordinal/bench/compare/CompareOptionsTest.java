@@ -3,6 +3,7 @@ package dev.ordinal.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.bench.load.Tuning;
+import dev.ordinal.bench.placement.ClusterTrace;
 import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.PeerDelay;
 import java.util.List;
@@ -23,7 +24,8 @@ class CompareOptionsTest {
         + " hot-key-plain, counter, read, subscribers, deliveries, put-100k, txn-100k, pages,"
         + " create-delete, put-4k, put-1m, txn-1m, put-10m, placements-1, pools-1, read-sets-1,"
         + " placements, pools, read-sets, placements-16, pools-16, read-sets-16,"
-        + " placements-64, pools-64, placements-256, pools-256, was ''get'''",
+        + " placements-64, pools-64, placements-256, pools-256, single-1, single-16,"
+        + " single-256, long-lived, was ''get'''",
     "--systems, consul, '--systems must be one of ordinal, etcd, zookeeper, was ''consul'''",
     "--keys, 1000001, '--keys above 1,000,000 needs --systems ordinal, was 1,000,001'",
     "--plot, /no/a.svg, '--plot must name a file in a folder that exists, was ''/no/a.svg'''",
@@ -57,7 +59,12 @@ class CompareOptionsTest {
     assertThat(options.problems(SYSTEMS)).isEmpty();
     assertThat(options.rows())
         .contains(BenchRow.STEADY_COLD, BenchRow.PUT_1M, BenchRow.POOLS_16)
-        .doesNotContain(BenchRow.PUT_10M, BenchRow.POOLS_64, BenchRow.PLACEMENTS_256);
+        .doesNotContain(
+            BenchRow.SINGLE_1,
+            BenchRow.LONG_LIVED,
+            BenchRow.PUT_10M,
+            BenchRow.POOLS_64,
+            BenchRow.PLACEMENTS_256);
     assertThat(SYSTEMS).allMatch(system -> options.starts(system, Set.of(BenchRow.PUT)));
   }
 
@@ -104,6 +111,22 @@ class CompareOptionsTest {
     assertThat(options().batches(BenchRow.POOLS_16)).containsExactly(128, 32, 8, 2);
     assertThat(options().batches(BenchRow.POOLS_256)).containsExactly(8, 2);
     assertThat(options("--batches=128").batches(BenchRow.POOLS_64)).containsExactly(32);
+  }
+
+  @Test
+  void theRowsOfSingleTasksIgnoreTheBatches() {
+    assertThat(options("--batches=128").batches(BenchRow.SINGLE_16)).containsExactly(1);
+  }
+
+  @Test
+  void longLivedTasksAreTheSameTasksOnLargerNodes() {
+    ClusterTrace usual = options().placing().scenario(BenchRow.POOLS_16, false).trace();
+    ClusterTrace large = options().placing().scenario(BenchRow.LONG_LIVED, false).trace();
+
+    assertThat(large.requests()).isEqualTo(usual.requests());
+    assertThat(large.nodes()).hasSameSizeAs(usual.nodes());
+    assertThat(large.nodes().getLast().cpuMilli())
+        .isEqualTo(32 * usual.nodes().getLast().cpuMilli());
   }
 
   @Test
