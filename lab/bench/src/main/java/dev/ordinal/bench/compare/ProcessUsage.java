@@ -11,10 +11,17 @@ import java.util.List;
  * What a process has used since its start, as Linux counts it (proc(5)).
  *
  * @param cpuMicros of all its threads, in the kernel too; counted in steps of 10 ms
+ * @param endedChildrenCpuMicros of the children that have ended, and that it has waited for
  * @param residentBytes in memory now
+ * @param anonymousBytes the part of that which is neither a mapped file nor shared memory
  * @param residentBytesMax the most that was in memory at any time
  */
-record ProcessUsage(long cpuMicros, long residentBytes, long residentBytesMax) {
+record ProcessUsage(
+    long cpuMicros,
+    long endedChildrenCpuMicros,
+    long residentBytes,
+    long anonymousBytes,
+    long residentBytesMax) {
   /** USER_HZ, which Linux shows to programs whatever the kernel's own clock is. */
   private static final long MICROS_A_TICK = 10_000;
 
@@ -36,16 +43,21 @@ record ProcessUsage(long cpuMicros, long residentBytes, long residentBytesMax) {
     // The second field is the program's name, in which anything can stand.
     String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     long ticks = Long.parseLong(afterName[11]) + Long.parseLong(afterName[12]);
+    long childTicks = Long.parseLong(afterName[13]) + Long.parseLong(afterName[14]);
     return new ProcessUsage(
-        ticks * MICROS_A_TICK, number(status, "VmRSS:") << 10, number(status, "VmHWM:") << 10);
+        ticks * MICROS_A_TICK,
+        childTicks * MICROS_A_TICK,
+        bytes(status, "VmRSS:"),
+        bytes(status, "RssAnon:"),
+        bytes(status, "VmHWM:"));
   }
 
-  /** The number behind {@code name}; 0 if the line is missing. */
-  private static long number(List<String> lines, String name) {
+  /** The size behind {@code name}, which is given in KiB; 0 if the line is missing. */
+  static long bytes(List<String> lines, String name) {
     return lines.stream()
         .filter(line -> line.startsWith(name))
         .map(line -> line.substring(name.length()).strip().split(" ", -1)[0])
-        .mapToLong(Long::parseLong)
+        .mapToLong(kibibytes -> Long.parseLong(kibibytes) << 10)
         .findFirst()
         .orElse(0);
   }

@@ -1,6 +1,7 @@
 package dev.ordinal.bench.compare;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /** The wait for the background work of the last system, which would slow the next one. */
 final class Rest {
@@ -26,9 +27,8 @@ final class Rest {
   }
 
   private static Duration cpuOfReplicas() {
-    return ProcessHandle.current()
-        .children()
-        .flatMap(replica -> replica.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
+    long self = ProcessHandle.current().pid();
+    return Duration.of(
+        ProcessTree.cpuMicros(self) - ProcessUsage.of(self).cpuMicros(), ChronoUnit.MICROS);
   }
 }

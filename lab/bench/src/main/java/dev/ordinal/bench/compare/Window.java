@@ -38,13 +38,13 @@ record Window(
   /** Milliseconds. */
   record Latency(double p50, double p99, double max) {}
 
-  /** What client and servers had used at one moment. */
-  record Usage(long nanoTime, ProcessUsage client, List<ProcessUsage> servers, long writtenBytes) {
+  /** What client and servers had used at one moment. A server includes its children. */
+  record Usage(long nanoTime, long clientCpuMicros, List<Long> serverCpuMicros, long writtenBytes) {
     static Usage now(List<Long> servers) {
       return new Usage(
           System.nanoTime(),
-          ProcessUsage.of(ProcessHandle.current().pid()),
-          servers.stream().map(ProcessUsage::of).toList(),
+          ProcessUsage.of(ProcessHandle.current().pid()).cpuMicros(),
+          servers.stream().map(ProcessTree::cpuMicros).toList(),
           DeviceWrites.of(Path.of(System.getProperty("java.io.tmpdir"))));
     }
   }
@@ -55,18 +55,18 @@ record Window(
     Usage before = Usage.now(servers);
     load.runFor(Duration.ofSeconds(seconds));
     RowLoad.Interval done = load.take();
-    return between(before, Usage.now(servers), done);
+    Usage after = Usage.now(servers);
+    return between(before, after, done, servers.stream().map(ProcessTree::residentBytes).toList());
   }
 
-  private static Window between(Usage before, Usage after, RowLoad.Interval done) {
+  private static Window between(
+      Usage before, Usage after, RowLoad.Interval done, List<Long> residentBytes) {
     // A window without any operation shows what was used in all.
     double operations = Math.max(1, done.operations());
     List<Double> cpu = new ArrayList<>();
     long written = after.writtenBytes - before.writtenBytes;
-    for (int i = 0; i < after.servers.size(); i++) {
-      ProcessUsage from = before.servers.get(i);
-      ProcessUsage to = after.servers.get(i);
-      cpu.add((to.cpuMicros() - from.cpuMicros()) / operations);
+    for (int i = 0; i < after.serverCpuMicros.size(); i++) {
+      cpu.add((after.serverCpuMicros.get(i) - before.serverCpuMicros.get(i)) / operations);
     }
     cpu.subList(1, cpu.size()).sort(Comparator.reverseOrder());
     return new Window(
@@ -75,10 +75,10 @@ record Window(
             done.latencies().getValueAtPercentile(50) / 1e6,
             done.latencies().getValueAtPercentile(99) / 1e6,
             done.latencies().getMaxValue() / 1e6),
-        (after.client.cpuMicros() - before.client.cpuMicros()) / operations,
+        (after.clientCpuMicros - before.clientCpuMicros) / operations,
         cpu,
         written / operations,
-        after.servers.stream().map(ProcessUsage::residentBytes).toList(),
+        residentBytes,
         done.contention());
   }
 

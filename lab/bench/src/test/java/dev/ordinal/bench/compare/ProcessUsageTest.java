@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 class ProcessUsageTest {
 
   private static final List<String> STATUS =
-      List.of("Name:\tx", "VmHWM:\t  3072 kB", "VmRSS:\t  2048 kB");
+      List.of("Name:\tx", "VmHWM:\t  3072 kB", "VmRSS:\t  2048 kB", "RssAnon:\t  512 kB");
 
   @Test
   void timeInTheProgramAndInTheKernelCountTogether() {
-    String stat = "17 (etcd) S 1 17 17 0 -1 4194304 99 0 0 0 250 50 0 0 20 0 1 0 53539";
+    String stat = "17 (etcd) S 1 17 17 0 -1 4194304 99 0 0 0 250 50 7 3 20 0 1 0 53539";
 
     assertThat(ProcessUsage.parse(stat, STATUS))
-        .isEqualTo(new ProcessUsage(3_000_000, 2_048 << 10, 3_072 << 10));
+        .isEqualTo(new ProcessUsage(3_000_000, 100_000, 2_048 << 10, 512 << 10, 3_072 << 10));
   }
 
   @Test
