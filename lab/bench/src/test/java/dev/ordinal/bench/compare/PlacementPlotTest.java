@@ -36,6 +36,31 @@ class PlacementPlotTest {
   }
 
   @Test
+  void singleTasksHaveTheirOwnPanelAndScaleAndValkeyIsMarked() {
+    String plot =
+        PlacementPlot.of(
+            List.of(
+                Results.result(BenchRow.SINGLE_16, "ordinal", 3_000, 1),
+                Results.result(BenchRow.SINGLE_16, "valkey", 6_000, 1),
+                Results.result(BenchRow.POOLS_16, "ordinal", 20_000, 1),
+                Results.result(BenchRow.PLACEMENTS_16, "postgresql", 40_000, 1),
+                Results.result(BenchRow.LONG_LIVED, "ordinal", 12_345, 1)));
+
+    assertThat(plot)
+        .containsSubsequence(
+            "Batches",
+            "points='160.0,-120.0'",
+            "points='160.0,-240.0'",
+            "One task in a commit",
+            "points='160.0,-120.0'",
+            "points='160.0,-240.0'",
+            "stroke-dasharray",
+            "valkey, without consensus",
+            "postgresql")
+        .doesNotContain("12,345");
+  }
+
+  @Test
   void aFailedRunLeavesTheLastPlot(@TempDir Path folder) {
     Path file = folder.resolve("plot.svg");
     RowResult good = Results.result(BenchRow.PLACEMENTS_16, "etcd", 1_000, 1);
