@@ -69,6 +69,8 @@
     <record-builder.version>49</record-builder.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <zookeeper.version>3.9.6</zookeeper.version>
+    <postgresql.version>42.7.13</postgresql.version>
+    <valkey.version>5.5.0</valkey.version>
     <jctools.version>4.0.7</jctools.version>
     <lz4.version>1.14.1</lz4.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -507,6 +509,23 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
+        <exclusions>
+          <!-- Only annotations. -->
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.valkey</groupId>
+        <artifactId>valkey-java</artifactId>
+        <version>${valkey.version}</version>
       </dependency>
       <!-- What a server of ZooKeeper needs and does not bring, in the versions that it is built with. -->
       <dependency>

@@ -10,7 +10,7 @@
   </parent>
   <artifactId>ordinal-bench-systems</artifactId>
   <name>Ordinal: other systems for bench</name>
-  <description>etcd and ZooKeeper, as bench compare measures them</description>
+  <description>etcd, ZooKeeper, PostgreSQL and Valkey, as bench compare measures them</description>
 
   <dependencies>
     <dependency>
@@ -62,6 +62,15 @@
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.valkey</groupId>
+      <artifactId>valkey-java</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -59,7 +59,7 @@ class DriversIT {
   private static void check(TestedSystem system) throws InterruptedException {
     try (PeerDelay delay = new PeerDelay(Duration.ofMillis(2));
         RunningSystem running =
-            system.start(new SystemSetup(3, null, null, 2, 1, delay, Map.of()));
+            system.start(new SystemSetup(3, Map.of(), null, 2, 1, delay, Map.of()));
         Driver driver = running.connect(BenchRow.TXN);
         Driver other = running.connect(BenchRow.SUBSCRIBERS)) {
       assertThat(running.pids())

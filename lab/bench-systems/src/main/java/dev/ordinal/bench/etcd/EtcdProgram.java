@@ -1,14 +1,10 @@
 package dev.ordinal.bench.etcd;
 
+import dev.ordinal.bench.process.Programs;
 import dev.ordinal.bench.system.ProgramMissing;
-import java.io.BufferedReader;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The program etcd on this machine. */
@@ -24,26 +20,13 @@ record EtcdProgram(Path path, String version) {
    * @throws ProgramMissing if there is none
    */
   static EtcdProgram find(@Nullable Path given) {
-    Path path = given == null ? onThePath(System.getenv("PATH")) : given;
-    try {
-      Process asked = new ProcessBuilder(path.toString(), "--version").start();
-      try (BufferedReader said = asked.inputReader()) {
-        return new EtcdProgram(path, version(String.valueOf(said.readLine())));
-      }
-    } catch (IOException e) {
-      throw new ProgramMissing("%s cannot be started: %s".formatted(path, e.getMessage()));
-    }
-  }
-
-  private static Path onThePath(@Nullable String folders) {
-    return Stream.of(String.valueOf(folders).split(File.pathSeparator, -1))
-        .map(folder -> Path.of(folder, "etcd"))
-        .filter(Files::isExecutable)
-        .findFirst()
-        .orElseThrow(() ->
-            new ProgramMissing(
-                "there is no program etcd on the PATH. Install 3.5 or newer (the package"
-                    + " etcd-server of Debian 13), or name it with --etcd PATH"));
+    Path path =
+        Programs.find(
+            given,
+            "etcd",
+            "Install 3.5 or newer (the package etcd-server of Debian 13), or name it with"
+                + " --etcd PATH");
+    return new EtcdProgram(path, version(Programs.versionLine(path)));
   }
 
   /** The version that {@code etcd --version} begins with, and what to think of an old one. */

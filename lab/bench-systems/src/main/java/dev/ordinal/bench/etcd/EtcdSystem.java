@@ -57,7 +57,7 @@ public final class EtcdSystem implements TestedSystem {
 
   /** Unless {@code isCompactionTimed}, it is compacted between the windows of schedulers. */
   RunningSystem start(SystemSetup setup, boolean isCompactionTimed) throws InterruptedException {
-    EtcdProgram program = EtcdProgram.find(setup.etcd());
+    EtcdProgram program = EtcdProgram.find(setup.programs().get(name()));
     ReplicaProcesses processes = new ReplicaProcesses(name(), setup.replicas());
     EtcdEndpoints endpoints = new EtcdEndpoints(processes.ports().clientPorts());
     try {

@@ -24,7 +24,6 @@ record EtcdVariant(int candidates, boolean hasSmallKeys) {
   /** A setting that {@code values} lacks is not tuned. */
   static EtcdVariant of(Map<String, String> values) {
     return new EtcdVariant(
-        Integer.parseInt(values.getOrDefault(CANDIDATES.name(), "1")),
-        SMALL.equals(values.get(WATCHED.name())));
+        Integer.parseInt(CANDIDATES.valueIn(values)), SMALL.equals(WATCHED.valueIn(values)));
   }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The replicas of one system, and the temporary folder in which their data is. */
@@ -23,6 +24,7 @@ public final class ReplicaProcesses implements AutoCloseable {
   private static final int STOP_SECONDS_MAX = 15;
 
   private final String system;
+  private final Consumer<Process> stop;
   private final Path folder;
   private final LocalCluster.Layout ports;
   private final List<Process> processes = new CopyOnWriteArrayList<>();
@@ -30,7 +32,14 @@ public final class ReplicaProcesses implements AutoCloseable {
 
   /** Nothing runs yet: {@code replicas} are to be started. */
   public ReplicaProcesses(String system, int replicas) {
+    // Their data is deleted anyway, and a leader of etcd would spend seconds on handing over.
+    this(system, replicas, ReplicaProcesses::kill);
+  }
+
+  /** {@code stop} tells a replica to end. One that does not is killed after 15 s. */
+  public ReplicaProcesses(String system, int replicas, Consumer<Process> stop) {
     this.system = system;
+    this.stop = stop;
     try {
       this.folder = Files.createTempDirectory("ordinal-bench-" + system + "-");
     } catch (IOException e) {
@@ -118,11 +127,19 @@ public final class ReplicaProcesses implements AutoCloseable {
     }
   }
 
+  private static void kill(Process process) {
+    if (process.isAlive()) {
+      List<ProcessHandle> descendants = process.descendants().toList();
+      process.destroyForcibly();
+      descendants.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
   private void end() {
-    // Their data is deleted anyway, and a leader of etcd would spend seconds on handing over.
-    processes.forEach(Process::destroyForcibly);
+    processes.forEach(stop);
     for (Process process : processes) {
       process.onExit().completeOnTimeout(process, STOP_SECONDS_MAX, TimeUnit.SECONDS).join();
+      kill(process);
     }
     try {
       MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);

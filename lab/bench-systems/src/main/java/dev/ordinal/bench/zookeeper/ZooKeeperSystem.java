@@ -36,6 +36,12 @@ import org.slf4j.LoggerFactory;
  * ZooKeeper with its defaults and a heap that suits its data, from the class path of this program.
  */
 public final class ZooKeeperSystem implements TestedSystem {
+  private static final Map<BenchRow, String> OMITTED =
+      Map.of(
+          BenchRow.PAGES, "it has no ranges",
+          BenchRow.DELIVERIES, "its watchers may miss a value",
+          BenchRow.LONG_LIVED, "one answer cannot list that many children");
+
   /** What ZooKeeper's own script gives a server. */
   private static final long HEAP_MIB_MIN = 1_000;
 
@@ -57,10 +63,13 @@ public final class ZooKeeperSystem implements TestedSystem {
   @Override
   public Set<BenchRow> workloads() {
     Set<BenchRow> rows = BenchRow.common();
-    rows.remove(BenchRow.PAGES); // it has no ranges
-    rows.remove(BenchRow.DELIVERIES); // its watchers may miss a value
-    rows.remove(BenchRow.LONG_LIVED); // one answer cannot list that many children
+    rows.removeAll(OMITTED.keySet());
     return rows;
+  }
+
+  @Override
+  public String whyNot(BenchRow row) {
+    return OMITTED.getOrDefault(row, TestedSystem.super.whyNot(row));
   }
 
   @Override

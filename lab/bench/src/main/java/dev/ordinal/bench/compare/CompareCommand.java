@@ -17,12 +17,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code ordinal bench compare}: measures Ordinal, etcd and ZooKeeper in one run. */
+/** {@code ordinal bench compare}: measures Ordinal and other stores in one run. */
 @Command(
     name = "compare",
     mixinStandardHelpOptions = true,
     description = {
-      "Measures Ordinal, etcd and ZooKeeper side by side, on replicas that it starts.",
+      "Measures Ordinal beside etcd, ZooKeeper, PostgreSQL and Valkey, on replicas that it starts.",
       "lab/bench/README.md says what the rows and figures mean."
     },
     footer = {
@@ -57,7 +57,6 @@ public final class CompareCommand implements Callable<Integer> {
     if (!problems.isEmpty()) {
       throw new CommandLine.ParameterException(spec.commandLine(), String.join("; ", problems));
     }
-    systems.removeIf(system -> !options.starts(system.name(), system.workloads()));
     try (Comparison comparison = new Comparison(options, spec.commandLine().getErr())) {
       comparison.start(systems);
       ComparisonReport report = comparison.measure();

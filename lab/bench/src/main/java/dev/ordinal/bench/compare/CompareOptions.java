@@ -7,6 +7,7 @@ import dev.ordinal.bench.system.BenchRow;
 import dev.ordinal.bench.system.OrdinalSystem;
 import dev.ordinal.bench.system.PeerDelay;
 import dev.ordinal.bench.system.SystemSetup;
+import dev.ordinal.bench.system.TestedSystem;
 import dev.ordinal.terminal.Grammar;
 import dev.ordinal.terminal.Within;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,7 +50,8 @@ final class CompareOptions {
       split = ",",
       paramLabel = "SYSTEM",
       description =
-          "Systems to measure: ordinal, etcd, zookeeper (the default); ordinal-etcd, which is"
+          "Systems to measure: ordinal, etcd, zookeeper (the default); postgresql and valkey,"
+              + " which run only the rows of schedulers; ordinal-etcd, which is"
               + " Ordinal with the client of etcd; etcd-plain, which is etcd without tuning; and"
               + " ordinal-untrained, which ignores the training data of the AOT cache.")
   private List<String> systems = List.of();
@@ -178,11 +182,7 @@ final class CompareOptions {
               + " After 4,200,000 Ordinal removes old versions all the time.")
   private int priorCommits;
 
-  @Option(
-      names = "--etcd",
-      paramLabel = "PATH",
-      description = "The program etcd, 3.5 or newer (default: the one on the PATH).")
-  private @Nullable Path etcd;
+  @Mixin private ProgramOptions programs = new ProgramOptions();
 
   @Mixin private ScenarioOptions placing = new ScenarioOptions();
 
@@ -208,9 +208,7 @@ final class CompareOptions {
     if (keys > KEYS_MAX && !isOrdinalAlone()) {
       problems.add("--keys above %,d needs --systems ordinal, was %,d".formatted(KEYS_MAX, keys));
     }
-    if (etcd != null && !Files.isExecutable(etcd)) {
-      problems.add("--etcd must name a program, but '%s' cannot be executed".formatted(etcd));
-    }
+    problems.addAll(programs.problems());
     if (roundTripMillis > 0 && replicas == 1) {
       problems.add("--round-trip needs more than one replica");
     }
@@ -279,6 +277,24 @@ final class CompareOptions {
     return chosen;
   }
 
+  /** If {@code system} was named: the chosen rows that it cannot run and the reasons, in words. */
+  List<String> omissions(TestedSystem system) {
+    Set<BenchRow> running = rows(system.name(), system.workloads());
+    return rows().stream()
+        .filter(row -> systems.contains(system.name()))
+        .filter(row -> !running.contains(row) && !running.contains(row.ofOthers()))
+        .collect(
+            Collectors.groupingBy(
+                system::whyNot,
+                TreeMap::new,
+                Collectors.mapping(BenchRow::id, Collectors.joining(", "))))
+        .entrySet()
+        .stream()
+        .map(why ->
+            "%s is not measured in %s: %s".formatted(system.name(), why.getValue(), why.getKey()))
+        .toList();
+  }
+
   /** Whether {@code system} was chosen, and has a row to do. */
   boolean starts(String system, Set<BenchRow> possible) {
     return wants(system) && !rows(system, possible).isEmpty();
@@ -298,7 +314,8 @@ final class CompareOptions {
             .mapToInt(row -> row.keys(keys))
             .max()
             .orElse(0);
-    return new SystemSetup(replicas, etcd, memoryText(), most, valueBytes, delay, variant);
+    return new SystemSetup(
+        replicas, programs.bySystem(), memoryText(), most, valueBytes, delay, variant);
   }
 
   /** What a store holds during {@code row}. */

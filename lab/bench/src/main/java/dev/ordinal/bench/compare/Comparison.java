@@ -41,18 +41,21 @@ final class Comparison implements AutoCloseable {
   }
 
   /**
-   * Starts {@code systems}; goes on without those whose program is missing.
+   * Starts the chosen ones among {@code systems}; goes on without those whose program is missing.
    *
    * @throws SystemFailure if none is left
    */
   void start(List<TestedSystem> systems) throws InterruptedException {
     for (TestedSystem system : systems) {
+      options.omissions(system).forEach(this::note);
+      if (!options.starts(system.name(), system.workloads())) {
+        continue;
+      }
       say("%s: starting".formatted(system.name()));
       try {
         contenders.add(new Contender(system, options, delay, progress));
       } catch (ProgramMissing missing) {
-        notes.add("%s is not measured: %s".formatted(system.name(), missing.getMessage()));
-        say(notes.getLast());
+        note("%s is not measured: %s".formatted(system.name(), missing.getMessage()));
       }
     }
     if (contenders.isEmpty()) {
@@ -64,7 +67,7 @@ final class Comparison implements AutoCloseable {
 
   /** How long the rows put load on the systems; creating keys and connecting adds to it. */
   private Duration loadTime() {
-    int warmed = fullRows().isEmpty() ? 0 : contenders.size();
+    int warmed = contenders(fullRows()).size();
     return Stream.concat(
             options.rows().stream().filter(row -> !row.places()).map(this::loadTime),
             schedulerRows().stream().map(SchedulerRows::loadTime))
@@ -98,7 +101,12 @@ final class Comparison implements AutoCloseable {
   }
 
   private List<Contender> contenders(BenchRow row) {
-    return contenders.stream().filter(contender -> contender.does(row)).toList();
+    return contenders(List.of(row));
+  }
+
+  /** Those that do any of {@code rows}. */
+  private List<Contender> contenders(List<BenchRow> rows) {
+    return contenders.stream().filter(each -> rows.stream().anyMatch(each::does)).toList();
   }
 
   ComparisonReport measure() throws InterruptedException {
@@ -106,10 +114,8 @@ final class Comparison implements AutoCloseable {
     if (options.rows().stream().anyMatch(BenchRow::isSteady)) {
       results.addAll(measureSteadyRows());
     }
-    if (!fullRows().isEmpty()) {
-      for (Contender contender : contenders) {
-        contender.warmUp(options.randomRows(fullRows().getFirst()), options.warmUpSeconds());
-      }
+    for (Contender contender : contenders(fullRows())) {
+      contender.warmUp(options.randomRows(fullRows().getFirst()), options.warmUpSeconds());
     }
     for (BenchRow row : fullRows()) {
       results.addAll(measure(row));
@@ -117,13 +123,13 @@ final class Comparison implements AutoCloseable {
     // The endings are of the replicas that have run the other rows, if there were any.
     boolean hasOtherRows = !results.isEmpty();
     if (hasOtherRows) {
-      examineAll();
+      examineAll(results);
     }
     for (SchedulerRows rows : schedulerRows()) {
       results.addAll(rows.measure());
     }
     if (!hasOtherRows) {
-      examineAll();
+      examineAll(results);
     }
     Map<String, String> versions = new LinkedHashMap<>();
     for (Contender contender : contenders) {
@@ -152,7 +158,8 @@ final class Comparison implements AutoCloseable {
   private List<RowResult> measureSteadyRows() throws InterruptedException {
     RandomRows rows = options.steadyRows();
     List<Course> courses = new ArrayList<>();
-    for (Contender contender : contenders) {
+    for (Contender contender :
+        contenders(options.rows().stream().filter(BenchRow::isSteady).toList())) {
       contender.add(rows);
       courses.add(
           course(
@@ -230,19 +237,25 @@ final class Comparison implements AutoCloseable {
     }
   }
 
-  private void examineAll() throws InterruptedException {
+  private void examineAll(List<RowResult> results) throws InterruptedException {
     for (Contender contender : contenders) {
-      examine(contender.name(), contender.system());
+      // The kernel records the peak of a process, but not that of a process with its children.
+      double measured =
+          results.stream()
+              .filter(result -> result.system().equals(contender.name()))
+              .flatMap(result -> result.costs().residentBytes().stream())
+              .reduce(0.0, Math::max);
+      examine(contender.name(), contender.system(), (long) measured);
     }
   }
 
-  private void examine(String name, RunningSystem system) throws InterruptedException {
+  private void examine(String name, RunningSystem system, long measuredBytes)
+      throws InterruptedException {
     try {
       long most =
           system.pids().stream()
               .mapToLong(pid -> ProcessUsage.of(pid).residentBytesMax())
-              .max()
-              .orElseThrow();
+              .reduce(measuredBytes, Math::max);
       // The memory stays known if the replica does not start again.
       endings.put(name, new ComparisonReport.Ending(most, null));
       system
@@ -252,6 +265,11 @@ final class Comparison implements AutoCloseable {
       notes.add(
           "%s could not be examined after the run: %s".formatted(name, Lanes.reason(failure)));
     }
+  }
+
+  private void note(String line) {
+    notes.add(line);
+    say(line);
   }
 
   private void say(String line) {

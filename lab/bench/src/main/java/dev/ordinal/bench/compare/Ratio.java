@@ -25,8 +25,12 @@ record Ratio(
     boolean ownNodes) {
   private static final String ETCD = "etcd";
 
-  /** Systems that are not at their best on purpose. Each has a ratio of its own. */
-  static final List<String> REFERENCES = List.of("etcd-plain", OrdinalSystem.NAME_UNTRAINED);
+  /**
+   * Systems that run only if they are named, and have a ratio of their own. They are not at their
+   * best on purpose, or guarantee less than a store with consensus.
+   */
+  static final List<String> REFERENCES =
+      List.of("etcd-plain", OrdinalSystem.NAME_UNTRAINED, "postgresql", "valkey");
 
   /** Empty where nothing can be compared. */
   static List<Ratio> of(List<RowResult> results) {

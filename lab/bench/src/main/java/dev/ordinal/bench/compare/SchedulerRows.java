@@ -26,7 +26,7 @@ final class SchedulerRows {
    */
   private static final int WARM_UP_SCHEDULERS = 16;
 
-  /** A system that gets new replicas later has only its client to warm up. */
+  /** For a system that has only its client to warm up. */
   private static final int CLIENT_WARM_UP_SECONDS = 10;
 
   private final CompareOptions options;
@@ -133,9 +133,9 @@ final class SchedulerRows {
   }
 
   private int warmUpSeconds(Entry entry) {
-    return entry.contender.tested().prefersNewReplicas()
-        ? Math.min(options.warmUpSeconds(), CLIENT_WARM_UP_SECONDS)
-        : options.warmUpSeconds();
+    return entry.contender.tested().needsWarmUp()
+        ? options.warmUpSeconds()
+        : Math.min(options.warmUpSeconds(), CLIENT_WARM_UP_SECONDS);
   }
 
   private List<RowResult> measure(Heat heat) throws InterruptedException {

@@ -43,6 +43,15 @@ public record ClusterTrace(List<Resources> nodes, List<Resources> requests) {
     return requests.get((int) (task % requests.size()));
   }
 
+  /**
+   * The resources that {@code bindings} leave on each node.
+   *
+   * @throws IllegalStateException if they overbook one
+   */
+  public List<Resources> freeWith(List<Binding> bindings) {
+    return List.of(new ClusterCache(this, bindings).freeAfter(List.of()));
+  }
+
   /** Whether a task needs some of the scarcest resource, and fits on an empty node. */
   public boolean hasWork() {
     ToLongFunction<Resources> scarcest = scarcest();

@@ -16,6 +16,11 @@ public record Resources(long cpuMilli, long memoryMib, long gpuMilli) {
     return new Resources(cpuMilli * factor, memoryMib * factor, gpuMilli * factor);
   }
 
+  /** Whether any amount is below 0. */
+  public boolean isNegative() {
+    return cpuMilli < 0 || memoryMib < 0 || gpuMilli < 0;
+  }
+
   boolean covers(Resources need) {
     return gpuMilli >= need.gpuMilli && cpuMilli >= need.cpuMilli && memoryMib >= need.memoryMib;
   }

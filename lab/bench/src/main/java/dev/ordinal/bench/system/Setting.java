@@ -1,6 +1,7 @@
 package dev.ordinal.bench.system;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A choice in how a system serves schedulers, which trials decide. A value for each setting of a
@@ -12,5 +13,10 @@ import java.util.List;
 public record Setting(String name, List<String> values, boolean isOfReplicas) {
   public Setting {
     values = List.copyOf(values);
+  }
+
+  /** Its value in {@code variant}, or else the first one. */
+  public String valueIn(Map<String, String> variant) {
+    return variant.getOrDefault(name, values.getFirst());
   }
 }

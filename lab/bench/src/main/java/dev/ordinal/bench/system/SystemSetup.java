@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a system is started.
  *
- * @param etcd the program etcd; null: the one on the PATH
+ * @param programs the servers of other systems, by system; a missing one is sought on the PATH
  * @param memory the option {@code --memory} of Ordinal's replicas; null: their default
  * @param keys the most keys that the system will hold
  * @param valueBytes the size of their values
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SystemSetup(
     int replicas,
-    @Nullable Path etcd,
+    Map<String, Path> programs,
     @Nullable String memory,
     int keys,
     int valueBytes,

@@ -11,6 +11,11 @@ public interface TestedSystem {
   /** What it can do. */
   Set<BenchRow> workloads();
 
+  /** Why {@code row} is not among its {@link #workloads}. */
+  default String whyNot(BenchRow row) {
+    return "only Ordinal is measured there";
+  }
+
   /** What trials choose, beside the batch, in a row with this number of schedulers. */
   default List<Setting> settings(int schedulers) {
     return List.of();
@@ -22,6 +27,11 @@ public interface TestedSystem {
    */
   default boolean prefersNewReplicas() {
     return false;
+  }
+
+  /** Whether its replicas gain from a long warm-up before the rows of schedulers. */
+  default boolean needsWarmUp() {
+    return !prefersNewReplicas();
   }
 
   /**

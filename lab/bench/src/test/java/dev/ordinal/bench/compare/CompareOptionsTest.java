@@ -32,6 +32,7 @@ class CompareOptionsTest {
     "--plot, a.png, '--plot must end in .svg, was ''a.png'''",
     "--replicas, 2, '--replicas must be 1, 3 or 5, was 2'",
     "--etcd, /no/etcd, '--etcd must name a program, but ''/no/etcd'' cannot be executed'",
+    "--valkey, /no/v, '--valkey must name a program, but ''/no/v'' cannot be executed'",
   })
   void aWrongValueIsNamedWithWhatIsAllowed(String option, String value, String problem) {
     assertThat(options(option, value).problems(SYSTEMS)).containsExactly(problem);
@@ -162,7 +163,7 @@ class CompareOptionsTest {
 
   @Test
   void etcdsApiAndTheReferencesAreMeasuredOnlyIfTheyAreNamed() {
-    assertThat(List.of("ordinal-etcd", "etcd-plain", "ordinal-untrained"))
+    assertThat(List.of("ordinal-etcd", "etcd-plain", "ordinal-untrained", "postgresql", "valkey"))
         .noneMatch(system -> options().starts(system, BenchRow.common()));
     assertThat(options("--systems", "ordinal-etcd").starts("ordinal-etcd", BenchRow.common()))
         .isTrue();

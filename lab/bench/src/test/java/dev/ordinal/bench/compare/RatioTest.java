@@ -88,6 +88,20 @@ class RatioTest {
   }
 
   @Test
+  void eachDatabaseHasItsOwnRatioBesideThatOfEtcd() {
+    List<RowResult> results =
+        List.of(
+            result(BenchRow.SINGLE_16, "ordinal", 6_000, 1),
+            result(BenchRow.SINGLE_16, "etcd", 1_000, 1),
+            result(BenchRow.SINGLE_16, "postgresql", 3_000, 1),
+            result(BenchRow.SINGLE_16, "valkey", 12_000, 1));
+
+    assertThat(Ratio.of(results))
+        .extracting(Ratio::other, Ratio::ratio)
+        .containsExactly(tuple("etcd", 6.0), tuple("postgresql", 2.0), tuple("valkey", 0.5));
+  }
+
+  @Test
   void onlyResultsOfTheSamePolicyAreCompared() {
     List<RowResult> results =
         List.of(

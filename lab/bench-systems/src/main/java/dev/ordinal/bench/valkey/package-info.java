@@ -1,0 +1,5 @@
+/** Valkey, through valkey-java. */
+@NullMarked
+package dev.ordinal.bench.valkey;
+
+import org.jspecify.annotations.NullMarked;
