@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 final class ScenarioOptions {
   /**
    * A task lives for as many placements as the cluster holds tasks. On the openb trace, this factor
-   * makes that about 220,000.
+   * makes that about 240,000.
    */
   private static final int LONG_LIVED_NODE_FACTOR = 32;
 
