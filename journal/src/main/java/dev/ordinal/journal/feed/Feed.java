@@ -155,6 +155,11 @@ public final class Feed {
     return store;
   }
 
+  /** Whether the record is buffered. */
+  boolean has(long order) {
+    return tail.find(order) != null;
+  }
+
   /** Records after {@code afterOrder}, at least one if there is one. */
   List<SharedRecord> recordsAfter(long afterOrder, int countMax) {
     SharedRecord next = tail.find(afterOrder + 1);

@@ -104,6 +104,16 @@ public final class Subscription implements AutoCloseable {
     return hasBacklog;
   }
 
+  /** Whether the next record is buffered, so that {@link #next} does not read the store for it. */
+  public boolean isInMemory() {
+    if (isLoading()) {
+      return false;
+    }
+    long head = Math.min(feed.head(), through);
+    long skipped = feed.endOfGaps(cursor, head, firstFilter);
+    return skipped >= head || feed.has(skipped + 1);
+  }
+
   /** Returns the next event. If there is none, returns null and wakes the owner later. */
   public @Nullable FeedEvent next() {
     if (isLoading()) {

@@ -3,6 +3,7 @@ package dev.ordinal.journal.store;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import dev.ordinal.journal.codec.RecordFields;
+import dev.ordinal.journal.keys.KeyIndex;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Value;
 import java.io.IOException;
@@ -31,6 +32,7 @@ final class RowEffects {
 
   private int valueUntil;
   private long priorOrder;
+  private boolean isDeletion;
 
   RowEffects(byte[] key, byte[] row) {
     this.row = row;
@@ -102,6 +104,7 @@ final class RowEffects {
     int end = in.readRawVarint32() + in.getTotalBytesRead();
     valueFrom = -1;
     priorOrder = 0;
+    isDeletion = false;
     while (in.getTotalBytesRead() < end) {
       int tag = in.readTag();
       switch (WireFormat.getTagFieldNumber(tag)) {
@@ -112,6 +115,10 @@ final class RowEffects {
         case RecordFields.EFFECT_VALUE -> {
           valueFrom = skipBytes();
           valueUntil = in.getTotalBytesRead();
+        }
+        case RecordFields.EFFECT_DELETED -> {
+          isDeletion = true;
+          in.skipField(tag);
         }
         case RecordFields.EFFECT_PRIOR_ORDER -> priorOrder = in.readUInt64();
         case RecordFields.EFFECT_IS_POOL -> valueFrom = in.readBool() ? -1 : valueFrom;
@@ -140,6 +147,15 @@ final class RowEffects {
   /** Null for a counter, a pool or a deletion. */
   @Nullable Value value() {
     return valueFrom < 0 ? null : Value.wrap(Arrays.copyOfRange(row, valueFrom, valueUntil));
+  }
+
+  /** See {@link KeyIndex#longHash}. */
+  long keyHash() {
+    return KeyIndex.longHash(row, keyFrom, keyUntil - keyFrom);
+  }
+
+  boolean isDeletion() {
+    return isDeletion;
   }
 
   long priorOrder() {

@@ -4,6 +4,8 @@ import dev.ordinal.rocksdb.Trouble;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -148,7 +150,7 @@ final class StateOptions implements AutoCloseable {
   }
 
   private ColumnFamilyOptions common(BlockBasedTableConfig table) {
-    return own(new ColumnFamilyOptions())
+    return own(uncachingDeletedFiles())
         .setTableFormatConfig(table)
         .setWriteBufferSize(memory.memtableBytes() / 2)
         .setMaxWriteBufferNumber(MEMTABLES_MAX)
@@ -157,6 +159,16 @@ final class StateOptions implements AutoCloseable {
         .setLevel0SlowdownWritesTrigger(LEVEL0_FILES_SLOW)
         .setLevel0StopWritesTrigger(LEVEL0_FILES_MAX)
         .setLevelCompactionDynamicLevelBytes(true);
+  }
+
+  /**
+   * The blocks of a deleted file would otherwise stay until others evict them. A store that only
+   * writes would so fill its whole cache with them. RocksDB's Java class lacks this option.
+   */
+  private static ColumnFamilyOptions uncachingDeletedFiles() {
+    Properties options = new Properties();
+    options.setProperty("uncache_aggressiveness", "300");
+    return Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(options));
   }
 
   private BlockBasedTableConfig table() {

@@ -56,7 +56,7 @@
  *
  * <ol>
  *   <li>A checkpoint follows the save of its records, so a reference has its record.
- *   <li>The {@link ValueMover} reads only collected records. So it overwrites or skips only values
+ *   <li>The {@link ValueMover} reads only collected records. So it skips or deletes only values
  *       that were superseded before the oldest readable snapshot.
  *   <li>It writes values atomically with the order ID that it has reached.
  *   <li>Records are dropped only through that order ID, and only after a flush.

@@ -192,7 +192,7 @@ class ValueLayoutIT {
       putAll(round);
     }
     raiseFloor();
-    store = new RowStateStore(database, new StateMemory(2 << 20, 1 << 20, 0, 0, 8 << 10));
+    store = new RowStateStore(database, new StateMemory(2 << 20, 1 << 20, 0, 0, 64 << 10));
     store.checkpoint();
     assertThat(store.collect(store.head().order().order())).isTrue();
     store.moveAllValues();
@@ -203,7 +203,55 @@ class ValueLayoutIT {
   }
 
   @Test
-  void valuesAreMovedEvenIfRecordsAreCollectedFasterThanTheyAreCounted() {
+  void ofALargeTransactionOnlyTheSurvivingValuesAreCopied() {
+    upgrade();
+    putTogether("a", KEYS);
+    putTogether("b", KEYS - 2);
+    Commands.apply(journal, Commands.delete("k0"), Commands.delete("k" + (KEYS - 1)));
+    ScanPage before = store.scan(KeyRange.EVERYTHING, Long.MAX_VALUE, EVERYTHING);
+    dropThePast();
+    restart();
+
+    assertThat(store.scan(KeyRange.EVERYTHING, Long.MAX_VALUE, EVERYTHING)).isEqualTo(before);
+    assertThat(database.writes().stream().flatMap(rows -> rows.edits().stream()))
+        .filteredOn(edit -> edit.family() == StateFamily.VALUES)
+        .hasSize(KEYS - 2);
+  }
+
+  @Test
+  void recordsWithoutSurvivorsAreReadOnce() {
+    upgrade();
+    putTogether("a", KEYS);
+    Commands.apply(
+        journal, Commands.submit(new Operation.DeleteRange(KeyRange.under(Key.of("k")), true)));
+    store.save();
+    long collected = store.head().order().order();
+    ValueLayout layout = new ValueLayout(0, 0, 0);
+    ValueMover mover = new ValueMover(database, 1 << 20);
+    assertThat(mover.step(layout, collected, 0)).isNotNull();
+    var _ = database.takeRead();
+
+    ValueMover.Step step = Objects.requireNonNull(mover.step(layout, collected, 0));
+    assertThat(step.movedThrough()).isEqualTo(collected);
+    assertThat(step.rows().isEmpty()).isTrue();
+    assertThat(database.takeRead()).isEmpty();
+  }
+
+  @Test
+  void aMovedValueIsDeletedEvenIfItsSuccessorIsNeverMoved() {
+    upgrade();
+    putTogether("a", KEYS);
+    dropThePast();
+    putTogether("b", KEYS);
+    Commands.apply(
+        journal, Commands.submit(new Operation.DeleteRange(KeyRange.under(Key.of("k")), true)));
+    dropThePast();
+
+    assertThat(bytesIn(StateFamily.VALUES)).isZero();
+  }
+
+  @Test
+  void valuesAreMovedEvenIfRecordsAreCollectedFasterThanTheyAreSurveyed() {
     upgrade();
     ValueLayout layout = new ValueLayout(0, 0, 0);
     ValueMover mover = new ValueMover(database, 32 << 10);
@@ -233,9 +281,7 @@ class ValueLayoutIT {
   @Test
   void oneValueOfALargeTransactionIsInASmallRow() {
     upgrade();
-    Operation[] puts = new Operation[KEYS];
-    Arrays.setAll(puts, key -> new Operation.Put(Key.of("k" + key), value("a", key), true));
-    Commands.apply(journal, Commands.submit(puts));
+    putTogether("a", KEYS);
     var records = store.recordsAfter(0, 1);
     store.checkpoint();
     restart();
@@ -356,6 +402,13 @@ class ValueLayoutIT {
           journal, Commands.submit(new Operation.Put(Key.of("k" + key), value(round, key), true)));
     }
     return store.head().order().order();
+  }
+
+  /** Writes the first {@code keys} keys in one transaction. */
+  private void putTogether(String round, int keys) {
+    Operation[] puts = new Operation[keys];
+    Arrays.setAll(puts, key -> new Operation.Put(Key.of("k" + key), value(round, key), true));
+    Commands.apply(journal, Commands.submit(puts));
   }
 
   private static Value value(String round, int key) {
