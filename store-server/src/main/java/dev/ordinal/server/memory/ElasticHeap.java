@@ -26,6 +26,9 @@ public final class ElasticHeap {
 
   private static final int FREE_PERCENT_BEYOND_PLAN = 40;
 
+  /** G1 counts garbage as used, so under load a higher share would grow even an ample heap. */
+  private static final int FREE_PERCENT_IF_AMPLE = 10;
+
   private final HotSpotDiagnosticMXBean flags =
       ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
   private final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
@@ -55,13 +58,20 @@ public final class ElasticHeap {
       while (true) {
         HeapSizing.Use use = measureOneSecond();
         sizing.next(use).ifPresent(bytes -> resize(use, bytes));
-        boolean isSmall = Runtime.getRuntime().totalMemory() < plannedBytes;
-        limitFreePercent(isSmall ? FREE_PERCENT : FREE_PERCENT_BEYOND_PLAN, 100);
+        limitFreePercent(freePercentMin(sizing), 100);
         set("G1PeriodicGCInterval", sizing.isCleaning() ? CLEANING_INTERVAL_MILLIS : 0);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private int freePercentMin(HeapSizing sizing) {
+    long committed = Runtime.getRuntime().totalMemory();
+    if (sizing.isAmple(committed)) {
+      return FREE_PERCENT_IF_AMPLE;
+    }
+    return committed < plannedBytes ? FREE_PERCENT : FREE_PERCENT_BEYOND_PLAN;
   }
 
   private HeapSizing.Use measureOneSecond() throws InterruptedException {
@@ -70,6 +80,7 @@ public final class ElasticHeap {
     return new HeapSizing.Use(
         Runtime.getRuntime().totalMemory(),
         retaining.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum(),
+        retaining.stream().mapToLong(pool -> pool.getCollectionUsage().getUsed()).sum(),
         threads.getTotalThreadAllocatedBytes() - before);
   }
 

@@ -1,14 +1,25 @@
 package dev.ordinal.server.memory;
 
+import java.util.Arrays;
 import java.util.OptionalLong;
 
 /**
  * Decides the size of an elastic heap, from one measurement a second. The heap grows at once when
- * the load rises, and shrinks when it has been too large for a while. For one thread.
+ * the load rises, as far as its live data justifies. It shrinks when it has been too large for a
+ * while. For one thread.
  */
 final class HeapSizing {
   /** The heap holds the allocations of so many seconds, so that most objects die young. */
   private static final int ALLOCATION_SECONDS = 3;
+
+  /** Under any load, the heap gets at most so many times its live data, and some spare space. */
+  private static final int LIVE_FACTOR = 2;
+
+  /** That spare space is this fraction of the planned size, and at least twice the least size. */
+  private static final int SPARE_SHARE = 5;
+
+  /** A collection frees only some garbage, so the least result of so many seconds counts. */
+  private static final int LIVE_SECONDS = 6;
 
   /** A smaller difference is not worth a collection. */
   private static final double TOLERANCE = 1.25;
@@ -33,6 +44,11 @@ final class HeapSizing {
   private final long plannedBytes;
 
   private long allocatedBefore;
+
+  /** A ring of the latest measurements of the live data. */
+  private final long[] recentLive = new long[LIVE_SECONDS];
+
+  private int nextLive;
   private int oversizedSeconds;
   private int quietSeconds;
   private int cleaningSecondsLeft;
@@ -50,9 +66,10 @@ final class HeapSizing {
    *
    * @param committed the size of the heap
    * @param retained what has survived a collection; some of it may be garbage by now
+   * @param live what the last collection of old objects has left
    * @param allocated in the last second
    */
-  record Use(long committed, long retained, long allocated) {}
+  record Use(long committed, long retained, long live, long allocated) {}
 
   /** Load alone grows the heap from {@code leastBytes} up to {@code plannedBytes}. */
   HeapSizing(long leastBytes, long plannedBytes) {
@@ -63,14 +80,17 @@ final class HeapSizing {
 
   /** Returns the size that the heap should get now; empty if it should stay. */
   OptionalLong next(Use use) {
+    recentLive[nextLive] = use.live();
+    nextLive = (nextLive + 1) % LIVE_SECONDS;
     // A single busy second is no load.
-    long forLoad = sizeFor(Math.min(use.allocated(), allocatedBefore));
-    boolean isQuiet = Math.min(use.allocated(), allocatedBefore) < leastBytes * QUIET_SHARE;
+    long allocation = Math.min(use.allocated(), allocatedBefore);
+    long forLoad = sizeFor(allocation);
+    boolean isQuiet = allocation < leastBytes * QUIET_SHARE;
     quietSeconds = isQuiet ? Math.min(REST_SECONDS, quietSeconds + 1) : 0;
     boolean rests = quietSeconds == REST_SECONDS && use.retained() < leastBytes;
     allocatedBefore = use.allocated();
     secondsSinceShrinking++;
-    boolean isBusy = forLoad > leastBytes * TOLERANCE;
+    boolean isBusy = allocation * ALLOCATION_SECONDS > leastBytes * TOLERANCE;
     noteGarbage(use, isBusy);
     long wanted =
         rests
@@ -105,7 +125,18 @@ final class HeapSizing {
   }
 
   private long sizeFor(long bytesPerSecond) {
-    return Math.clamp(bytesPerSecond * ALLOCATION_SECONDS, leastBytes, plannedBytes);
+    long forData = LIVE_FACTOR * liveBytes() + Math.max(2 * leastBytes, plannedBytes / SPARE_SHARE);
+    return Math.clamp(
+        Math.min(bytesPerSecond * ALLOCATION_SECONDS, forData), leastBytes, plannedBytes);
+  }
+
+  /** Whether a heap of this size is large enough for its live data. */
+  boolean isAmple(long committed) {
+    return committed >= LIVE_FACTOR * liveBytes();
+  }
+
+  private long liveBytes() {
+    return Arrays.stream(recentLive).min().orElseThrow();
   }
 
   /** Whether recent load has left garbage that should be collected even if nothing is allocated. */

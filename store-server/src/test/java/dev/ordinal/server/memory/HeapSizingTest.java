@@ -10,7 +10,11 @@ class HeapSizingTest {
   private final HeapSizing sizing = new HeapSizing(64, 1_000);
 
   private List<Long> resizes(int seconds, long committed, long retained, long allocated) {
-    return Stream.generate(() -> sizing.next(new HeapSizing.Use(committed, retained, allocated)))
+    return resizes(seconds, new HeapSizing.Use(committed, retained, retained, allocated));
+  }
+
+  private List<Long> resizes(int seconds, HeapSizing.Use use) {
+    return Stream.generate(() -> sizing.next(use))
         .limit(seconds)
         .flatMap(size -> size.stream().boxed())
         .toList();
@@ -32,37 +36,48 @@ class HeapSizingTest {
   }
 
   @Test
-  void lastingLoadGrowsTheHeapUpToThePlan() {
-    assertThat(resizes(1, 64, 30, 100)).isEmpty();
-    assertThat(resizes(1, 64, 30, 100)).containsExactly(300L);
-    assertThat(resizes(2, 400, 30, 5_000)).containsExactly(1_000L);
-    assertThat(resizes(600, 1_000, 30, 5_000)).isEmpty();
+  void lastingLoadGrowsTheHeapAsFarAsItsLiveDataJustifies() {
+    assertThat(resizes(10, 64, 30, 1)).isEmpty();
+    assertThat(resizes(1, 64, 30, 30)).isEmpty();
+    assertThat(resizes(1, 64, 30, 30)).containsExactly(90L);
+    assertThat(resizes(2, 90, 30, 5_000)).containsExactly(260L);
+    assertThat(resizes(600, 260, 30, 5_000)).isEmpty();
+    assertThat(resizes(6, 500, 480, 5_000)).containsExactly(1_000L);
+  }
+
+  @Test
+  void garbageDoesNotGrowTheHeap() {
+    for (int cycle = 0; cycle < 100; cycle++) {
+      assertThat(resizes(3, new HeapSizing.Use(300, 90, 50, 5_000))).isEmpty();
+      assertThat(resizes(1, new HeapSizing.Use(300, 200, 200, 5_000))).isEmpty();
+      assertThat(sizing.isAmple(300)).isTrue();
+    }
   }
 
   @Test
   void theHeapShrinksToItsDataButNotBetweenBursts() {
-    assertThat(resizes(9, 1_000, 100, 0)).isEmpty();
-    assertThat(resizes(1, 1_000, 100, 300)).isEmpty();
-    assertThat(resizes(9, 1_000, 100, 0)).isEmpty();
-    assertThat(resizes(1, 1_000, 100, 0)).containsExactly(200L);
+    assertThat(resizes(9, 400, 100, 0)).isEmpty();
+    assertThat(resizes(1, 400, 100, 300)).isEmpty();
+    assertThat(resizes(9, 400, 100, 0)).isEmpty();
+    assertThat(resizes(1, 400, 100, 0)).containsExactly(200L);
   }
 
   @Test
   void loadThatReturnsSoonKeepsItsHeapThroughLongerPauses() {
-    assertThat(resizes(10, 1_000, 100, 0)).containsExactly(200L);
-    assertThat(resizes(2, 200, 100, 300)).containsExactly(900L);
-    assertThat(resizes(119, 900, 100, 0)).isEmpty();
-    assertThat(resizes(1, 900, 100, 300)).isEmpty();
-    assertThat(resizes(119, 900, 100, 0)).isEmpty();
-    assertThat(resizes(1, 900, 100, 0)).containsExactly(200L);
+    assertThat(resizes(10, 400, 100, 0)).containsExactly(200L);
+    assertThat(resizes(2, 200, 100, 300)).containsExactly(400L);
+    assertThat(resizes(119, 400, 100, 0)).isEmpty();
+    assertThat(resizes(1, 400, 100, 300)).isEmpty();
+    assertThat(resizes(119, 400, 100, 0)).isEmpty();
+    assertThat(resizes(1, 400, 100, 0)).containsExactly(200L);
   }
 
   @Test
   void loadThatReturnsLateLosesItsHeapAsSoonAsBefore() {
-    assertThat(resizes(10, 1_000, 100, 0)).containsExactly(200L);
+    assertThat(resizes(10, 400, 100, 0)).containsExactly(200L);
     assertThat(resizes(120, 200, 100, 0)).isEmpty();
-    assertThat(resizes(2, 200, 100, 300)).containsExactly(900L);
-    assertThat(resizes(10, 900, 100, 0)).containsExactly(200L);
+    assertThat(resizes(2, 200, 100, 300)).containsExactly(400L);
+    assertThat(resizes(10, 400, 100, 0)).containsExactly(200L);
   }
 
   @Test
