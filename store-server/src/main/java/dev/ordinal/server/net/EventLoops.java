@@ -12,6 +12,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.ThreadExecutorMap;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -20,6 +21,8 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -74,8 +77,27 @@ public final class EventLoops implements AutoCloseable {
   }
 
   /** The event loop of the current thread, which must be one. */
-  public static ScheduledExecutorService current() {
+  public static EventExecutor current() {
     return Objects.requireNonNull(ThreadExecutorMap.currentExecutor(), "not an event loop");
+  }
+
+  /**
+   * Runs tasks on the event loop of the current thread: at once if they come from that thread. It
+   * drops them once the loop has ended, together with its connections.
+   */
+  public static Executor currentDirect() {
+    EventExecutor loop = current();
+    return task -> {
+      if (loop.inEventLoop()) {
+        task.run();
+        return;
+      }
+      try {
+        loop.execute(task);
+      } catch (RejectedExecutionException e) {
+        // Nobody is connected any more.
+      }
+    };
   }
 
   /** For timers that belong to these sockets. */

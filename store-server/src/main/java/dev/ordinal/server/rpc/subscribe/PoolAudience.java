@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The watches of one selection of keys. They share one subscription and one table, so each record
- * is read once. Confined to the thread of the {@link PoolFeed}, which lends the subscription to the
+ * is read once. Guarded by the lock of the {@link PoolFeed}, which lends the subscription to the
  * loader for each page of the initial state.
  */
 final class PoolAudience implements AutoCloseable {
@@ -53,7 +53,6 @@ final class PoolAudience implements AutoCloseable {
 
   void add(PoolWatcher watcher) {
     watchers.add(watcher);
-    watcher.listen(wake);
   }
 
   List<PoolWatcher> watchers() {
@@ -78,9 +77,7 @@ final class PoolAudience implements AutoCloseable {
   void read(PoolRound round) {
     boolean isWanted = round.readsAll();
     for (PoolWatcher watcher : watchers) {
-      if (watcher.takeAnswered()) {
-        watcher.owe(store.head().order().order());
-      }
+      noteAnswer(watcher);
       isWanted |= watcher.isOwed() || round.admitsDelayed(watcher.dueNanos());
     }
     if (isLoading()) {
@@ -100,6 +97,33 @@ final class PoolAudience implements AutoCloseable {
       round.hasRead();
     }
     round.repeatAt(round.nowNanos());
+  }
+
+  private void noteAnswer(PoolWatcher watcher) {
+    if (watcher.takeAnswered()) {
+      watcher.owe(store.head().order().order());
+    }
+  }
+
+  /**
+   * Sends {@code watcher} the update that it is owed, if that takes little work and no disk.
+   * Returns false if a round must do it.
+   */
+  boolean serveQuickly(PoolWatcher watcher) {
+    if (isLoading() || !watcher.position().isLoaded()) {
+      return false;
+    }
+    noteAnswer(watcher);
+    if (watcher.isOwed() && table.order() < watcher.wantedOrder() && subscription.isInMemory()) {
+      take(subscription.next());
+    }
+    if (watcher.isOwed()
+        && !watcher.isClosed()
+        && table.order() >= watcher.wantedOrder()
+        && watcher.canReceive()) {
+      watcher.send(history, table.stepFrom(watcher.position()), System.nanoTime());
+    }
+    return !watcher.isOwed();
   }
 
   private boolean isLoading() {

@@ -14,12 +14,17 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
 
 /**
  * The thread that sends updates to the watches of pools. It is not that of the other subscribers,
  * which pauses to batch their records: a scheduler waits for its update. A second thread reads the
  * initial state of a new selection, so that no watch waits for another one's load.
+ *
+ * <p>After an answer, the connection's event loop usually builds the update itself. Both then leave
+ * in one write to the socket, so a placement is one round trip.
  */
 public final class PoolFeed implements AutoCloseable {
   /**
@@ -31,6 +36,13 @@ public final class PoolFeed implements AutoCloseable {
   private final MessagePace pace;
   private final Replies replies;
   private final Queue<Arrival> arrivals = new ConcurrentLinkedQueue<>();
+
+  /**
+   * Guards the audiences and their watchers. It is not reentrant, because ending a watch answers
+   * its connection, which would serve other watches in the middle of a round.
+   */
+  private final Lock lock = new StampedLock().asWriteLock();
+
   private final Map<Selection, PoolAudience> audiences = new LinkedHashMap<>();
   private final AtomicInteger watches = new AtomicInteger();
   private final AtomicLong fallbacks = new AtomicLong();
@@ -38,6 +50,8 @@ public final class PoolFeed implements AutoCloseable {
   private final ExecutorService loader =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("pool-load").daemon().factory());
   private final Thread thread;
+  private long pausedUntilNanos = System.nanoTime();
+  private long readAllAtNanos = pausedUntilNanos;
   private volatile boolean closed;
   private volatile boolean woken;
   private volatile boolean wakesOnCommit;
@@ -98,38 +112,67 @@ public final class PoolFeed implements AutoCloseable {
   }
 
   private void run() {
-    long pausedUntilNanos = System.nanoTime();
-    long readAllAtNanos = pausedUntilNanos;
     while (!closed) {
       woken = false;
       turns.incrementAndGet();
-      wakesOnCommit = true; // The round may miss a commit, and then find that it needs one.
-      PoolRound round = new PoolRound(System.nanoTime(), pausedUntilNanos, readAllAtNanos);
-      readAllAtNanos = round.readsAll() ? round.nowNanos() : readAllAtNanos;
-      for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
-        join(next);
-      }
-      serveAll(round);
-      wakesOnCommit = round.repeatsOnCommit();
-      if (round.delayedUpdates() > 0) {
-        pausedUntilNanos = System.nanoTime() + pace.pauseNanos(round.delayedUpdates());
+      long nextNanos;
+      lock.lock();
+      try {
+        nextNanos = serveRound();
+      } finally {
+        lock.unlock();
       }
       if (!woken) {
-        LockSupport.parkNanos(this, round.nextNanos() - System.nanoTime());
+        LockSupport.parkNanos(this, nextNanos - System.nanoTime());
       }
     }
   }
 
+  /** Returns the time of the next round. */
+  private long serveRound() {
+    wakesOnCommit = true; // The round may miss a commit, and then find that it needs one.
+    PoolRound round = new PoolRound(System.nanoTime(), pausedUntilNanos, readAllAtNanos);
+    readAllAtNanos = round.readsAll() ? round.nowNanos() : readAllAtNanos;
+    for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
+      join(next);
+    }
+    serveAll(round);
+    wakesOnCommit = round.repeatsOnCommit();
+    if (round.delayedUpdates() > 0) {
+      pausedUntilNanos = System.nanoTime() + pace.pauseNanos(round.delayedUpdates());
+    }
+    return round.nextNanos();
+  }
+
   private void join(Arrival arrival) {
+    PoolWatcher watcher = arrival.watcher;
     try {
-      audiences
-          .computeIfAbsent(
+      PoolAudience audience =
+          audiences.computeIfAbsent(
               arrival.selection,
-              keys -> new PoolAudience(arrival.store, keys, loader, this::wake, this::onCommit))
-          .add(arrival.watcher);
+              keys -> new PoolAudience(arrival.store, keys, loader, this::wake, this::onCommit));
+      audience.add(watcher);
+      watcher.listen(() -> serveAfterAnswer(audience, watcher));
       watches.incrementAndGet();
     } catch (RuntimeException e) {
-      arrival.watcher.fail(replies.explained(e));
+      watcher.fail(replies.explained(e));
+    }
+  }
+
+  /** Runs on an event loop, so it waits neither for the lock nor for the disk. */
+  private void serveAfterAnswer(PoolAudience audience, PoolWatcher watcher) {
+    boolean isServed = false;
+    if (lock.tryLock()) {
+      try {
+        isServed = watcher.isClosed() || audience.serveQuickly(watcher);
+      } catch (RuntimeException e) {
+        fail(audience, e);
+      } finally {
+        lock.unlock();
+      }
+    }
+    if (!isServed) {
+      wake();
     }
   }
 
@@ -163,10 +206,14 @@ public final class PoolFeed implements AutoCloseable {
         audience.close();
       }
     } catch (RuntimeException e) {
-      RuntimeException error = replies.explained(e);
-      audience.watchers().forEach(watcher -> watcher.fail(error));
-      audience.close();
+      fail(audience, e);
     }
+  }
+
+  private void fail(PoolAudience audience, RuntimeException cause) {
+    RuntimeException error = replies.explained(cause);
+    audience.watchers().forEach(watcher -> watcher.fail(error));
+    audience.close();
   }
 
   /** A stream cannot change its kind. One that has begun is ended, and its client returns. */

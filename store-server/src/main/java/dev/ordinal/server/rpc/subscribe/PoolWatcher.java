@@ -6,18 +6,20 @@ import dev.ordinal.server.outbound.TrafficClass;
 import dev.ordinal.server.pools.PoolTable;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The stream of one watch of pools, and when its next update is due. An answer on its connection
  * may name any order ID that the replica had then, so the watch is owed that state at once. Other
- * changes wait for its delay. Confined to the thread of the {@link PoolFeed}.
+ * changes wait for its delay. Guarded by the lock of the {@link PoolFeed}.
  */
 final class PoolWatcher {
   private static final int DELAY_MILLIS_MAX = 1_000;
 
   private final long delayNanos;
   private final CallFlow flow;
+  private final Executor loop;
   private final ServerCallStreamObserver<SubscribeReply> reply;
   private final Runnable sendRecords;
   private Runnable stopListening = () -> {};
@@ -25,6 +27,7 @@ final class PoolWatcher {
   private long owedOrder;
   private long dueNanos;
   private boolean hasEnded;
+  private boolean isClosed;
 
   /** Set by the threads that answer. A new watch is owed the present state too. */
   private volatile boolean wasAnswered = true;
@@ -33,23 +36,25 @@ final class PoolWatcher {
   PoolWatcher(
       int delayMillis,
       CallFlow flow,
+      Executor loop,
       ServerCallStreamObserver<SubscribeReply> reply,
       Runnable sendRecords) {
     this.delayNanos =
         TimeUnit.MILLISECONDS.toNanos(
             Math.min(Integer.toUnsignedLong(delayMillis), DELAY_MILLIS_MAX));
     this.flow = flow;
+    this.loop = loop;
     this.reply = reply;
     this.sendRecords = sendRecords;
   }
 
-  /** Runs {@code wake} after each answer on the connection, until {@link #close}. */
-  void listen(Runnable wake) {
+  /** Runs {@code serve} on the event loop after each answer there, until {@link #close}. */
+  void listen(Runnable serve) {
     stopListening =
         flow.connection()
             .afterEachAnswer(() -> {
               wasAnswered = true;
-              wake.run();
+              loop.execute(serve);
             });
   }
 
@@ -125,7 +130,12 @@ final class PoolWatcher {
     }
   }
 
+  boolean isClosed() {
+    return isClosed;
+  }
+
   void close() {
+    isClosed = true;
     stopListening.run();
   }
 }
