@@ -2,6 +2,7 @@ package dev.ordinal.client;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NumberedPoolView extends PoolView {
   private final Index index;
-  private final @Nullable Pool[] byNumber;
+  private final Revision revision;
 
   /** The keys of all pools, ascending, and the number of each. */
   static final class Index {
@@ -25,17 +26,44 @@ final class NumberedPoolView extends PoolView {
     final Key[] keys;
     final int[] numbers;
 
+    /** By number, the position of each pool in the two other arrays. */
+    final int[] positions;
+
     Index(Key[] keys, int[] numbers) {
       this.keys = keys;
       this.numbers = numbers;
+      this.positions = new int[Arrays.stream(numbers).max().orElse(-1) + 1];
+      for (int position = 0; position < numbers.length; position++) {
+        positions[numbers[position]] = position;
+      }
     }
   }
 
-  /** Takes {@code byNumber} over. */
-  NumberedPoolView(HistoryId history, OrderId order, Index index, @Nullable Pool[] byNumber) {
+  /** The pools after an update that has changed some. It takes both arguments over. */
+  static final class Revision {
+    static final Revision NONE = new Revision(0, new Pool[0], new BitSet());
+
+    private final long count;
+    private final @Nullable Pool[] byNumber;
+
+    /** The positions of the pools that differ from the previous revision, if that had its index. */
+    private final BitSet changed;
+
+    private Revision(long count, @Nullable Pool[] byNumber, BitSet changed) {
+      this.count = count;
+      this.byNumber = byNumber;
+      this.changed = changed;
+    }
+
+    Revision next(@Nullable Pool[] nextByNumber, BitSet nextChanged) {
+      return new Revision(count + 1, nextByNumber, nextChanged);
+    }
+  }
+
+  NumberedPoolView(HistoryId history, OrderId order, Index index, Revision revision) {
     super(history, order);
     this.index = index;
-    this.byNumber = byNumber;
+    this.revision = revision;
   }
 
   @Override
@@ -50,7 +78,7 @@ final class NumberedPoolView extends PoolView {
   }
 
   private Pool poolAt(int position) {
-    return Objects.requireNonNull(byNumber[index.numbers[position]]);
+    return Objects.requireNonNull(revision.byNumber[index.numbers[position]]);
   }
 
   @Override
@@ -73,20 +101,26 @@ final class NumberedPoolView extends PoolView {
     };
   }
 
-  /** With a shared index this compares only references, and reads no key or pool. */
+  /**
+   * With a shared index this compares only references. After a single update it knows the changes,
+   * so its time does not grow with the number of pools.
+   */
   @Override
   @SuppressWarnings("ReferenceEquality")
   public List<PoolWatch.Change> changesSince(PoolWatch.View earlier) {
     if (!(earlier instanceof NumberedPoolView old) || old.index != index) {
       return super.changesSince(earlier);
     }
-    List<PoolWatch.Change> changes = new ArrayList<>();
-    for (int position = 0; position < index.numbers.length; position++) {
-      int number = index.numbers[position];
-      if (old.byNumber[number] != byNumber[number]) {
-        changes.add(
-            new PoolWatch.Change(index.keys[position], old.byNumber[number], byNumber[number]));
+    BitSet changed = revision.changed;
+    if (old.revision.count != revision.count - 1) {
+      changed = new BitSet(size());
+      for (int position = 0; position < size(); position++) {
+        changed.set(position, old.poolAt(position) != poolAt(position));
       }
+    }
+    List<PoolWatch.Change> changes = new ArrayList<>(changed.cardinality());
+    for (int at = changed.nextSetBit(0); at >= 0; at = changed.nextSetBit(at + 1)) {
+      changes.add(new PoolWatch.Change(index.keys[at], old.poolAt(at), poolAt(at)));
     }
     return changes;
   }

@@ -4,6 +4,7 @@ import dev.ordinal.proto.store.v1.PoolDefinition;
 import dev.ordinal.proto.store.v1.PoolUpdate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +28,10 @@ final class NumberedPools {
   private @Nullable Pool[] pools = {};
 
   /** The pools of the last view. An update after a commit of other keys leaves them as they are. */
-  private @Nullable Pool[] published = {};
+  private NumberedPoolView.Revision published = NumberedPoolView.Revision.NONE;
+
+  /** The positions in {@link #index} of the pools that have changed since. */
+  private BitSet changed = new BitSet();
 
   private boolean hasChanged;
   private NumberedPoolView.Index index = NumberedPoolView.Index.EMPTY;
@@ -51,8 +55,11 @@ final class NumberedPools {
       index = sorted();
       hasNewKeys = false;
     }
-    published = hasChanged ? pools.clone() : published;
-    hasChanged = false;
+    if (hasChanged) {
+      published = published.next(pools.clone(), changed);
+      changed = new BitSet(index.keys.length);
+      hasChanged = false;
+    }
     return new NumberedPoolView(history, OrderId.of(update.getOrder()), index, published);
   }
 
@@ -105,6 +112,9 @@ final class NumberedPools {
       used[i] = update.getUses(first + i);
     }
     pools[(int) number] = new Pool(shape, used, update.getUses(from + 1));
+    if (!hasNewKeys) {
+      changed.set(index.positions[(int) number]);
+    }
     return first + used.length;
   }
 

@@ -92,6 +92,23 @@ class PoolWatchTest {
   }
 
   @Test
+  void theChangesBetweenAnyTwoViewsAreAscendingByKey() {
+    publish(update(0, 2, 5).setOrder(11));
+    PoolWatch.View second = viewAt(11);
+    publish(update(1, 1, 2).setOrder(12));
+    PoolWatch.View third = viewAt(12);
+    publish(PoolUpdate.newBuilder().setOrder(13));
+    PoolWatch.Change ofA = new PoolWatch.Change(A, using(0, 0), using(2, 1));
+
+    assertThat(viewAt(13).changesSince(third)).isEmpty();
+    assertThat(viewAt(13).changesSince(second)).containsExactly(ofA);
+    assertThat(viewAt(13).changesSince(first))
+        .containsExactly(ofA, new PoolWatch.Change(B, using(3, 1), using(5, 2)));
+    assertThat(second.changesSince(third))
+        .containsExactly(new PoolWatch.Change(A, using(2, 1), using(0, 0)));
+  }
+
+  @Test
   void aPoolMayTakeTheNumberOfADeletedOne() {
     publish(update(1, 0, 0).addDefinitions(vacant(0)).addDefinitions(pool(1, B)).setOrder(11));
 

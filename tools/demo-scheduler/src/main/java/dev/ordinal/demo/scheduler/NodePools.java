@@ -14,6 +14,7 @@ import dev.ordinal.client.PoolWatch;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +79,9 @@ public final class NodePools implements AutoCloseable {
 
   /** Asks for {@code amounts} from the first of {@code nodes} that has them. */
   public Demand demand(Amounts amounts, List<Integer> nodes) {
-    return Demand.of(amounts, nodes.stream().map(keys::get).toList());
+    Key[] candidates = new Key[nodes.size()];
+    Arrays.setAll(candidates, i -> keys.get(nodes.get(i)));
+    return Demand.of(amounts, candidates);
   }
 
   /**
