@@ -35,5 +35,18 @@ sealed interface Attachment permits Attachment.LazyPool, Attachment.Allocations,
           .map(each -> new Allocation(Key.of(each.getPool()), Amounts.ofStore(each.getAmounts())))
           .toList();
     }
+
+    List<AllocationRequest> demands() {
+      return messages.stream().map(Allocations::demand).toList();
+    }
+
+    private static AllocationRequest demand(dev.ordinal.proto.store.v1.Allocation message) {
+      Demand demand = Demand.of(Amounts.ofStore(message.getAmounts()), Key.of(message.getPool()));
+      return switch (message.getKind()) {
+        case ORDINARY, UNRECOGNIZED -> demand;
+        case RESERVATION -> demand.reserving();
+        case NAME -> Demand.exclusive(demand.pools());
+      };
+    }
   }
 }

@@ -104,7 +104,12 @@ public sealed interface GroupSteps<B extends GroupSteps<B>>
     return operation(Operation.allocate(key, value, tenure, demands));
   }
 
-  /** See {@link Operation#reallocate}. */
+  /** See {@link Operation#reallocate(Key, KeyRange, AllocationRequest...)}. */
+  default B reallocate(Key key, KeyRange pools, AllocationRequest... demands) {
+    return operation(Operation.reallocate(key, pools, demands));
+  }
+
+  /** See {@link Operation#reallocate(Key, AllocationRequest...)}. */
   default B reallocate(Key key, AllocationRequest... demands) {
     return operation(Operation.reallocate(key, demands));
   }

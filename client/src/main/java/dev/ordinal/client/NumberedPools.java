@@ -67,7 +67,9 @@ final class NumberedPools {
     int number = definition.getNumber();
     if (number < 0
         || number > NUMBER_MAX
-        || definition.getDimensionsCount() != definition.getCapacitiesCount()) {
+        || definition.getDimensionsCount() != definition.getCapacitiesCount()
+        || (definition.getReservedCount() != 0
+            && definition.getReservedCount() != definition.getDimensionsCount())) {
       throw new StreamGapException("the definition of pool number " + number + " is malformed");
     }
     if (number >= keys.length) {
@@ -95,8 +97,10 @@ final class NumberedPools {
     if (sharedShapes.size() == SHARED_SHAPES_MAX) {
       sharedShapes.clear();
     }
+    long[] reserved = definition.getReservedList().stream().mapToLong(Long::longValue).toArray();
+    var state = PoolShape.State.of(definition.getClosed(), definition.getExclusive());
     return sharedShapes.computeIfAbsent(
-        new PoolShape(names, capacities, definition.getClosed()), shape -> shape);
+        new PoolShape(names, capacities, reserved, state), shape -> shape);
   }
 
   /** Reads the use of one pool, and returns where that of the next begins. */

@@ -67,12 +67,12 @@ public sealed interface Operation {
     return allocate(key, value, tenure, (AllocationRequest[]) demands);
   }
 
-  /** Allocates for demands that may be forced or distinct. */
+  /** Allocates for demands that may have options. */
   static Operation allocate(Key key, Value value, AllocationRequest... demands) {
     return allocate(key, value, Tenure.forever(), demands);
   }
 
-  /** Allocates for demands that may be forced or distinct, in a row that expires. */
+  /** Allocates for demands that may have options, in a row that expires. */
   static Operation allocate(Key key, Value value, Tenure tenure, AllocationRequest... demands) {
     return put(key, value.carrying(new PutVariant.Allocate(List.of(demands))), tenure);
   }
@@ -85,7 +85,16 @@ public sealed interface Operation {
    * <p>It needs feature level 0.8, and cannot be a step of a {@link ConditionalTransaction}.
    */
   static Operation reallocate(Key key, AllocationRequest... demands) {
-    return withoutValue(key, new PutVariant.Reallocate(List.of(demands)));
+    return withoutValue(key, new PutVariant.Reallocate(null, List.of(demands)));
+  }
+
+  /**
+   * As {@link #reallocate(Key, AllocationRequest...)}, but replaces only the allocations from the
+   * range {@code pools}, such as those of machines. The row keeps its others, and they need no
+   * right. It needs feature level 0.9.
+   */
+  static Operation reallocate(Key key, KeyRange pools, AllocationRequest... demands) {
+    return withoutValue(key, new PutVariant.Reallocate(pools, List.of(demands)));
   }
 
   /**

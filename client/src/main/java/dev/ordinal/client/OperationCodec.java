@@ -2,8 +2,10 @@ package dev.ordinal.client;
 
 import static dev.ordinal.proto.store.v1.Demand.AMOUNTS_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.DISTINCT_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.EXCLUSIVE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.FORCED_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Demand.POOLS_FIELD_NUMBER;
+import static dev.ordinal.proto.store.v1.Demand.RESERVING_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.ADD_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.ALLOCATE_FIELD_NUMBER;
 import static dev.ordinal.proto.store.v1.Operation.BLIND_FIELD_NUMBER;
@@ -30,6 +32,7 @@ import dev.ordinal.proto.store.v1.CreateCounter;
 import dev.ordinal.proto.store.v1.CreatePool;
 import dev.ordinal.proto.store.v1.DeleteHolders;
 import dev.ordinal.proto.store.v1.DeleteRange;
+import dev.ordinal.proto.store.v1.PoolRange;
 import dev.ordinal.proto.store.v1.Put;
 import dev.ordinal.proto.store.v1.Reallocate;
 import dev.ordinal.proto.store.v1.SetBounds;
@@ -109,9 +112,7 @@ final class OperationCodec {
       throw new IllegalArgumentException(
           put + " takes no lease or time to live; give it to a put or an allocate");
     } else if (variant instanceof PutVariant.Reallocate reallocate) {
-      int begun = out.begin(REALLOCATE_FIELD_NUMBER);
-      writeDemands(out, Reallocate.DEMANDS_FIELD_NUMBER, reallocate.demands());
-      out.end(begun);
+      writeMove(out, reallocate);
     } else if (variant instanceof PutVariant.Update) {
       int begun = out.begin(UPDATE_VALUE_FIELD_NUMBER);
       out.bytes(UpdateValue.VALUE_FIELD_NUMBER, put.value().bytes());
@@ -119,6 +120,21 @@ final class OperationCodec {
     } else {
       writeOnPool(out, variant);
     }
+  }
+
+  private static void writeMove(WireWriter out, PutVariant.Reallocate move) {
+    int begun = out.begin(REALLOCATE_FIELD_NUMBER);
+    writeDemands(out, Reallocate.DEMANDS_FIELD_NUMBER, move.demands());
+    KeyRange pools = move.pools();
+    if (pools != null) {
+      int range = out.begin(Reallocate.REPLACED_FIELD_NUMBER);
+      out.key(PoolRange.START_FIELD_NUMBER, pools.start());
+      if (pools.end() != null) {
+        out.key(PoolRange.END_FIELD_NUMBER, pools.end());
+      }
+      out.end(range);
+    }
+    out.end(begun);
   }
 
   private static void writeValue(WireWriter out, int field, Operation.Put put) {
@@ -145,6 +161,12 @@ final class OperationCodec {
       }
       if (demand.count() != 1) {
         out.unsigned(DISTINCT_FIELD_NUMBER, demand.count());
+      }
+      if (demand.isReserving()) {
+        out.bool(RESERVING_FIELD_NUMBER, true);
+      }
+      if (demand.isExclusive()) {
+        out.bool(EXCLUSIVE_FIELD_NUMBER, true);
       }
       out.end(begun);
     }

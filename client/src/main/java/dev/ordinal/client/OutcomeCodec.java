@@ -141,7 +141,11 @@ final class OutcomeCodec {
           case POOL_BELOW_USE -> PoolRefusal.Problem.BELOW_USE;
           case POOL_LEASE_FULL -> PoolRefusal.Problem.LEASE_FULL;
           case POOL_TOO_MANY_CHANGES -> PoolRefusal.Problem.TOO_MANY_CHANGES;
-          case POOL_TOO_LARGE, POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED ->
+          case POOL_TOO_LARGE,
+              POOL_ROW_FULL,
+              POOL_ENDLESS_RESERVATION,
+              POOL_PROBLEM_UNSPECIFIED,
+              UNRECOGNIZED ->
               PoolRefusal.Problem.UNRECOGNIZED;
         };
     return Optional.of(
@@ -193,6 +197,7 @@ final class OutcomeCodec {
       case POOL_LEASE_FULL -> Refusal.Kind.LEASE_FULL;
       // Not RANGE_TOO_LARGE: a program that answers that by counting keys would retry forever.
       case POOL_TOO_MANY_CHANGES -> Refusal.Kind.UNRECOGNIZED;
+      case POOL_ROW_FULL, POOL_ENDLESS_RESERVATION -> Refusal.Kind.UNRECOGNIZED;
       case POOL_PROBLEM_UNSPECIFIED, UNRECOGNIZED -> Refusal.Kind.UNRECOGNIZED;
     };
   }

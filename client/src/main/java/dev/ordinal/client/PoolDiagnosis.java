@@ -36,6 +36,29 @@ public final class PoolDiagnosis {
             unmet.getTaken()));
   }
 
+  /**
+   * How many of the exhausted candidates would be too small even if they were empty. It is 0 below
+   * feature level 0.9.
+   */
+  public int tooSmallCandidates() {
+    return message.getUnmet().getTooSmall();
+  }
+
+  /** How many of the other exhausted candidates had a reservation. */
+  public int reservedCandidates() {
+    return message.getUnmet().getReserved();
+  }
+
+  /**
+   * Whether waiting cannot help an unmet demand, because each candidate is too small or missing.
+   */
+  public boolean neverFits() {
+    var unmet = message.getUnmet();
+    return message.hasUnmet()
+        && unmet.getClosed() == 0
+        && unmet.getExhausted() == unmet.getTooSmall();
+  }
+
   /** For {@link PoolRefusal.Problem#IN_USE}, up to three holders that the caller may read. */
   public List<Key> holders() {
     return message.getHoldersList().stream().map(Key::of).toList();

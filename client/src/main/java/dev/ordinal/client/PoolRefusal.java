@@ -12,7 +12,10 @@ public record PoolRefusal(
     Problem problem, Key key, String dimension, long shortfall, long present) {
   /** What is wrong. */
   public enum Problem {
-    /** The dimension has only {@code present} free, which is {@code shortfall} too little. */
+    /**
+     * The dimension has only {@code present} free, which is {@code shortfall} too little. Without a
+     * dimension, a name is taken, or another reservation is in the way.
+     */
     EXHAUSTED,
     /** The pool takes no new allocations. */
     CLOSED,
@@ -30,7 +33,7 @@ public record PoolRefusal(
     LEASE_FULL,
     /** The transaction would write more than {@code present} bytes of pools and allocations. */
     TOO_MANY_CHANGES,
-    /** One that this client is too old to know, or {@link PoolDiagnosis#isPoolTooLarge}. */
+    /** Any other problem. {@link PoolDiagnosis} explains it. */
     UNRECOGNIZED
   }
 
@@ -38,8 +41,7 @@ public record PoolRefusal(
   @Override
   public String toString() {
     return switch (problem) {
-      case EXHAUSTED ->
-          "%s lacks %d of %s: only %d is free".formatted(key, shortfall, dimension, present);
+      case EXHAUSTED -> exhaustion();
       case CLOSED -> key + " is closed to new allocations";
       case MISSING -> key + " is not a pool";
       case OVERWRITTEN -> key + " is a pool; delete it before you put a value";
@@ -54,5 +56,16 @@ public record PoolRefusal(
           "a transaction may change %d bytes of pools; split it before %s".formatted(present, key);
       case UNRECOGNIZED -> key + " was refused for another reason; see Outcome.poolDiagnosis";
     };
+  }
+
+  /** If nothing is free, the shortfall may include an overcommitment, and so hides the demand. */
+  private String exhaustion() {
+    if (dimension.isEmpty()) {
+      return key + " is taken";
+    }
+    return present == 0
+        ? "needs %s, but none is free in %s".formatted(dimension, key)
+        : "needs %d %s, but only %d is free in %s"
+            .formatted(present + shortfall, dimension, present, key);
   }
 }

@@ -2,17 +2,35 @@ package dev.ordinal.client;
 
 import java.util.Arrays;
 
-/** What allocations do not change about a pool. Pools may share one. Immutable. */
+/** What ordinary allocations do not change about a pool. Pools may share one. Immutable. */
 final class PoolShape {
+  /** The reserved amounts of a pool that has no reservation. */
+  static final long[] UNRESERVED = {};
+
   private final String[] names;
   private final long[] capacities;
-  private final boolean isClosed;
+  private final long[] reserved;
+  private final State state;
 
-  /** Takes the arrays over. The names are ascending. */
-  PoolShape(String[] names, long[] capacities, boolean isClosed) {
+  enum State {
+    OPEN,
+    CLOSED,
+    NAME;
+
+    static State of(boolean isClosed, boolean isName) {
+      if (isName) {
+        return NAME;
+      }
+      return isClosed ? CLOSED : OPEN;
+    }
+  }
+
+  /** Takes the arrays over. The names are ascending, and {@code reserved} may be empty. */
+  PoolShape(String[] names, long[] capacities, long[] reserved, State state) {
     this.names = names;
     this.capacities = capacities;
-    this.isClosed = isClosed;
+    this.reserved = reserved;
+    this.state = state;
   }
 
   int dimensions() {
@@ -31,8 +49,35 @@ final class PoolShape {
     return amounts(capacities);
   }
 
-  boolean isClosed() {
-    return isClosed;
+  /** Returns -1 if the pool lacks the dimension. */
+  int indexOf(String name) {
+    for (int i = 0; i < names.length; i++) {
+      if (names[i].equals(name)) {
+        return i;
+      }
+    }
+    return -1;
+  }
+
+  boolean isReserved() {
+    return reserved.length > 0;
+  }
+
+  long reserved(int dimension) {
+    return isReserved() ? reserved[dimension] : 0;
+  }
+
+  Amounts reserved() {
+    return isReserved() ? amounts(reserved) : Amounts.NONE;
+  }
+
+  /** Takes over an amount for each dimension. */
+  PoolShape withReserved(long[] byDimension) {
+    return new PoolShape(names, capacities, byDimension, state);
+  }
+
+  State state() {
+    return state;
   }
 
   /** Takes over an amount for each dimension. */
@@ -43,13 +88,15 @@ final class PoolShape {
   @Override
   public boolean equals(Object other) {
     return other instanceof PoolShape shape
-        && isClosed == shape.isClosed
+        && state == shape.state
+        && Arrays.equals(reserved, shape.reserved)
         && Arrays.equals(capacities, shape.capacities)
         && Arrays.equals(names, shape.names);
   }
 
   @Override
   public int hashCode() {
-    return 31 * Arrays.hashCode(names) + Arrays.hashCode(capacities);
+    return 31 * (31 * Arrays.hashCode(names) + Arrays.hashCode(capacities))
+        + Arrays.hashCode(reserved);
   }
 }

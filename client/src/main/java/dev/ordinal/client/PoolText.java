@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PoolText {
   private static final int RECENT_MAX = 8;
   private static final String CAPACITY = "capacity:";
+  private static final String RESERVED = "reserved:";
 
   /** The parsers that were made last. A program has few kinds of pools. */
   private static volatile List<PoolText> recent = List.of();
@@ -96,20 +97,26 @@ final class PoolText {
     if (at < text.length && text[at] == '/') {
       return null; // A further dimension has the name "allocations".
     }
-    if (at < text.length) {
-      readExceeded(new String(text, at, text.length - at, StandardCharsets.US_ASCII), capacities);
-    }
-    boolean isClosed = text[text.length - 1] > '9'; // An open pool ends with a digit.
-    return new Pool(new PoolShape(names, capacities, isClosed), used, number);
+    PoolShape shape =
+        at == text.length
+            ? new PoolShape(names, capacities, PoolShape.UNRESERVED, PoolShape.State.OPEN)
+            : shape(new String(text, at, text.length - at, StandardCharsets.US_ASCII), capacities);
+    return new Pool(shape, used, number);
   }
 
-  /** Corrects the capacities of overcommitted dimensions. */
-  private void readExceeded(String terms, long[] capacities) {
-    for (String term : terms.split(" ", -1)) {
-      if (term.startsWith(CAPACITY)) {
+  /** Reads the terms after the count. They may correct the {@code capacities}. */
+  private PoolShape shape(String terms, long[] capacities) {
+    long[] reserved =
+        terms.contains(" " + RESERVED) ? new long[names.length] : PoolShape.UNRESERVED;
+    List<String> words = List.of(terms.split(" ", -1));
+    for (String term : words) {
+      if (term.startsWith(CAPACITY) || term.startsWith(RESERVED)) {
         String[] parts = term.split(":", -1);
-        capacities[Arrays.binarySearch(names, parts[1])] = Long.parseLong(parts[2]);
+        long[] numbers = term.startsWith(CAPACITY) ? capacities : reserved;
+        numbers[Arrays.binarySearch(names, parts[1])] = Long.parseLong(parts[2]);
       }
     }
+    var state = PoolShape.State.of(words.contains("closed"), words.contains("exclusive"));
+    return new PoolShape(names, capacities, reserved, state);
   }
 }

@@ -1,6 +1,7 @@
 package dev.ordinal.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations that were added after {@link Operation} was released. That type is sealed, so a
@@ -40,14 +41,16 @@ sealed interface PutVariant extends Attachment {
     }
   }
 
-  record Reallocate(List<AllocationRequest> demands) implements PutVariant {
+  /** {@code pools} is null if all allocations are replaced. */
+  record Reallocate(@Nullable KeyRange pools, List<AllocationRequest> demands)
+      implements PutVariant {
     public Reallocate {
       checkCount(demands);
     }
 
     @Override
     public String arguments(Operation.Put put) {
-      return "demands=" + demands;
+      return (pools == null ? "" : "pools=" + pools + ", ") + "demands=" + demands;
     }
   }
 

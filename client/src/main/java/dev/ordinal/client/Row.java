@@ -48,4 +48,12 @@ public record Row(Key key, Content content, OrderId modifiedAt) {
   public List<Allocation> allocations() {
     return content instanceof Value value ? value.allocations() : List.of();
   }
+
+  /**
+   * For each of its {@link #allocations}, a demand that would make it again. Each has one
+   * candidate, and tells whether the allocation is a reservation or a name.
+   */
+  public List<AllocationRequest> demands() {
+    return content instanceof Value value ? value.demands() : List.of();
+  }
 }

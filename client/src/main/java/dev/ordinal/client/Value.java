@@ -86,6 +86,11 @@ public final class Value implements Content {
     return attachment instanceof Attachment.Allocations held ? held.decode() : List.of();
   }
 
+  /** See {@link Row#demands}. */
+  public List<AllocationRequest> demands() {
+    return attachment instanceof Attachment.Allocations held ? held.demands() : List.of();
+  }
+
   ByteString bytes() {
     if (bytes == null) {
       throw new IllegalStateException(

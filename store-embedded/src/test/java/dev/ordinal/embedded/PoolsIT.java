@@ -92,7 +92,7 @@ class PoolsIT {
       Outcome third = own.commit(place(Key.of("task/3"), 3, A, B).build());
 
       assertThat(third.poolRefusal(0)).contains(new PoolRefusal(Problem.EXHAUSTED, A, "cpu", 2, 1));
-      assertThatThrownBy(third::orThrow).hasMessageContaining("node/a lacks 2 of cpu");
+      assertThatThrownBy(third::orThrow).hasMessageContaining("is free in node/a");
       assertThat(row(OTHER).allocations()).containsExactly(new Allocation(B, cpu(3)));
       assertThat(row(OTHER).value()).isEqualTo(ROW);
       assertThat(row(A).value().text()).isEqualTo("cpu=3/4 gpu=0/1 allocations=1");

@@ -3,6 +3,7 @@ package dev.ordinal.chaos.history;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,9 @@ final class Attempt {
   private final DraftRows rows;
   private final NavigableMap<String, @Nullable SeenContent> draft;
   private final Claims claims;
-  private final Map<String, List<String>> placements = new TreeMap<>();
+  private final DraftDemands demands;
   private @Nullable String misfit;
+  private boolean hasUnmetDemand;
 
   /**
    * What is given stays as it is.
@@ -23,18 +25,26 @@ final class Attempt {
       HistoryReplay state,
       NavigableMap<String, @Nullable SeenContent> before,
       Claims claimed,
-      Option option) {
+      Option option,
+      PoolRules rules) {
     this.draft = new TreeMap<>(before);
     this.rows = new DraftRows(state, draft);
     this.claims = claimed.copy();
+    this.demands = new DraftDemands(new DraftRows(state, before), rows, rules);
     option.conditions().forEach(this::require);
     option.changes().forEach(this::perform);
+    checkMet(demands.meetPostponed(PoolJudge.KEYS), "the postponed demands");
     check(!rows.hasOrphans(), "the allocations of a deleted pool");
   }
 
   /** Why it does not fit; null: it does. */
   @Nullable String misfit() {
     return misfit;
+  }
+
+  /** Whether the {@link #misfit} is that of a demand. */
+  boolean hasUnmetDemand() {
+    return hasUnmetDemand;
   }
 
   /** What was done before, and this. */
@@ -44,7 +54,7 @@ final class Attempt {
 
   /** As in {@link Told.Committed}. */
   Map<String, List<String>> placements() {
-    return placements;
+    return demands.placements();
   }
 
   /** What is claimed then. */
@@ -81,17 +91,30 @@ final class Attempt {
       }
       case SeenChange.Allocate row -> {
         put(row.key(), row.text(), change);
-        place(row);
+        place(row, PoolJudge.KEYS);
       }
-      case SeenChange.Reallocate row -> place(row);
+      case SeenChange.Reallocate row -> {
+        if (row.pools() != null) {
+          checkMet(demands.meetPostponed(Range.of(row.key())), row);
+        }
+        place(row, Objects.requireNonNullElse(row.pools(), PoolJudge.KEYS));
+      }
       case SeenChange.OnPools onPool -> check(rows.perform(onPool), change);
       case SeenChange.Gang _ -> throw new IllegalArgumentException("a gang in a gang: " + change);
     }
+    demands.dropDeleted();
   }
 
-  private void place(SeenChange.OnPools row) {
+  private void place(SeenChange.OnPools row, Range replaced) {
     check(rows.perform(row), row);
-    placements.put(row.key(), rows.heldBy(row.key()).stream().map(SeenAllocation::pool).toList());
+    if (misfit == null) {
+      checkMet(demands.allocate(row.key(), row.demands(), replaced), row);
+    }
+  }
+
+  private void checkMet(boolean isMet, Object what) {
+    hasUnmetDemand |= !isMet && misfit == null;
+    check(isMet, what);
   }
 
   private void move(String key, long delta, SeenChange change) {

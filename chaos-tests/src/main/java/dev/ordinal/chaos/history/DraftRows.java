@@ -2,10 +2,9 @@ package dev.ordinal.chaos.history;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -17,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class DraftRows {
   private final HistoryReplay state;
   private final NavigableMap<String, @Nullable SeenContent> draft;
+  private boolean hasEndedReservation;
 
   /** It writes into {@code draft}, where null is a deletion. */
   DraftRows(HistoryReplay state, NavigableMap<String, @Nullable SeenContent> draft) {
@@ -24,15 +24,13 @@ final class DraftRows {
     this.draft = draft;
   }
 
-  /** Returns whether {@code change} fits. */
+  /** Returns whether {@code change} fits, apart from its demands. */
   boolean perform(SeenChange.OnPools change) {
     String key = change.key();
     SeenContent before = content(key);
     String text = textOf(before);
     return switch (change) {
-      case SeenChange.Allocate row -> allocate(key, row.text(), row.demands());
-      case SeenChange.Reallocate(_, List<SeenDemand> demands) ->
-          text != null && allocate(key, text, demands);
+      case SeenChange.Allocate _, SeenChange.Reallocate _ -> text != null;
       case SeenChange.Update update -> {
         draft.put(key, SeenContent.of(update.text(), heldBy(key)));
         yield text != null;
@@ -74,43 +72,33 @@ final class DraftRows {
     return false;
   }
 
-  private boolean allocate(String key, String text, List<SeenDemand> demands) {
-    Map<String, SeenAmounts> earlierUse = new TreeMap<>();
-    heldBy(key).forEach(each -> earlierUse.put(each.pool(), useOf(each.pool())));
-    List<SeenAllocation> made = new ArrayList<>();
-    replace(key, new SeenContent.Text(text));
-    for (SeenDemand demand : demands) {
-      Stream<String> fitting =
-          demand.pools().stream()
-              .filter(pool -> admits(pool, demand.amounts(), earlierUse.get(pool)));
-      Stream<String> forced =
-          demand.pools().stream()
-              .filter(pool -> demand.forced() && content(pool) instanceof SeenContent.Pool);
-      List<String> chosen =
-          Stream.concat(fitting, forced).distinct().limit(demand.distinct()).toList();
-      if (chosen.size() < demand.distinct()) {
-        return false;
-      }
-      chosen.forEach(pool -> made.add(new SeenAllocation(pool, demand.amounts())));
-      replace(key, SeenContent.of(text, made));
-    }
-    return true;
+  /** Gives {@code row}, which has a text, exactly these allocations. */
+  void hold(String row, List<SeenAllocation> allocations) {
+    replace(row, SeenContent.of(Objects.requireNonNull(textOf(content(row))), allocations));
   }
 
-  /**
-   * A row may always take back what it had, even from a closed or overcommitted pool.
-   *
-   * @param earlierUse of the pool, before the row freed its part; null if the row had none
-   */
-  private boolean admits(String key, SeenAmounts wanted, @Nullable SeenAmounts earlierUse) {
-    if (!(content(key) instanceof SeenContent.Pool pool)) {
-      return false;
-    }
-    SeenAmounts needed = useOf(key).plus(wanted).inDimensionsOf(wanted);
-    if (earlierUse == null) {
-      return !pool.closed() && pool.capacity().covers(needed);
-    }
-    return (pool.closed() ? earlierUse : earlierUse.max(pool.capacity())).covers(needed);
+  /** It disappears again unless a row holds it next. */
+  void createName(String key) {
+    write(key, SeenAmounts.NONE, true);
+  }
+
+  /** Whether what {@code row} holds of {@code pool} is a reservation. */
+  static boolean reserves(String row, String pool) {
+    return row.startsWith(PoolJudge.WAITING) && pool.startsWith(PoolJudge.NODES);
+  }
+
+  SeenAmounts reservedOf(String pool) {
+    return SeenAmounts.sum(
+        keysIn(PoolJudge.KEYS).stream()
+            .filter(row -> reserves(row, pool))
+            .flatMap(row -> heldBy(row).stream())
+            .filter(each -> each.pool().equals(pool))
+            .toList());
+  }
+
+  /** Whether the writes so far have freed a reservation. */
+  boolean hasEndedReservation() {
+    return hasEndedReservation;
   }
 
   private boolean holds(String row, String pool) {
@@ -121,13 +109,18 @@ final class DraftRows {
     return SeenAmounts.sum(heldOf(pool));
   }
 
-  /** Writes or deletes any key, and the pools of its old and its new allocations. */
+  /** Writes or deletes any key, and the pools of the allocations that come or go. */
   void replace(String key, @Nullable SeenContent next) {
     List<SeenAllocation> changed = new ArrayList<>(heldBy(key));
     draft.put(key, next);
-    changed.addAll(heldBy(key));
+    List<SeenAllocation> added = new ArrayList<>(heldBy(key));
+    changed.removeIf(added::remove);
+    hasEndedReservation |= changed.stream().anyMatch(each -> reserves(key, each.pool()));
+    changed.addAll(added);
     for (SeenAllocation each : changed) {
-      if (content(each.pool()) instanceof SeenContent.Pool pool) {
+      if (each.pool().startsWith(PoolJudge.NAMES) && heldOf(each.pool()).isEmpty()) {
+        draft.put(each.pool(), null);
+      } else if (content(each.pool()) instanceof SeenContent.Pool pool) {
         write(each.pool(), pool.capacity(), pool.closed());
       }
     }
@@ -149,7 +142,7 @@ final class DraftRows {
     return row == null ? List.of() : row.held();
   }
 
-  private List<SeenAllocation> heldOf(String pool) {
+  List<SeenAllocation> heldOf(String pool) {
     return allocations().filter(each -> each.pool().equals(pool)).toList();
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ public final class JournalJudge {
   private final Knowledge knowledge;
   private final List<Anomaly> anomalies = new ArrayList<>();
   private long last;
+
+  /** A run may upgrade the store. Only a commit that needs level 0.9 shows that it is in force. */
+  private List<PoolRules> possibleRules = List.of(PoolRules.IN_ORDER, PoolRules.BELOW_0_9);
 
   private JournalJudge(History history) {
     this.history = history;
@@ -95,23 +99,46 @@ public final class JournalJudge {
     if (earlier != null) {
       add(Kind.TWICE, "%s stands at %d and at %d".formatted(entry.id(), earlier, last));
     }
-    Trial trial = new Trial(replay, claims, commit.transaction());
-    compare(entry, commit.outcome(), trial);
+    if (commit.transaction().changes().stream().anyMatch(PoolRules::needLevel09)) {
+      possibleRules = List.of(PoolRules.IN_ORDER);
+    }
+    Trial trial =
+        trials(commit)
+            .filter(each -> anomaly(entry, commit.outcome(), each) == null)
+            .findFirst()
+            .orElseGet(() -> trials(commit).findFirst().orElseThrow());
+    Anomaly anomaly = anomaly(entry, commit.outcome(), trial);
+    if (anomaly != null) {
+      anomalies.add(anomaly);
+    }
     claims = trial.claims();
   }
 
+  private Stream<Trial> trials(SeenOperation.Commit commit) {
+    return possibleRules.stream()
+        .map(rules -> new Trial(replay, claims, commit.transaction(), rules));
+  }
+
   private void checkEnd(JournalEntry entry) {
-    String objection = tenures.objection(entry, knowledge.since(last));
+    // A name has no tenure of its own. It goes with its holder.
+    JournalEntry rows =
+        new JournalEntry(
+            entry.order(),
+            entry.id(),
+            entry.effects().stream().filter(effect -> !isName(effect)).toList());
+    String objection = tenures.objection(rows, knowledge.since(last));
     if (objection != null) {
       add(Kind.WRONG_END, "%s: %s".formatted(entry, objection));
     }
-    List<Effect> expected = poolsFreedBy(entry);
+    List<Effect> expected = poolsFreedBy(rows);
     claims
-        .end(tenures.leasesEndedBy(entry))
+        .end(tenures.leasesEndedBy(rows))
         .forEach((key, claim) -> expected.add(takenBack(key, claim)));
     expected.sort(Comparator.comparing(Effect::key));
     List<Effect> written =
-        entry.effects().stream().filter(effect -> effect.content() != null).toList();
+        entry.effects().stream()
+            .filter(effect -> effect.content() != null || isName(effect))
+            .toList();
     if (!written.equals(expected)) {
       add(Kind.WRONG_END, "%s should have taken back %s".formatted(entry, expected));
     }
@@ -125,8 +152,12 @@ public final class JournalJudge {
         .forEach(effect -> rows.replace(effect.key(), null));
     List<Effect> pools = new ArrayList<>();
     draft.forEach((key, content) -> pools.add(new Effect(key, content)));
-    pools.removeIf(effect -> effect.content() == null);
+    pools.removeIf(effect -> effect.content() == null && !isName(effect));
     return pools;
+  }
+
+  private static boolean isName(Effect effect) {
+    return effect.key().startsWith(PoolJudge.NAMES);
   }
 
   private Effect takenBack(String key, long claim) {
@@ -135,18 +166,20 @@ public final class JournalJudge {
         : new Effect(key, null);
   }
 
-  private void compare(JournalEntry entry, Told outcome, Trial trial) {
+  private @Nullable Anomaly anomaly(JournalEntry entry, Told outcome, Trial trial) {
     if (trial.misfit() != null) {
-      add(Kind.MISFIT, "%s at %d: %s".formatted(entry.id(), last, trial.misfit()));
-    } else if (!trial.effects().equals(entry.effects())) {
-      add(Kind.WRONG_EFFECT, "%s should have done %s".formatted(entry, trial.effects()));
-    } else if (outcome instanceof Told.Committed told
-        && !told.equals(trial.outcome(told.order()))) {
-      add(
-          Kind.WRONG_OUTCOME,
-          "%s had the outcome %s, its client was told %s"
-              .formatted(entry, trial.outcome(last), told));
+      return new Anomaly(Kind.MISFIT, "%s at %d: %s".formatted(entry.id(), last, trial.misfit()));
     }
+    if (!trial.effects().equals(entry.effects())) {
+      return new Anomaly(
+          Kind.WRONG_EFFECT, "%s should have done %s".formatted(entry, trial.effects()));
+    }
+    return outcome instanceof Told.Committed told && !told.equals(trial.outcome(told.order()))
+        ? new Anomaly(
+            Kind.WRONG_OUTCOME,
+            "%s had the outcome %s, its client was told %s"
+                .formatted(entry, trial.outcome(last), told))
+        : null;
   }
 
   /** Compares the present state with every transaction that saw it or was judged in it. */
@@ -156,7 +189,7 @@ public final class JournalJudge {
       switch (operation) {
         case SeenOperation.Read read -> compare(read);
         case SeenOperation.Commit commit -> {
-          if (new Trial(replay, claims, commit.transaction()).misfit() == null
+          if (trials(commit).allMatch(trial -> trial.misfit() == null)
               && !tenures.mayBeOverFor(commit)) {
             add(Kind.WRONG_REFUSAL, "%s fits into the state at %d".formatted(commit, last));
           }

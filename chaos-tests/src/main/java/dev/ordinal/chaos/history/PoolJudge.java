@@ -12,15 +12,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the use of each pool is the sum of its allocations, and within its capacity unless a
- * client asked to overcommit it (I30). It looks at every state of the journal, and at every read
- * that has all pools and their rows. {@link JournalJudge} checks how a state came about, and so
- * that no ordinary allocation was admitted beyond capacity.
+ * client asked to overcommit or reserve it (I30). It looks at every state of the journal, and at
+ * every read that has all pools and their rows. {@link JournalJudge} checks how a state came about,
+ * and so that no ordinary allocation was admitted beyond capacity.
  */
 public final class PoolJudge {
   /** Of all pools, and of all rows that allocate. */
   public static final String POOLS = "pool/";
 
   public static final Range KEYS = Range.under(POOLS);
+
+  /** Keys tell the kind of an allocation, so that a client of any release can record it. */
+  public static final String NODES = POOLS + "node/";
+
+  public static final String NAMES = POOLS + "name/";
+  public static final String WAITING = POOLS + "waiting/";
 
   private PoolJudge() {}
 
@@ -45,20 +51,12 @@ public final class PoolJudge {
   /** The pools whose use may exceed their capacity after {@code changes}. Gangs force nothing. */
   private static Stream<String> overcommitted(List<SeenChange> changes) {
     return changes.stream()
-        .flatMap(change -> {
-          if (change instanceof SeenChange.Allocate row) {
-            return forced(row.demands());
-          } else if (change instanceof SeenChange.Reallocate row) {
-            return forced(row.demands());
-          }
-          return change instanceof SeenChange.SetCapacity set
-              ? Stream.of(set.key())
-              : Stream.empty();
-        });
-  }
-
-  private static Stream<String> forced(List<SeenDemand> demands) {
-    return demands.stream().filter(SeenDemand::forced).flatMap(demand -> demand.pools().stream());
+        .flatMap(change ->
+            change instanceof SeenChange.SetCapacity set
+                ? Stream.of(set.key())
+                : change.demands().stream()
+                    .filter(demand -> demand.kind() != SeenDemand.Kind.ORDINARY)
+                    .flatMap(demand -> demand.pools().stream()));
   }
 
   /** How many states it looks at. */

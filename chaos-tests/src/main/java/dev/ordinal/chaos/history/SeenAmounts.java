@@ -7,7 +7,7 @@ import java.util.Map;
 public record SeenAmounts(long cpu, long memory) {
   public static final String CPU = "cpu";
   public static final String MEMORY = "memory";
-  static final SeenAmounts NONE = new SeenAmounts(0, 0);
+  public static final SeenAmounts NONE = new SeenAmounts(0, 0);
 
   /** A dimension that is not named has 0. */
   public static SeenAmounts of(Map<String, Long> byName) {
@@ -20,6 +20,10 @@ public record SeenAmounts(long cpu, long memory) {
 
   SeenAmounts plus(SeenAmounts other) {
     return new SeenAmounts(cpu + other.cpu, memory + other.memory);
+  }
+
+  SeenAmounts minus(SeenAmounts other) {
+    return new SeenAmounts(cpu - other.cpu, memory - other.memory);
   }
 
   SeenAmounts max(SeenAmounts other) {

@@ -5,6 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One thing that a transaction does; what comes first is seen by what comes after it. */
 public sealed interface SeenChange {
+  /** The demands of a change that allocates. */
+  default List<SeenDemand> demands() {
+    return List.of();
+  }
+
   /** Not on a counter or a pool. The key keeps its allocations. */
   record Put(String key, String text) implements SeenChange {}
 
@@ -45,8 +50,13 @@ public sealed interface SeenChange {
   /** Changes one part of an existing row, which keeps its tenure. */
   sealed interface Partial extends OnPools {}
 
-  /** Replaces only the allocations. */
-  record Reallocate(String key, List<SeenDemand> demands) implements Partial {
+  /** Replaces only the allocations: those from the range {@code pools}, or all if that is null. */
+  record Reallocate(String key, List<SeenDemand> demands, @Nullable Range pools)
+      implements Partial {
+    public Reallocate(String key, List<SeenDemand> demands) {
+      this(key, demands, null);
+    }
+
     public Reallocate {
       demands = List.copyOf(demands);
     }

@@ -18,6 +18,8 @@ import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.simulation.conditions.Chance;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,11 +87,18 @@ public final class Load implements RecordedLoad {
             new LoadContext(addresses, workload, new Recorder(), new CountDownLatch(1)), chance);
     load.begin(clients, chance);
     HolderLister lister = new HolderLister(++load.number, load.context, chance.split());
+    Chance later = chance.split();
     load.run(() -> {
-      load.followLevel(pools, chance);
+      load.followLevel(pools, PoolSupport.FULL, chance);
       lister.run(); // The level is 0.8, or the run has ended.
       return null;
     });
+    if (PoolTerms.clientCanWait()) {
+      load.run(() -> {
+        load.followLevel(pools, PoolSupport.WAITING, later);
+        return null;
+      });
+    }
     return load;
   }
 
@@ -157,13 +167,14 @@ public final class Load implements RecordedLoad {
   }
 
   /** A run may begin with replicas of an older release, and upgrade them. */
-  private void followLevel(AtomicReference<PoolSupport> pools, Chance chance)
+  private void followLevel(AtomicReference<PoolSupport> pools, PoolSupport wanted, Chance chance)
       throws InterruptedException {
-    while (pools.get() != PoolSupport.FULL && context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
-      levelAt(chance.pick(context.addresses()))
-          .filter(level -> level.isAtLeast(FeatureLevel.V0_7))
-          .map(level -> level.isAtLeast(FeatureLevel.V0_8) ? PoolSupport.FULL : PoolSupport.BASIC)
-          .ifPresent(pools::set);
+    PoolSupport reached = PoolSupport.NONE;
+    while (reached != wanted && context.rest(chance, LEVEL_POLL_MILLIS_MAX)) {
+      PoolSupport found =
+          levelAt(chance.pick(context.addresses())).map(PoolSupport::at).orElse(PoolSupport.NONE);
+      reached = Collections.min(List.of(found, wanted));
+      pools.accumulateAndGet(reached, BinaryOperator.maxBy(Comparator.naturalOrder()));
     }
   }
 

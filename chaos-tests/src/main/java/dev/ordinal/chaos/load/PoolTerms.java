@@ -1,5 +1,6 @@
 package dev.ordinal.chaos.load;
 
+import dev.ordinal.chaos.history.Range;
 import dev.ordinal.chaos.history.SeenAllocation;
 import dev.ordinal.chaos.history.SeenAmounts;
 import dev.ordinal.chaos.history.SeenChange;
@@ -18,10 +19,17 @@ import dev.ordinal.client.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The words of histories about pools in those of the Java client, and back. */
 final class PoolTerms {
   private PoolTerms() {}
+
+  /** Whether the client has reservations. A run may replace it with that of an earlier release. */
+  static boolean clientCanWait() {
+    return Stream.of(AllocationRequest.class.getMethods())
+        .anyMatch(method -> method.getName().equals("reserving"));
+  }
 
   static Operation operation(SeenChange.OnPools change) {
     Key key = ClientTerms.key(change.key());
@@ -31,10 +39,11 @@ final class PoolTerms {
               key,
               ClientTerms.value(text),
               tenure == null ? Tenure.forever() : ClientTerms.tenure(tenure),
-              demands.stream().map(PoolTerms::demand).toArray(AllocationRequest[]::new));
-      case SeenChange.Reallocate(_, List<SeenDemand> demands) ->
-          Operation.reallocate(
-              key, demands.stream().map(PoolTerms::demand).toArray(AllocationRequest[]::new));
+              demands(demands));
+      case SeenChange.Reallocate(_, List<SeenDemand> demands, Range pools) ->
+          pools == null
+              ? Operation.reallocate(key, demands(demands))
+              : Operation.reallocate(key, ClientTerms.range(pools), demands(demands));
       case SeenChange.Update(_, String text) -> Operation.update(key, ClientTerms.value(text));
       case SeenChange.SetCapacity(_, String dimension, long amount) ->
           Operation.setCapacity(key, dimension, amount);
@@ -49,11 +58,21 @@ final class PoolTerms {
     };
   }
 
+  private static AllocationRequest[] demands(List<SeenDemand> demands) {
+    return demands.stream().map(PoolTerms::demand).toArray(AllocationRequest[]::new);
+  }
+
   private static AllocationRequest demand(SeenDemand demand) {
-    AllocationRequest plain =
-        Demand.of(amounts(demand.amounts()), demand.pools().stream().map(ClientTerms::key).toList())
-            .distinct(demand.distinct());
-    return demand.forced() ? plain.forced() : plain;
+    List<Key> pools = demand.pools().stream().map(ClientTerms::key).toList();
+    Demand plain = Demand.of(amounts(demand.amounts()), pools);
+    AllocationRequest single =
+        switch (demand.kind()) {
+          case ORDINARY -> plain;
+          case FORCED -> plain.forced();
+          case RESERVING -> plain.reserving();
+          case EXCLUSIVE -> Demand.exclusive(pools);
+        };
+    return single.distinct(demand.distinct());
   }
 
   private static Amounts amounts(SeenAmounts amounts) {

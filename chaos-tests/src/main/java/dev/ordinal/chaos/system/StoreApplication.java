@@ -73,7 +73,7 @@ final class StoreApplication implements Application {
             chance.split(),
             () ->
                 features == Features.POOLS && opened.hasNewestLevel()
-                    ? PoolSupport.FULL
+                    ? PoolSupport.WAITING
                     : PoolSupport.NONE);
     SharedSession sessions = new SharedSession(opened, chance.split());
     for (int number = 1; number <= conditions.load().clients(); number++) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class Allocations {
   private static final String QUOTA = PoolJudge.POOLS + "quota";
   private static final List<String> NODES =
-      IntStream.rangeClosed(1, 3).mapToObj(node -> PoolJudge.POOLS + "node/" + node).toList();
+      IntStream.rangeClosed(1, 3).mapToObj(node -> PoolJudge.NODES + node).toList();
   private static final List<String> POOLS =
       Stream.concat(NODES.stream(), Stream.of(QUOTA)).toList();
   private static final int JOBS = 8;
@@ -95,15 +95,14 @@ final class Allocations {
    *
    * @param change gets the job, and the ID of the transaction
    */
-  private static ClientPlan onNewest(
-      String fallback, BiFunction<String, String, SeenChange> change) {
+  static ClientPlan onNewest(String fallback, BiFunction<String, String, SeenChange> change) {
     return new ClientPlan(
         Freshness.LOCAL,
         List.of(PoolJudge.KEYS),
         (id, _, seen) -> {
           String job =
               seen.stream()
-                  .filter(row -> !row.content().held().isEmpty())
+                  .filter(Allocations::isPlacedJob)
                   .max(Comparator.comparingLong(SeenRow::since))
                   .map(SeenRow::key)
                   .orElse(fallback);
@@ -111,17 +110,22 @@ final class Allocations {
         });
   }
 
+  static boolean isPlacedJob(SeenRow row) {
+    return !row.content().held().isEmpty() && !row.key().startsWith(PoolJudge.WAITING);
+  }
+
   /** Up to five allocations, of which two may share a node. */
   private static List<SeenDemand> forcedOrDistinct(Chance chance) {
     SeenDemand plain = demands(chance).getFirst();
     int distinct = chance.between(1, plain.pools().size());
     List<SeenDemand> all = new ArrayList<>(chance.oneIn(2) ? demands(chance) : List.of());
-    all.add(new SeenDemand(plain.amounts(), plain.pools(), distinct, !chance.oneIn(3)));
+    SeenDemand.Kind kind = chance.oneIn(3) ? SeenDemand.Kind.ORDINARY : SeenDemand.Kind.FORCED;
+    all.add(new SeenDemand(plain.amounts(), plain.pools(), distinct, kind));
     return all;
   }
 
   /** Places or moves {@code jobs}, and first creates the pools that it has not seen. */
-  private static ClientPlan place(
+  static ClientPlan place(
       List<String> jobs, @Nullable SeenTenure tenure, List<SeenDemand> demands) {
     return new ClientPlan(
         Freshness.LOCAL,
@@ -189,7 +193,7 @@ final class Allocations {
     };
   }
 
-  private static List<SeenDemand> demands(Chance chance) {
+  static List<SeenDemand> demands(Chance chance) {
     SeenAmounts amounts = new SeenAmounts(chance.between(1, 4), chance.pick(0, 8, 50));
     List<String> nodes = new ArrayList<>(NODES);
     Collections.rotate(nodes, chance.between(1, nodes.size()));
@@ -203,7 +207,7 @@ final class Allocations {
     return ClientPlan.blind(_ -> List.of(change));
   }
 
-  private static String job(Chance chance) {
+  static String job(Chance chance) {
     return job(chance.between(1, JOBS));
   }
 

@@ -72,7 +72,10 @@ public final class Workload {
   public synchronized ClientPlan draw(Chance chance) {
     PoolSupport support = pools.get();
     if (support != PoolSupport.NONE && chance.oneIn(3)) {
-      return support == PoolSupport.FULL && chance.oneIn(2)
+      if (support == PoolSupport.WAITING && chance.oneIn(3)) {
+        return Waiting.draw(chance, tenure(chance));
+      }
+      return support != PoolSupport.BASIC && chance.oneIn(2)
           ? Allocations.drawAdjustment(chance, tenure(chance))
           : Allocations.draw(chance, tenure(chance));
     }

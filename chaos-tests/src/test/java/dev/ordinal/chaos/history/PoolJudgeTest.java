@@ -130,7 +130,10 @@ class PoolJudgeTest {
     JournalEntry beyond = entry(2, "b", new Effect(other, PLACED), node(2));
     SeenChange forced =
         new SeenChange.Allocate(
-            other, "", null, List.of(new SeenDemand(cpu(3), List.of(NODE), 1, true)));
+            other,
+            "",
+            null,
+            List.of(new SeenDemand(cpu(3), List.of(NODE), 1, SeenDemand.Kind.FORCED)));
 
     assertThat(kinds(TOLD, then(forced, told), beyond)).isEmpty();
     assertThat(kinds(TOLD, then(allocate(other, 3), told), beyond))

@@ -26,6 +26,7 @@ public final class StateHasher {
   private static final long LEASED = 3;
   private static final long ALLOCATION = 4;
   private static final long POOL = 5;
+  private static final long ALLOCATION_KIND = 6;
 
   private final MessageDigest content = sha256();
   private final ByteBuffer numbers = ByteBuffer.allocate(8 * Long.BYTES);
@@ -72,6 +73,9 @@ public final class StateHasher {
       add(content, ALLOCATION, each.pool().length(), each.amounts().text().length);
       content.update(each.pool().bytes());
       content.update(each.amounts().text());
+      if (each.kind() != Allocation.Kind.ORDINARY) {
+        add(content, ALLOCATION_KIND, each.kind().ordinal());
+      }
     }
     long kind =
         switch (version.state()) {

@@ -165,8 +165,7 @@ public final class CommandEncoder {
           on(key, blind)
               .setUpdateValue(
                   UpdateValue.newBuilder().setValue(ByteString.copyFrom(value.bytes())));
-      case Operation.Reallocate(Key key, var demands, boolean blind) ->
-          on(key, blind).setReallocate(Reallocate.newBuilder().addAllDemands(encode(demands)));
+      case Operation.Reallocate move -> on(move.key(), move.blind()).setReallocate(encode(move));
       case Operation.DeleteHolders(Key pool, KeyRange range) ->
           on(pool, false)
               .setDeleteHolders(
@@ -204,6 +203,15 @@ public final class CommandEncoder {
     };
   }
 
+  private static Reallocate.Builder encode(Operation.Reallocate move) {
+    Reallocate.Builder message = Reallocate.newBuilder().addAllDemands(encode(move.demands()));
+    KeyRange replaced = move.replaced();
+    if (replaced != null) {
+      message.getReplacedBuilder().setStart(bytes(replaced.start())).setEnd(end(replaced));
+    }
+    return message;
+  }
+
   private static List<dev.ordinal.proto.store.v1.Demand> encode(List<Demand> demands) {
     return demands.stream().map(CommandEncoder::encode).toList();
   }
@@ -213,8 +221,11 @@ public final class CommandEncoder {
     var message =
         dev.ordinal.proto.store.v1.Demand.newBuilder().setAmounts(demand.amounts().toString());
     demand.pools().forEach(pool -> message.addPools(bytes(pool)));
-    if (demand.forced()) {
-      message.setForced(true);
+    switch (demand.kind()) {
+      case ORDINARY -> {}
+      case FORCED -> message.setForced(true);
+      case RESERVING -> message.setReserving(true);
+      case EXCLUSIVE -> message.setExclusive(true);
     }
     if (demand.distinct() > 1) {
       message.setDistinct(demand.distinct());

@@ -21,8 +21,7 @@ final class PoolRefusalCodec {
             dev.ordinal.proto.store.v1.PoolProblem.valueOf(POOL_PREFIX + refusal.problem().name()))
         .setDimension(refusal.dimension())
         .setShortfall(refusal.shortfall())
-        .setPresent(refusal.present())
-        .setText(refusal.text());
+        .setPresent(refusal.present());
     refusal.holders().forEach(row -> message.addHolders(bytes(row)));
     UnmetDemand unmet = refusal.unmet();
     if (unmet != null) {
@@ -35,6 +34,17 @@ final class PoolRefusalCodec {
           .setClosed(unmet.failed().closed())
           .setMissing(unmet.failed().missing())
           .setTaken(unmet.taken());
+      writeSinceLevel09(unmet, message.getUnmetBuilder());
+    }
+  }
+
+  private static void writeSinceLevel09(
+      UnmetDemand unmet, dev.ordinal.proto.store.v1.UnmetDemand.Builder message) {
+    if (unmet.failed().tooSmall() + unmet.failed().reserved() > 0) {
+      message.setTooSmall(unmet.failed().tooSmall()).setReserved(unmet.failed().reserved());
+    }
+    if (unmet.lack() instanceof UnmetDemand.Lack(long needed, long capacity, boolean isReserved)) {
+      message.getLackBuilder().setNeeded(needed).setCapacity(capacity).setReserved(isReserved);
     }
   }
 
@@ -50,13 +60,21 @@ final class PoolRefusalCodec {
   }
 
   private static UnmetDemand read(dev.ordinal.proto.store.v1.UnmetDemand message) {
+    var lack = message.getLack();
     return new UnmetDemand(
         key(message.getRow()),
         message.getDemand(),
         message.getAlternative(),
         new UnmetDemand.Candidates(
-            message.getExhausted(), message.getClosed(), message.getMissing()),
-        message.getTaken());
+            message.getExhausted(),
+            message.getClosed(),
+            message.getMissing(),
+            message.getTooSmall(),
+            message.getReserved()),
+        message.getTaken(),
+        message.hasLack()
+            ? new UnmetDemand.Lack(lack.getNeeded(), lack.getCapacity(), lack.getReserved())
+            : null);
   }
 
   private static ByteString bytes(Key key) {

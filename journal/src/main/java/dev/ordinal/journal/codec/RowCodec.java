@@ -33,10 +33,11 @@ public final class RowCodec {
       message.setLease(version.lease());
     }
     for (Allocation each : version.state().allocations()) {
-      message
-          .addAllocationsBuilder()
-          .setPool(wrap(each.pool().bytes()))
-          .setAmountsBytes(wrap(each.amounts().text()));
+      var held = message.addAllocationsBuilder().setPool(wrap(each.pool().bytes()));
+      held.setAmountsBytes(wrap(each.amounts().text()));
+      if (each.kind() != Allocation.Kind.ORDINARY) {
+        held.setKindValue(each.kind().ordinal());
+      }
     }
     switch (version.state()) {
       case KeyState.Stored _, KeyState.Counter _ when keyOnly -> {}
@@ -72,7 +73,10 @@ public final class RowCodec {
     List<Allocation> allocations = new ArrayList<>(messages.size());
     for (var each : messages) {
       allocations.add(
-          new Allocation(Key.wrap(each.getPool().toByteArray()), Amounts.of(each.getAmounts())));
+          new Allocation(
+              Key.wrap(each.getPool().toByteArray()),
+              Amounts.of(each.getAmounts()),
+              Allocation.Kind.valueOf(each.getKind().name())));
     }
     return new KeyState.Stored(Value.wrap(value.toByteArray()), allocations);
   }

@@ -2,7 +2,7 @@ package dev.ordinal.journal.outcome;
 
 /** Why a pool caused a refusal. The names enter the state's digest, so they must not change. */
 public enum PoolProblem {
-  /** A dimension has too little free. */
+  /** A dimension has too little free, a name is taken, or another reservation is in the way. */
   EXHAUSTED,
   CLOSED,
   /** The key does not exist, or is not a pool. */
@@ -20,5 +20,9 @@ public enum PoolProblem {
   /** The transaction would write too many bytes of pools and allocations. */
   TOO_MANY_CHANGES,
   /** The pool would have too many dimensions or bytes, or a use would overflow. */
-  TOO_LARGE
+  TOO_LARGE,
+  /** With those that it keeps, a row would have too many allocations. */
+  ROW_FULL,
+  /** A row would have a reservation, but neither a lease nor a time to live. */
+  ENDLESS_RESERVATION
 }

@@ -5,6 +5,7 @@ import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Limits;
 import java.util.List;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /** Words the refusals of pools. No digest has these texts, so they may change. */
 final class PoolRefusalText {
@@ -27,8 +28,7 @@ final class PoolRefusalText {
     String shortfall = Long.toUnsignedString(refusal.shortfall());
     String dimension = refusal.dimension();
     return switch (refusal.problem()) {
-      case EXHAUSTED ->
-          key + " lacks " + shortfall + " of " + dimension + ": only " + present + " is free";
+      case EXHAUSTED -> exhaustion(refusal, key);
       case CLOSED -> key + " is closed to new allocations";
       case MISSING -> key + " is not a pool";
       case OVERWRITTEN -> key + " is a pool; delete it before you put a value";
@@ -50,7 +50,43 @@ final class PoolRefusalText {
               ? "%s would exceed %s dimensions, or %s bytes of key and capacity; split the pool"
                   .formatted(key, Amounts.DIMENSIONS_MAX, Limits.POOL_BYTES_MAX)
               : "%s would use 2^63 or more of %s; use a larger unit".formatted(key, dimension);
+      case ROW_FULL ->
+          "%s would have more than %s allocations, with those that it keeps; free some first"
+              .formatted(key, present);
+      case ENDLESS_RESERVATION ->
+          key + " would have a reservation without an end; give it a lease or a time to live";
     };
+  }
+
+  private static String exhaustion(Refusal.OnPool refusal, String key) {
+    UnmetDemand.Lack lack = refusal.unmet() == null ? null : refusal.unmet().lack();
+    String dimension = refusal.dimension();
+    if (dimension.isEmpty()) {
+      return key + (lack == null ? " is taken" : " has another reservation");
+    }
+    long free = refusal.present();
+    // Without the lack, an overcommitment could be a part of the shortfall.
+    String needed = lack == null && free == 0 ? "" : needed(refusal, lack) + " ";
+    String needs = "it needs " + needed + dimension + ", but ";
+    String shortage = needs + (free == 0 ? "none" : "only " + free) + " is free in " + key;
+    if (lack == null) {
+      return shortage;
+    }
+    if (lack.capacity() == 0) {
+      return needs + key + " has no capacity in a dimension of that name";
+    }
+    if (lack.capacity() < lack.needed()) {
+      return needs + key + " has a capacity of only " + lack.capacity();
+    }
+    if (lack.isReserved()) {
+      return shortage + ", which has a reservation";
+    }
+    long excess = refusal.shortfall() - lack.needed();
+    return excess > 0 ? needs + key + " is overcommitted by " + excess : shortage;
+  }
+
+  private static long needed(Refusal.OnPool refusal, UnmetDemand.@Nullable Lack lack) {
+    return lack == null ? refusal.present() + refusal.shortfall() : lack.needed();
   }
 
   private static String holders(List<Key> rows) {
@@ -61,8 +97,15 @@ final class PoolRefusalText {
 
   private static String candidates(UnmetDemand.Candidates failed) {
     StringJoiner text = new StringJoiner(", ", " (candidates: ", ")");
-    if (failed.exhausted() > 0) {
-      text.add(failed.exhausted() + " exhausted");
+    int full = failed.exhausted() - failed.tooSmall() - failed.reserved();
+    if (full > 0) {
+      text.add(full + " exhausted");
+    }
+    if (failed.reserved() > 0) {
+      text.add(failed.reserved() + " reserved");
+    }
+    if (failed.tooSmall() > 0) {
+      text.add(failed.tooSmall() + " too small");
     }
     if (failed.closed() > 0) {
       text.add(failed.closed() + " closed");

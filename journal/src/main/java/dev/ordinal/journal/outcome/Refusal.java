@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  * shortfall is unsigned and above 0.
  */
 public sealed interface Refusal {
+  /** The explanation that clients show. */
+  default String text() {
+    return RefusalText.of(this);
+  }
+
   /** A conflict with a committed write. It is final: no later state can undo it. */
   sealed interface Conflict extends Refusal {
     long order();
@@ -117,11 +122,6 @@ public sealed interface Refusal {
     public long keyBytes() {
       long holderBytes = holders.stream().mapToLong(Key::length).sum();
       return holderBytes + key.length() + (unmet == null ? 0 : unmet.row().length());
-    }
-
-    /** The explanation that every client shows. */
-    public String text() {
-      return PoolRefusalText.of(this);
     }
   }
 }

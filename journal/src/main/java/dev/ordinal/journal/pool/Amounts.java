@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * An amount for each of some named dimensions. All others have 0. The text is canonical: ascending
@@ -21,6 +22,9 @@ public final class Amounts {
 
   /** Most amounts have no more dimensions, so their arrays need not grow. */
   private static final int USUAL_DIMENSIONS = 4;
+
+  /** 0 in every dimension. */
+  public static final Amounts NONE = of("");
 
   private final byte[] text;
   private final int dimensions;
@@ -156,6 +160,30 @@ public final class Amounts {
       }
     }
     return false;
+  }
+
+  /** The amount of the dimension {@code name}; 0 if it has none. */
+  public long get(String name) {
+    for (int i = 0; i < dimensions; i++) {
+      if (name(i).equals(name)) {
+        return amounts[i];
+      }
+    }
+    return 0;
+  }
+
+  /** Only the dimensions whose amount exceeds their {@code limit}. */
+  public Amounts above(ToLongFunction<String> limit) {
+    SortedMap<String, Long> exceeding = byName();
+    exceeding.entrySet().removeIf(each -> each.getValue() <= limit.applyAsLong(each.getKey()));
+    return of(exceeding);
+  }
+
+  /** These amounts plus {@code other}, or minus it if {@code sign} is -1. */
+  Amounts plus(int sign, Amounts other) {
+    SortedMap<String, Long> sum = byName();
+    other.byName().forEach((name, amount) -> sum.merge(name, sign * amount, Math::addExact));
+    return of(sum);
   }
 
   /** Whether no amount of {@code other} is larger. */

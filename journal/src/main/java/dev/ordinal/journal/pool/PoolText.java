@@ -11,7 +11,7 @@ import java.util.stream.LongStream;
 /**
  * A pool as clients, records and digests see it: {@code cpu=500/4000 memory=0/8192 allocations=1
  * closed}. That is the text of its capacity, with the use and a slash before each number, and then
- * the count of allocations. An open pool lacks the last word.
+ * the count of allocations. Its {@link PoolStatus} comes last.
  *
  * <p>Clients of release 0.7.0 rely on a use within the capacity, and skip what follows the count.
  * So an overcommitted dimension is written as full, and its true capacity comes there: {@code
@@ -19,7 +19,6 @@ import java.util.stream.LongStream;
  */
 final class PoolText {
   private static final byte[] COUNT = "allocations=".getBytes(US_ASCII);
-  private static final byte[] CLOSED = " closed".getBytes(US_ASCII);
   private static final String TRUE_CAPACITY = " capacity:";
   private static final Pattern TRUE_CAPACITIES = Pattern.compile(TRUE_CAPACITY + "([^:]+):(\\d+)");
   private static final long[] POWERS_OF_TEN =
@@ -35,7 +34,7 @@ final class PoolText {
     return bytes;
   }
 
-  static int length(Amounts capacity, long[] used, long allocations, boolean closed) {
+  static int length(Amounts capacity, long[] used, long allocations, PoolStatus status) {
     int length = capacity.text().length + COUNT.length + digits(allocations);
     for (int i = 0; i < used.length; i++) {
       length += digits(used[i]) + 1;
@@ -43,7 +42,7 @@ final class PoolText {
         length += digits(used[i]) + TRUE_CAPACITY.length() + capacity.name(i).length() + 1;
       }
     }
-    return length + (used.length > 0 ? 1 : 0) + (closed ? CLOSED.length : 0);
+    return length + (used.length > 0 ? 1 : 0) + status.text().length();
   }
 
   static PoolText of(ResourcePool pool) {
@@ -59,8 +58,9 @@ final class PoolText {
         rest.append(TRUE_CAPACITY).append(pool.name(i)).append(':').append(pool.capacity(i));
       }
     }
-    rest.append(pool.isClosed() ? new String(CLOSED, US_ASCII) : "");
-    ResourcePool full = ResourcePool.of(Amounts.of(shown), pool.used(), pool.allocations(), false);
+    rest.append(pool.status().text());
+    ResourcePool full =
+        ResourcePool.of(Amounts.of(shown), pool.used(), pool.allocations(), PoolStatus.OPEN);
     return new PoolText((full.toString() + rest).getBytes(US_ASCII));
   }
 
@@ -82,8 +82,8 @@ final class PoolText {
     }
     at = put(COUNT, 0, COUNT.length, text, at);
     at = put(pool.allocations(), text, at);
-    if (pool.isClosed()) {
-      put(CLOSED, 0, CLOSED.length, text, at);
+    if (at < text.length) {
+      put(pool.status().text().getBytes(US_ASCII), 0, text.length - at, text, at);
     }
     return new PoolText(text);
   }
@@ -129,9 +129,13 @@ final class PoolText {
     }
     Amounts all = Amounts.parse(Arrays.copyOf(capacity, length));
     require(all.dimensions() == dimensions, bytes);
-    boolean closed = terms.end() < bytes.length && bytes[bytes.length - 1] > '9';
+    PoolStatus status =
+        terms.end() == bytes.length
+            ? PoolStatus.OPEN
+            : PoolStatus.parse(
+                new String(bytes, terms.end(), bytes.length - terms.end(), US_ASCII));
     ResourcePool pool =
-        ResourcePool.wrap(all, Arrays.copyOf(used, dimensions), terms.amount(), closed);
+        ResourcePool.wrap(all, Arrays.copyOf(used, dimensions), terms.amount(), status);
     if (pool.textBytes() < bytes.length) {
       pool = withTrueCapacities(pool, new String(bytes, US_ASCII));
     }

@@ -11,31 +11,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The capacity and the use of a pool. Dimensions are ascending by name, and each has a capacity or
- * a use. The pool is overcommitted while a use exceeds its capacity. Immutable.
+ * a use. The use includes a reservation. Immutable.
  *
  * <p>All versions of a pool share its capacity, with the names, until that is changed. So an
  * allocation copies only a few numbers. The {@linkplain PoolText text} is made when it is first
  * needed, which it is only for the last version that a transaction writes.
  */
 public final class ResourcePool {
+  /** An exclusive name that a row holds. */
+  public static final ResourcePool NAME =
+      new ResourcePool(Amounts.NONE, new long[0], 1, PoolStatus.NAME);
+
   private final Amounts capacity;
 
   /** By the dimensions of the capacity. */
   private final long[] used;
 
   private final long allocations;
-  private final boolean closed;
+  private final PoolStatus status;
   private final int textBytes;
 
   /** Threads may race to make it. They make equal ones, and its final field publishes it safely. */
   private @Nullable PoolText text;
 
-  private ResourcePool(Amounts capacity, long[] used, long allocations, boolean closed) {
+  private ResourcePool(Amounts capacity, long[] used, long allocations, PoolStatus status) {
     this.capacity = capacity;
     this.used = used;
     this.allocations = allocations;
-    this.closed = closed;
-    this.textBytes = PoolText.length(capacity, used, allocations, closed);
+    this.status = status;
+    this.textBytes = PoolText.length(capacity, used, allocations, status);
   }
 
   /**
@@ -48,13 +52,15 @@ public final class ResourcePool {
   }
 
   /** Takes over {@code used}, which has a number for each dimension of {@code capacity}. */
-  public static ResourcePool wrap(Amounts capacity, long[] used, long allocations, boolean closed) {
-    return new ResourcePool(capacity, used, allocations, closed);
+  public static ResourcePool wrap(
+      Amounts capacity, long[] used, long allocations, PoolStatus status) {
+    return new ResourcePool(capacity, used, allocations, status);
   }
 
   /** Throws {@link IllegalArgumentException} if both together have too many dimensions. */
-  public static ResourcePool of(Amounts capacity, Amounts used, long allocations, boolean closed) {
-    ResourcePool pool = of(capacity.byName(), used.byName(), allocations, closed);
+  public static ResourcePool of(
+      Amounts capacity, Amounts used, long allocations, PoolStatus status) {
+    ResourcePool pool = of(capacity.byName(), used.byName(), allocations, status);
     if (pool == null) {
       throw new IllegalArgumentException(
           "a pool of '%s' cannot use '%s'".formatted(capacity, used));
@@ -63,7 +69,7 @@ public final class ResourcePool {
   }
 
   private static @Nullable ResourcePool of(
-      Map<String, Long> capacity, Map<String, Long> used, long allocations, boolean closed) {
+      Map<String, Long> capacity, Map<String, Long> used, long allocations, PoolStatus status) {
     SortedMap<String, Long> all = new TreeMap<>(capacity);
     all.values().removeIf(amount -> amount == 0);
     used.keySet().forEach(name -> all.putIfAbsent(name, 0L));
@@ -71,12 +77,12 @@ public final class ResourcePool {
       return null;
     }
     long[] use = all.keySet().stream().mapToLong(name -> used.getOrDefault(name, 0L)).toArray();
-    return new ResourcePool(Amounts.withZeros(all), use, allocations, closed);
+    return new ResourcePool(Amounts.withZeros(all), use, allocations, status);
   }
 
   /** An open pool without allocations. */
   public static ResourcePool empty(Amounts capacity) {
-    return new ResourcePool(capacity, new long[capacity.dimensions()], 0, false);
+    return new ResourcePool(capacity, new long[capacity.dimensions()], 0, PoolStatus.OPEN);
   }
 
   /** The number of dimensions. Other methods take an index below it. */
@@ -125,6 +131,7 @@ public final class ResourcePool {
     return own < 0 ? 0 : used[own];
   }
 
+  /** Whether a use exceeds its capacity, even if only by a reservation. */
   public boolean isOvercommitted() {
     for (int i = 0; i < used.length; i++) {
       if (used[i] > capacity.amount(i)) {
@@ -139,7 +146,22 @@ public final class ResourcePool {
   }
 
   public boolean isClosed() {
-    return closed;
+    return status.isClosed();
+  }
+
+  public PoolStatus status() {
+    return status;
+  }
+
+  /** The use of the dimension {@code name} without the reservation. */
+  public long unreservedUse(String name) {
+    return used(name) - status.reserved().get(name);
+  }
+
+  /** Whether its capacity would hold {@code amounts} beside what is reserved. */
+  public boolean couldReserve(Amounts amounts) {
+    return amounts.above(name -> capacity.get(name) - status.reserved().get(name)).dimensions()
+        == 0;
   }
 
   /** Whether both have the same dimensions and capacities. */
@@ -158,17 +180,6 @@ public final class ResourcePool {
       }
     }
     return null;
-  }
-
-  /** Those of {@code amounts} that would raise a use above what it was in {@code earlier}. */
-  public Amounts raisingAbove(ResourcePool earlier, Amounts amounts) {
-    SortedMap<String, Long> raising = new TreeMap<>();
-    for (int i = 0; i < amounts.dimensions(); i++) {
-      if (amounts.amount(i) > earlier.used(amounts, i) - used(amounts, i)) {
-        raising.put(amounts.name(i), amounts.amount(i));
-      }
-    }
-    return Amounts.of(raising);
   }
 
   /** The first dimension whose use would overflow with {@code amounts}; null if there is none. */
@@ -192,7 +203,7 @@ public final class ResourcePool {
       }
       sum[own] += amounts.amount(i);
     }
-    return new ResourcePool(capacity, sum, allocations + 1, closed);
+    return new ResourcePool(capacity, sum, allocations + 1, status);
   }
 
   /**
@@ -202,7 +213,7 @@ public final class ResourcePool {
   public @Nullable ResourcePool force(Amounts amounts) {
     SortedMap<String, Long> sum = used().byName();
     amounts.byName().forEach((name, amount) -> sum.merge(name, amount, Math::addExact));
-    return of(capacity.byName(), sum, allocations + 1, closed);
+    return of(capacity.byName(), sum, allocations + 1, status);
   }
 
   /** The pool without one of its allocations. */
@@ -217,8 +228,23 @@ public final class ResourcePool {
       rest[own] -= amounts.amount(i);
       losesDimension |= capacity.amount(own) == 0 && rest[own] == 0;
     }
-    ResourcePool after = new ResourcePool(capacity, rest, allocations - 1, closed);
-    return losesDimension ? of(capacity, after.used(), after.allocations, closed) : after;
+    ResourcePool after = new ResourcePool(capacity, rest, allocations - 1, status);
+    return losesDimension ? of(capacity, after.used(), after.allocations, status) : after;
+  }
+
+  /** The pool in which {@code amounts} more are reserved. The caller must allocate them too. */
+  public ResourcePool reserving(Amounts amounts) {
+    return withReserved(status.reserved().plus(1, amounts));
+  }
+
+  /** The pool without one of its reservations. */
+  public ResourcePool freeReservation(Amounts amounts) {
+    requireAllocated(status.reserved().covers(amounts), amounts);
+    return withReserved(status.reserved().plus(-1, amounts)).free(amounts);
+  }
+
+  private ResourcePool withReserved(Amounts reserved) {
+    return new ResourcePool(capacity, used, allocations, status.withReserved(reserved));
   }
 
   private void requireAllocated(boolean holds, Amounts amounts) {
@@ -230,11 +256,11 @@ public final class ResourcePool {
 
   /** The pool with another capacity; null if it would have too many dimensions. */
   public @Nullable ResourcePool resized(Map<String, Long> newCapacity) {
-    return of(newCapacity, used().byName(), allocations, closed);
+    return of(newCapacity, used().byName(), allocations, status);
   }
 
   public ResourcePool withClosed(boolean isClosed) {
-    return new ResourcePool(capacity, used, allocations, isClosed);
+    return new ResourcePool(capacity, used, allocations, status.withClosed(isClosed));
   }
 
   /** The bytes themselves, for encoders; the caller must not change them. */
@@ -258,12 +284,12 @@ public final class ResourcePool {
         && hasShapeOf(pool)
         && Arrays.equals(used, pool.used)
         && allocations == pool.allocations
-        && closed == pool.closed;
+        && status.equals(pool.status);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(capacity, Arrays.hashCode(used), allocations, closed);
+    return Objects.hash(capacity, Arrays.hashCode(used), allocations, status);
   }
 
   @Override

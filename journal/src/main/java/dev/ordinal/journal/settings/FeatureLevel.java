@@ -31,7 +31,10 @@ public enum FeatureLevel {
    */
   V0_8(5, "0.8"),
 
-  /** Every member handles lasting faults as version 0.9 does. */
+  /**
+   * Every member handles lasting faults as version 0.9 does. Pools have reservations, names and
+   * partial moves, and an alternative is judged by its whole effect on them.
+   */
   V0_9(6, "0.9");
 
   /** The highest level that this program supports. */

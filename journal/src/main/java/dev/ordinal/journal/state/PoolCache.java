@@ -2,6 +2,7 @@ package dev.ordinal.journal.state;
 
 import dev.ordinal.journal.keys.KeyNumbers;
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.KeyAge;
@@ -61,14 +62,14 @@ final class PoolCache {
 
   /** Keeps the newest version of {@code key}, if that is a pool. */
   void offer(Key key, VersionHeader header) {
-    if (header.state() instanceof KeyState.Pool(ResourcePool pool)) {
+    if (header.state() instanceof KeyState.Pool(ResourcePool pool) && isCached(pool)) {
       entryFor(key, pool).set(header.order(), header.age(), pool);
     }
   }
 
   /** Follows a change that was committed at {@code order}. */
   void apply(Effect effect, long order) {
-    if (effect.state() instanceof KeyState.Pool(ResourcePool pool)) {
+    if (effect.state() instanceof KeyState.Pool(ResourcePool pool) && isCached(pool)) {
       entryFor(effect.key(), pool).set(order, effect.age(), pool);
     } else if (effect.priorOrder() != 0 && !entries.isEmpty()) {
       int number = keys.find(effect.key());
@@ -76,6 +77,11 @@ final class PoolCache {
         entries.set(number, null);
       }
     }
+  }
+
+  /** Names come and go with their tasks, and a reservation's heap is not counted. */
+  private static boolean isCached(ResourcePool pool) {
+    return !pool.status().isName() && !pool.status().isReserved();
   }
 
   /** The estimated heap. It counts replaced entries too, until the cache is emptied. */
@@ -121,7 +127,7 @@ final class PoolCache {
     private final Amounts capacity;
     private final long[] used;
     private long allocations;
-    private boolean closed;
+    private PoolStatus status = PoolStatus.OPEN;
     private long order;
     private long createdAt;
     private long writes;
@@ -136,14 +142,14 @@ final class PoolCache {
         used[i] = pool.used(i);
       }
       allocations = pool.allocations();
-      closed = pool.isClosed();
+      status = pool.status();
       order = newOrder;
       createdAt = age.createdAt();
       writes = age.writes();
     }
 
     VersionHeader header() {
-      ResourcePool pool = ResourcePool.wrap(capacity, used.clone(), allocations, closed);
+      ResourcePool pool = ResourcePool.wrap(capacity, used.clone(), allocations, status);
       KeyAge age = new KeyAge(createdAt, writes);
       return new VersionHeader(order, age, Version.NO_LEASE, 0, new KeyState.Pool(pool));
     }

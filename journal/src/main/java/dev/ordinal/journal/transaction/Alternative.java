@@ -19,6 +19,17 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
     return false;
   }
 
+  /** Whether an operation follows one that has demands, and so could free capacity for them. */
+  public boolean continuesAfterDemands() {
+    for (int i = 0; i < operations.size() - 1; i++) {
+      List<Demand> demands = operations.get(i).demands();
+      if (demands != null && !demands.isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   int namedPools() {
     int pools = 0;
     for (Operation operation : operations) {

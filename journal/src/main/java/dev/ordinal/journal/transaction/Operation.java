@@ -2,6 +2,7 @@ package dev.ordinal.journal.transaction;
 
 import dev.ordinal.journal.pool.Amounts;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,18 @@ public sealed interface Operation extends Step {
   /** What replaces the allocations of its row; null if it does not allocate. */
   default @Nullable List<Demand> demands() {
     return null;
+  }
+
+  /** The names that it may take, and so create. */
+  default List<Key> exclusiveNames() {
+    List<Demand> demands = demands();
+    List<Key> names = List.of();
+    for (int i = 0; demands != null && i < demands.size(); i++) {
+      if (demands.get(i).kind() == Demand.Kind.EXCLUSIVE) {
+        names = Stream.concat(names.stream(), demands.get(i).pools().stream()).toList();
+      }
+    }
+    return names;
   }
 
   /**
@@ -97,10 +110,20 @@ public sealed interface Operation extends Step {
   /** Replaces the value of an existing row, which keeps its lease, deadline and allocations. */
   record UpdateValue(Key key, Value value, boolean blind) implements Operation {}
 
-  /** Replaces the allocations of an existing row, which keeps its value, lease and deadline. */
-  record Reallocate(Key key, List<Demand> demands, boolean blind) implements Operation {
+  /**
+   * Replaces allocations of an existing row, which keeps its value, lease and deadline.
+   *
+   * @param replaced the pools whose allocations are replaced; null: all
+   */
+  record Reallocate(Key key, List<Demand> demands, @Nullable KeyRange replaced, boolean blind)
+      implements Operation {
     public Reallocate {
       demands = List.copyOf(demands);
+    }
+
+    /** Replaces all allocations. */
+    public Reallocate(Key key, List<Demand> demands, boolean blind) {
+      this(key, demands, null, blind);
     }
   }
 

@@ -21,10 +21,11 @@ public final class PoolLevels {
       case Operation.CreatePool(Key key, Amounts capacity, _) -> ofPool(key, capacity);
       case Operation.ChangePool(Key key, var capacity, _, _) ->
           ofPool(key, capacity == null ? Amounts.of("") : capacity);
-      case Operation.SetCapacity _,
-          Operation.UpdateValue _,
-          Operation.Reallocate _,
-          Operation.DeleteHolders _ ->
+      case Operation.Reallocate(_, var demands, var replaced, _) ->
+          replaced != null || ofDemands(demands) == FeatureLevel.V0_9
+              ? FeatureLevel.V0_9
+              : FeatureLevel.V0_8;
+      case Operation.SetCapacity _, Operation.UpdateValue _, Operation.DeleteHolders _ ->
           FeatureLevel.V0_8;
       case Operation.Delete _,
           Operation.DeleteRange _,
@@ -38,7 +39,12 @@ public final class PoolLevels {
 
   private static FeatureLevel ofDemands(List<Demand> demands) {
     for (Demand demand : demands) {
-      if (demand.forced()
+      if (demand.kind() == Demand.Kind.RESERVING || demand.kind() == Demand.Kind.EXCLUSIVE) {
+        return FeatureLevel.V0_9;
+      }
+    }
+    for (Demand demand : demands) {
+      if (demand.kind() == Demand.Kind.FORCED
           || demand.distinct() > 1
           || demand.amounts().writtenTerms() > EARLY_DIMENSIONS_MAX) {
         return FeatureLevel.V0_8;

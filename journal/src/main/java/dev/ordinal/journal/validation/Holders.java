@@ -93,11 +93,17 @@ final class Holders {
 
   private List<Key> placedOn(Key pool) {
     for (; indexed < placements.size(); indexed++) {
-      Placement placement = placements.get(indexed);
-      for (Key chosen : placement.pools()) {
-        placed.computeIfAbsent(chosen, _ -> new ArrayList<>()).add(placement.key());
-      }
+      add(placements.get(indexed));
     }
     return placed.getOrDefault(pool, List.of());
+  }
+
+  /**
+   * Indexes a placement. The caller needs it only for one that has replaced another in the list.
+   */
+  void add(Placement placement) {
+    for (Key chosen : placement.pools()) {
+      placed.computeIfAbsent(chosen, _ -> new ArrayList<>()).add(placement.key());
+    }
   }
 }

@@ -206,11 +206,7 @@ final class MessageDecoder {
       case UPDATE_VALUE ->
           new Operation.UpdateValue(
               key(operation), value(operation.getUpdateValue().getValue()), blind);
-      case REALLOCATE ->
-          new Operation.Reallocate(
-              key(operation),
-              each(operation.getReallocate().getDemandsList(), MessageDecoder::demand),
-              blind);
+      case REALLOCATE -> reallocate(key(operation), operation.getReallocate(), blind);
       case SET_CAPACITY -> {
         var set = operation.getSetCapacity();
         yield new Operation.SetCapacity(key(operation), set.getDimension(), set.getCapacity());
@@ -243,12 +239,34 @@ final class MessageDecoder {
         each(allocate.getDemandsList(), MessageDecoder::demand));
   }
 
+  private static Operation reallocate(
+      Key key, dev.ordinal.proto.store.v1.Reallocate move, boolean blind) {
+    var pools = move.getReplaced();
+    return new Operation.Reallocate(
+        key,
+        each(move.getDemandsList(), MessageDecoder::demand),
+        move.hasReplaced() ? range(pools.getStart(), pools.getEnd()) : null,
+        blind);
+  }
+
   private static Demand demand(dev.ordinal.proto.store.v1.Demand demand) {
     return new Demand(
         Amounts.of(demand.getAmounts()),
         each(demand.getPoolsList(), MessageDecoder::key),
-        demand.getForced(),
+        kind(demand),
         demand.getDistinct() == 0 ? 1 : demand.getDistinct());
+  }
+
+  private static Demand.Kind kind(dev.ordinal.proto.store.v1.Demand demand) {
+    List<Demand.Kind> kinds = new ArrayList<>();
+    kinds.addAll(demand.getForced() ? List.of(Demand.Kind.FORCED) : List.of());
+    kinds.addAll(demand.getReserving() ? List.of(Demand.Kind.RESERVING) : List.of());
+    kinds.addAll(demand.getExclusive() ? List.of(Demand.Kind.EXCLUSIVE) : List.of());
+    if (kinds.size() > 1) {
+      throw new IllegalArgumentException(
+          "a demand may be only one of forced, reserving and exclusive");
+    }
+    return kinds.isEmpty() ? Demand.Kind.ORDINARY : kinds.getFirst();
   }
 
   private static Tenure tenure(Put put) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.ordinal.journal.Commands;
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Effect;
@@ -135,7 +136,13 @@ final class RecordEncoderTest {
         switch (random.nextInt(5)) {
           case 0 -> KeyState.DELETED;
           case 1 -> new KeyState.Counter(-number(), new Bounds(Long.MIN_VALUE, number()));
-          case 2 -> new KeyState.Pool(ResourcePool.of(amounts(), Amounts.of(""), number(), true));
+          case 2 ->
+              new KeyState.Pool(
+                  ResourcePool.of(
+                      amounts(),
+                      Amounts.of(""),
+                      number(),
+                      new PoolStatus(true, false, Amounts.NONE)));
           default ->
               new KeyState.Stored(
                   Value.of("v".repeat(LENGTHS[random.nextInt(LENGTHS.length)])),

@@ -84,7 +84,9 @@ public final class JournalCoverage {
     boolean isExpiry = record.labels().contains(new Label("cause", "lease-ended"));
     for (Effect effect : record.effects()) {
       for (Allocation had : before.getOrDefault(effect.key(), KeyState.DELETED).allocations()) {
-        if (isExpiry) {
+        if (had.kind() != Allocation.Kind.ORDINARY && !effect.state().exists()) {
+          seen.add(had.kind() + (isExpiry ? " expired" : " deleted"));
+        } else if (isExpiry) {
           seen.add(
               model.lease(effect.key(), effect.priorOrder()) < 0
                   ? "freed by a time to live"
@@ -114,13 +116,18 @@ public final class JournalCoverage {
     return "moved";
   }
 
-  /** What runs with pools must reach. {@code PoolLimitsTest} has the two problems of size. */
+  /** What runs with pools must reach. Other tests have the three problems of size. */
   public Set<String> missingOfPools() {
     Set<String> missing =
         new TreeSet<>(
             List.of(
                 "a resource pool needs feature level 0.7",
                 "an operation of this transaction needs feature level 0.8",
+                "a reservation, an exclusive name or a partial move needs feature level 0.9",
+                "RESERVATION expired",
+                "RESERVATION deleted",
+                "NAME expired",
+                "NAME deleted",
                 "renewed in an overcommitted pool",
                 "freed by a time to live",
                 "freed by a lease",
@@ -133,6 +140,7 @@ public final class JournalCoverage {
                 "moved"));
     Stream.of(PoolProblem.values())
         .filter(each -> each != PoolProblem.LEASE_FULL && each != PoolProblem.TOO_MANY_CHANGES)
+        .filter(each -> each != PoolProblem.ROW_FULL)
         .forEach(each -> missing.add(each.name()));
     missing.removeAll(seen);
     return missing;

@@ -19,6 +19,7 @@ import dev.ordinal.journal.transaction.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A copy of the whole state that a transaction works on. */
@@ -44,6 +46,10 @@ final class ModelDraft {
   /** Those of its own operations: a copy begins without any. */
   private final List<Placement> placements = new ArrayList<>();
 
+  /** By row, what meets its postponed demands. */
+  private final Map<Key, Supplier<@Nullable Refusal>> postponed = new LinkedHashMap<>();
+
+  private ModelAlternative alternative;
   private long keptBytes;
 
   ModelDraft(
@@ -57,11 +63,17 @@ final class ModelDraft {
     this.deletedKeysMax = deletedKeysMax;
     this.now = new TreeMap<>(before);
     this.claims = leases.claims();
+    this.alternative = new ModelAlternative(before, before, level);
   }
 
-  ModelDraft copy() {
+  /**
+   * A draft for one alternative. If it {@code postpones}, demands wait for {@link #meetPostponed}.
+   */
+  ModelDraft copy(boolean postpones) {
     ModelDraft copy = new ModelDraft(before, deletedKeysMax, leases, level);
     copy.become(this);
+    copy.alternative = new ModelAlternative(before, now, level);
+    copy.alternative.postpones = postpones;
     return copy;
   }
 
@@ -161,9 +173,8 @@ final class ModelDraft {
       case Operation.UpdateValue(Key key, Value value, _) -> {
         return perform(new Step.Update(key, value, null));
       }
-      case Operation.Reallocate(Key key, var demands, _) -> {
-        Refusal refusal = perform(new Step.Update(key, null, null));
-        return refusal != null ? refusal : allocate(key, demands);
+      case Operation.Reallocate move -> {
+        return reallocate(move);
       }
       case Operation.DeleteHolders(Key pool, KeyRange range) ->
           ModelPools.holders(now, pool, range).forEach(this::delete);
@@ -222,14 +233,82 @@ final class ModelDraft {
     now.put(key, row);
     written.put(key, put.tenure());
     List<Demand> demands = put.demands();
-    return demands == null ? null : allocate(key, demands);
+    return demands == null ? checkEnds(key) : allocate(key, demands, KeyRange.EVERYTHING);
   }
 
-  private @Nullable Refusal allocate(Key key, List<Demand> demands) {
+  private @Nullable Refusal reallocate(Operation.Reallocate move) {
+    Key key = move.key();
+    KeyRange replaced = move.replaced();
+    Refusal refusal = perform(new Step.Update(key, null, null));
+    if (refusal == null && replaced != null) {
+      refusal = meetPostponed(KeyRange.of(key));
+    }
+    return refusal != null
+        ? refusal
+        : allocate(key, move.demands(), replaced == null ? KeyRange.EVERYTHING : replaced);
+  }
+
+  private @Nullable Refusal allocate(Key key, List<Demand> demands, KeyRange replaced) {
     KeyState.Stored row = (KeyState.Stored) Objects.requireNonNull(now.get(key));
-    Refusal refusal = pools().allocate(key, row, demands, before);
-    placements.add(new Placement(key, allocationsOf(key).stream().map(Allocation::pool).toList()));
+    if (!level.isAtLeast(FeatureLevel.V0_8)) {
+      Refusal refusal = pools().allocateAtLevel07(key, row, demands);
+      placements.add(placement(key, allocationsOf(key)));
+      return refusal;
+    }
+    postponed.remove(key);
+    List<Allocation> kept = new ArrayList<>(row.allocations());
+    kept.removeIf(each -> replaced.contains(each.pool()));
+    List<Allocation> freed = new ArrayList<>(row.allocations());
+    freed.removeAll(kept);
+    now.put(key, new KeyState.Stored(row.value(), kept));
+    free(freed);
+    if (kept.size() + demands.stream().mapToInt(Demand::distinct).sum() > 32) {
+      return new Refusal.OnPool(key, PoolProblem.ROW_FULL, "", 0, 32);
+    }
+    int place = placements.size();
+    placements.add(placement(key, List.of()));
+    postponed.put(
+        key,
+        () -> {
+          ModelDemands trial = new ModelDemands(alternative, now, key, freed);
+          Refusal refusal = trial.meet(demands);
+          pools().recount(trial.made());
+          placements.set(place, placement(key, trial.made()));
+          return refusal != null ? refusal : checkEnds(key);
+        });
+    return alternative.postpones ? null : meetPostponed(KeyRange.of(key));
+  }
+
+  private static Placement placement(Key row, List<Allocation> made) {
+    return new Placement(row, made.stream().map(Allocation::pool).toList());
+  }
+
+  @Nullable Refusal meetPostponed(KeyRange rows) {
+    Refusal refusal = null;
+    for (Key row : postponed.keySet().stream().filter(rows::contains).toList()) {
+      refusal = refusal != null ? refusal : Objects.requireNonNull(postponed.remove(row)).get();
+    }
     return refusal;
+  }
+
+  /** A reservation needs a row that ends by itself. */
+  private @Nullable Refusal checkEnds(Key row) {
+    boolean ends =
+        written.containsKey(row)
+            ? !Tenure.FOREVER.equals(written.get(row))
+            : leases.byKey().containsKey(row);
+    return ends || !reserves(allocationsOf(row))
+        ? null
+        : new Refusal.OnPool(row, PoolProblem.ENDLESS_RESERVATION);
+  }
+
+  private static boolean reserves(List<Allocation> allocations) {
+    return allocations.stream().anyMatch(each -> each.kind() == Allocation.Kind.RESERVATION);
+  }
+
+  private void free(List<Allocation> freed) {
+    alternative.hasEndedReservation |= reserves(freed);
+    pools().recount(freed);
   }
 
   private @Nullable Refusal checkOverwrite(Key key) {
@@ -326,14 +405,15 @@ final class ModelDraft {
   }
 
   private void put(Key key, KeyState state) {
-    now.put(key, state);
+    now.compute(key, (_, _) -> state.exists() ? state : null);
     written.put(key, Tenure.FOREVER);
   }
 
   private void delete(Key key) {
     List<Allocation> freed = allocationsOf(key);
     now.remove(key);
-    pools().recount(freed);
+    postponed.remove(key);
+    free(freed);
     written.put(key, Tenure.FOREVER);
     claims = new HashMap<>(claims);
     claims.keySet().removeIf(claim -> claim.counter().equals(key));

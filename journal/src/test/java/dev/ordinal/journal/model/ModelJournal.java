@@ -2,6 +2,7 @@ package dev.ordinal.journal.model;
 
 import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
@@ -270,12 +271,17 @@ public final class ModelJournal {
           effects.put(key, new KeyState.Counter(left, counter.bounds()));
         });
     next.replaceAll(effects::getOrDefault);
+    next.values().removeIf(state -> !state.exists());
     changes.add(new Change(0, effects));
     states.add(next);
     return lastOrder();
   }
 
   private Outcome submit(long slot, Transaction transaction) {
+    if (!level.isAtLeast(FeatureLevel.V0_9) && transaction.hasOperation(ModelPools::needsLevel09)) {
+      return new Outcome.Malformed(
+          "a reservation, an exclusive name or a partial move needs feature level 0.9");
+    }
     if (!level.isAtLeast(FeatureLevel.V0_8) && transaction.hasOperation(ModelPools::needsLevel08)) {
       return new Outcome.Malformed("an operation of this transaction needs feature level 0.8");
     }
@@ -352,6 +358,10 @@ public final class ModelJournal {
       readInSlot += own.mapToLong(key -> 128 + key.length()).sum();
     }
     if (step instanceof Operation.DeleteHolders(Key pool, KeyRange range)) {
+      Refusal earlier = draft.meetPostponed(range);
+      if (earlier != null) {
+        return earlier;
+      }
       List<Key> read = ModelPools.holders(states.getLast(), pool, range);
       readInSlot += 512 + read.stream().mapToLong(key -> 128 + key.length()).sum();
     }
@@ -439,15 +449,16 @@ public final class ModelJournal {
     List<Refusal> refusals = new ArrayList<>();
     for (int i = 0; i < group.alternatives().size(); i++) {
       Alternative alternative = group.alternatives().get(i);
-      ModelDraft attempt = draft.copy();
-      refusal =
-          first(
-              first(alternative.operations(), write -> changedWrite(write, group, snapshot)),
-              first(alternative.guards(), attempt::check));
-      if (refusal == null) {
-        refusal = first(alternative.operations(), write -> perform(write, attempt));
+      ModelDraft attempt = draft.copy(false);
+      refusal = first(alternative.operations(), write -> changedWrite(write, group, snapshot));
+      refusal = refusal != null ? refusal : perform(alternative, attempt);
+      if (refusal instanceof Refusal.OnPool first
+          && first.unmet() != null
+          && mayPostpone(alternative)) {
+        attempt = draft.copy(true);
+        Refusal second = perform(alternative, attempt);
+        refusal = second == null || isExhaustion(second) ? second : refusal;
       }
-      refusal = first(refusal, attempt.pools().checkOrphans());
       if (refusal == null) {
         draft.become(attempt);
         return new GroupOutcome.Accepted(i, attempt.placements());
@@ -455,6 +466,26 @@ public final class ModelJournal {
       refusals.add(refusal);
     }
     return new GroupOutcome.Rejected(ModelDemands.ofGroup(refusals));
+  }
+
+  private @Nullable Refusal perform(Alternative alternative, ModelDraft draft) {
+    Refusal refusal = first(alternative.guards(), draft::check);
+    if (refusal == null) {
+      refusal = first(alternative.operations(), write -> perform(write, draft));
+    }
+    refusal = refusal != null ? refusal : draft.meetPostponed(KeyRange.EVERYTHING);
+    return first(refusal, draft.pools().checkOrphans());
+  }
+
+  private boolean mayPostpone(Alternative alternative) {
+    return level.isAtLeast(FeatureLevel.V0_9)
+        && alternative.operations().reversed().stream()
+            .skip(1)
+            .anyMatch(each -> each.demands() != null && !each.demands().isEmpty());
+  }
+
+  private static boolean isExhaustion(Refusal refusal) {
+    return refusal instanceof Refusal.OnPool onPool && onPool.problem() == PoolProblem.EXHAUSTED;
   }
 
   private @Nullable Refusal changedWrite(
@@ -472,7 +503,7 @@ public final class ModelJournal {
       case Operation.ChangePool change -> changedKey(change.key(), change.blind(), group, snapshot);
       case Operation.UpdateValue(Key key, _, boolean blind) ->
           changedKey(key, blind, group, snapshot);
-      case Operation.Reallocate(Key key, _, boolean blind) ->
+      case Operation.Reallocate(Key key, _, _, boolean blind) ->
           changedKey(key, blind, group, snapshot);
       case Operation.Add _, Operation.Claim _, Operation.SetCapacity _, Operation.DeleteHolders _ ->
           null;

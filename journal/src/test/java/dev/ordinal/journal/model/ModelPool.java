@@ -23,9 +23,13 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
   private static final Pattern TRUE_CAPACITY = Pattern.compile("capacity:(\\S+):(\\d+)");
   private static final Pattern AMOUNT = Pattern.compile("(\\S+)=(\\d+)");
 
-  /** Null if {@code state} is not a pool. */
+  static final KeyState NAME =
+      new KeyState.Pool(
+          ResourcePool.parse("allocations=1 exclusive closed".getBytes(StandardCharsets.US_ASCII)));
+
+  /** Null if {@code state} is not a pool, or is a name. */
   static @Nullable ModelPool of(@Nullable KeyState state) {
-    if (!(state instanceof KeyState.Pool(ResourcePool pool))) {
+    if (!(state instanceof KeyState.Pool(ResourcePool pool)) || state.equals(NAME)) {
       return null;
     }
     SortedMap<String, Long> capacity = read(DIMENSION, pool.toString());
@@ -67,6 +71,11 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
 
   /** What clients see of it while rows hold {@code held}. */
   public ResourcePool holding(List<Amounts> held) {
+    return holding(held, List.of());
+  }
+
+  /** The same if {@code reserved} are among them. */
+  ResourcePool holding(List<Amounts> held, List<Amounts> reserved) {
     Map<String, Long> used = sum(held);
     StringBuilder text = new StringBuilder();
     StringBuilder exceeded = new StringBuilder();
@@ -78,6 +87,7 @@ public record ModelPool(SortedMap<String, Long> capacity, boolean closed) {
       text.append(use > 0 || all > 0 ? name + "=" + use + "/" + Math.max(use, all) + " " : "");
       exceeded.append(use > all ? " capacity:" + name + ":" + all : "");
     }
+    sum(reserved).forEach((name, amount) -> exceeded.append(" reserved:" + name + ":" + amount));
     text.append("allocations=")
         .append(held.size())
         .append(exceeded)

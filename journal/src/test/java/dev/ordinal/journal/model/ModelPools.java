@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -32,7 +33,7 @@ final class ModelPools {
   private final BiConsumer<Key, KeyState> writer;
   private final FeatureLevel level;
 
-  /** {@code writer} puts a pool into {@code rows}. */
+  /** {@code writer} puts a pool into {@code rows}, or deletes a name. */
   ModelPools(Map<Key, KeyState> rows, BiConsumer<Key, KeyState> writer, FeatureLevel level) {
     this.level = level;
     this.rows = rows;
@@ -45,10 +46,19 @@ final class ModelPools {
         || (operation instanceof Operation.Put put && put.demands() != null);
   }
 
+  static boolean needsLevel09(Operation operation) {
+    List<Demand> demands = Objects.requireNonNullElse(operation.demands(), List.of());
+    return (operation instanceof Operation.Reallocate move && move.replaced() != null)
+        || demands.stream()
+            .map(Demand::kind)
+            .anyMatch(Set.of(Demand.Kind.RESERVING, Demand.Kind.EXCLUSIVE)::contains);
+  }
+
   static boolean needsLevel08(Operation operation) {
     if (operation instanceof Operation.Put(_, _, _, _, var demands) && demands != null) {
       return demands.size() > 4
-          || demands.stream().anyMatch(each -> each.forced() || each.distinct() > 1);
+          || demands.stream()
+              .anyMatch(each -> each.kind() == Demand.Kind.FORCED || each.distinct() > 1);
     }
     return operation instanceof Operation.SetCapacity
         || operation instanceof Operation.UpdateValue
@@ -98,22 +108,8 @@ final class ModelPools {
     return null;
   }
 
-  /**
-   * Replaces the allocations of the row {@code key}. {@code before} is the state before the
-   * transaction.
-   */
-  @Nullable Refusal allocate(
-      Key key, KeyState.Stored row, List<Demand> demands, Map<Key, KeyState> before) {
-    if (!level.isAtLeast(FeatureLevel.V0_8)) {
-      return allocateAtLevel07(key, row, demands);
-    }
-    Refusal refusal = new ModelDemands(before, rows, key, row).meet(demands);
-    recount(row.allocations());
-    recount(Objects.requireNonNull(rows.get(key)).allocations());
-    return refusal;
-  }
-
-  private @Nullable Refusal allocateAtLevel07(Key key, KeyState.Stored row, List<Demand> demands) {
+  /** Replaces the allocations of the row {@code key}. */
+  @Nullable Refusal allocateAtLevel07(Key key, KeyState.Stored row, List<Demand> demands) {
     List<Allocation> had = new ArrayList<>(row.allocations());
     List<Allocation> made = new ArrayList<>();
     rows.put(key, new KeyState.Stored(row.value()));
@@ -166,13 +162,16 @@ final class ModelPools {
       ModelPool pool = ModelPool.of(rows.get(allocation.pool()));
       if (pool != null) {
         write(allocation.pool(), pool);
+      } else if (ModelPool.NAME.equals(rows.get(allocation.pool()))) {
+        boolean isHeld = !heldOf(allocation.pool()).isEmpty();
+        writer.accept(allocation.pool(), isHeld ? ModelPool.NAME : KeyState.DELETED);
       }
     }
   }
 
   /** Refuses a state in which an allocation has no pool. */
   @Nullable Refusal checkOrphans() {
-    return allocations()
+    return allocations(rows)
         .map(Allocation::pool)
         .filter(key -> !(rows.get(key) instanceof KeyState.Pool))
         .min(Comparator.naturalOrder())
@@ -196,7 +195,8 @@ final class ModelPools {
   }
 
   private void write(Key key, ModelPool pool) {
-    writer.accept(key, new KeyState.Pool(pool.holding(heldOf(key))));
+    List<Amounts> reserved = ofKind(Allocation.Kind.RESERVATION, key, allocations(rows));
+    writer.accept(key, new KeyState.Pool(pool.holding(heldOf(key), reserved)));
   }
 
   private List<Amounts> heldOf(Key pool) {
@@ -211,7 +211,13 @@ final class ModelPools {
         .toList();
   }
 
-  private Stream<Allocation> allocations() {
-    return rows.values().stream().flatMap(row -> row.allocations().stream());
+  static List<Amounts> ofKind(Allocation.Kind kind, Key pool, Stream<Allocation> all) {
+    return all.filter(each -> each.kind() == kind && each.pool().equals(pool))
+        .map(Allocation::amounts)
+        .toList();
+  }
+
+  static Stream<Allocation> allocations(Map<Key, KeyState> state) {
+    return state.values().stream().flatMap(row -> row.allocations().stream());
   }
 }

@@ -43,6 +43,8 @@ public final class RandomCommands {
   /** The command that raises it to 0.8, in a run with pools. */
   private final int level08At;
 
+  private final int level09At;
+
   private int made;
 
   /** How many order IDs a snapshot usually is behind. */
@@ -65,8 +67,8 @@ public final class RandomCommands {
   }
 
   /**
-   * With {@code usesPools} the feature level soon rises to 0.7, and often later to 0.8. Otherwise
-   * it rises at most to 0.3.
+   * With {@code usesPools} the feature level soon rises to 0.7, and often later to 0.8 and 0.9.
+   * Otherwise it rises at most to 0.3.
    */
   public RandomCommands(RandomGenerator random, long history, boolean usesPools) {
     this.random = random;
@@ -76,6 +78,7 @@ public final class RandomCommands {
     this.upgradeTo = usesPools ? FeatureLevel.V0_7 : FeatureLevel.V0_3;
     this.upgradeAt = usesPools || random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
     this.level08At = upgradeAt % 3 == 0 ? Integer.MAX_VALUE : 2 * upgradeAt + 5;
+    this.level09At = upgradeAt % 3 == 2 ? level08At + 5 : Integer.MAX_VALUE;
     this.stalenessMax = 1 + random.nextInt(12);
     this.sessionRate = random.nextDouble();
     this.repeatRate = random.nextDouble() * 0.3;
@@ -114,6 +117,12 @@ public final class RandomCommands {
     }
     if (pools != null && made == level08At) {
       return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_8));
+    }
+    if (pools != null && made >= level09At - 3) {
+      pools.useLevel09();
+    }
+    if (pools != null && made == level09At) {
+      return new Command.Configure(new SettingsChange.RaiseLevel(FeatureLevel.V0_9));
     }
     if (!repeatable.isEmpty() && random.nextDouble() < repeatRate) {
       return repeatable.get(random.nextInt(repeatable.size()));

@@ -19,11 +19,15 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Operations on a few small pools, by the rows of {@link RandomGroups}. */
 final class RandomPools {
   /** One sorts among the rows, so a range deletes it before some of them and after others. */
   static final List<Key> KEYS = List.of(Key.of("aa"), Key.of("p1"), Key.of("p2"));
+
+  /** These too sort before and after the rows. */
+  private static final List<Key> NAMES = List.of(Key.of("ab"), Key.of("port"));
 
   /** One name begins another, and one is also a word in the text of a pool. */
   private static final List<String> DIMENSIONS = List.of("cpu2", "allocations", "cpu");
@@ -32,6 +36,7 @@ final class RandomPools {
   private final RandomGroups parts;
 
   private boolean usesLevel08;
+  private boolean usesLevel09;
 
   RandomPools(RandomGenerator random, RandomGroups parts) {
     this.random = random;
@@ -41,6 +46,14 @@ final class RandomPools {
   /** Adds the operations of feature level 0.8 from now on. */
   void useLevel08() {
     usesLevel08 = true;
+  }
+
+  void useLevel09() {
+    usesLevel09 = true;
+  }
+
+  private boolean picksLevel09(int times) {
+    return usesLevel09 && random.nextInt(times) == 0;
   }
 
   /** True once in so many {@code times}, and never before {@link #useLevel08}. */
@@ -53,6 +66,10 @@ final class RandomPools {
     if (random.nextInt(8) == 0) {
       List<Group> groups = KEYS.stream().map(key -> Group.of(create(key, true))).toList();
       return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of());
+    }
+    if (picksLevel09(2)) {
+      return Transaction.blind(
+          Stream.generate(this::reshuffle).limit(1 + random.nextInt(3)).toList());
     }
     if (picksLevel08(6)) {
       List<Alternative> choices =
@@ -69,6 +86,43 @@ final class RandomPools {
             : Stream.generate(() -> random.nextInt(3) == 0 ? step(true) : allocation(true))
                 .limit(1 + random.nextInt(2))
                 .toList());
+  }
+
+  /** Tasks of few sizes on single candidates, so that one often needs what another frees. */
+  private Operation reshuffle() {
+    Key row = parts.likelyValue();
+    Amounts size = Amounts.of("cpu=" + 4 * (1 + random.nextInt(2)));
+    Demand plain = new Demand(size, List.of(pool()));
+    return switch (random.nextInt(9)) {
+      case 0 -> new Operation.Delete(row, true);
+      case 1 -> step(true);
+      case 2, 3 -> new Operation.Reallocate(row, List.of(plain), replaced(), true);
+      case 4, 5 -> {
+        Demand reserving = new Demand(size, plain.pools(), Demand.Kind.RESERVING, 1);
+        Tenure ending = new Tenure.Limited(1 + random.nextInt(3_000));
+        yield new Operation.Put(row, parts.value(), true, ending, List.of(reserving));
+      }
+      default -> {
+        List<Demand> demands = random.nextBoolean() ? List.of(plain) : List.of(plain, names());
+        yield new Operation.Put(row, parts.value(), true, parts.tenure(), demands);
+      }
+    };
+  }
+
+  private @Nullable KeyRange replaced() {
+    if (!picksLevel09(2)) {
+      return null;
+    }
+    return random.nextBoolean() ? KeyRange.of(pool()) : KeyRange.under(Key.of("p"));
+  }
+
+  private Demand names() {
+    List<Key> names =
+        Stream.generate(() -> random.nextInt(8) == 0 ? pool() : NAMES.get(random.nextInt(2)))
+            .limit(1 + random.nextInt(2))
+            .toList();
+    int distinct = 1 + random.nextInt(Set.copyOf(names).size());
+    return new Demand(Amounts.NONE, names, Demand.Kind.EXCLUSIVE, distinct);
   }
 
   /** Deletes a pool, frees some rows, and uses the pool's key again, in any order. */
@@ -89,7 +143,7 @@ final class RandomPools {
     int count = random.nextBoolean() ? 1 : random.nextInt(usesLevel08 ? 7 : 5);
     List<Demand> demands = Stream.generate(this::demand).limit(count).toList();
     if (picksLevel08(3)) {
-      return new Operation.Reallocate(parts.likelyValue(), demands, blind);
+      return new Operation.Reallocate(parts.likelyValue(), demands, replaced(), blind);
     }
     Tenure tenure = random.nextBoolean() ? Tenure.FOREVER : parts.tenure();
     return new Operation.Put(parts.likelyValue(), parts.value(), blind, tenure, demands);
@@ -126,10 +180,17 @@ final class RandomPools {
   }
 
   private Demand demand() {
+    if (picksLevel09(8)) {
+      return names();
+    }
     Amounts amounts = amounts(0.5, 7);
     List<Key> pools = Stream.generate(this::pool).limit(1 + random.nextInt(3)).toList();
     int distinct = picksLevel08(3) ? 1 + random.nextInt(Set.copyOf(pools).size()) : 1;
-    return new Demand(amounts, pools, picksLevel08(4), distinct);
+    if (amounts.dimensions() > 0 && picksLevel09(6)) {
+      return new Demand(amounts, pools, Demand.Kind.RESERVING, distinct);
+    }
+    Demand.Kind kind = picksLevel08(4) ? Demand.Kind.FORCED : Demand.Kind.ORDINARY;
+    return new Demand(amounts, pools, kind, distinct);
   }
 
   private Amounts capacity() {
@@ -148,6 +209,9 @@ final class RandomPools {
   }
 
   private Key pool() {
+    if (picksLevel09(25)) {
+      return NAMES.get(random.nextInt(NAMES.size()));
+    }
     return random.nextInt(15) == 0 ? parts.anyKey() : KEYS.get(random.nextInt(KEYS.size()));
   }
 }

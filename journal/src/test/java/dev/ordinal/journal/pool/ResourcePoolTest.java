@@ -35,7 +35,7 @@ final class ResourcePoolTest {
   /** Returns how many allocations were made. */
   private int allocateAndFree(Amounts capacity, boolean closed) {
     ModelPool model = new ModelPool(ModelPool.numbers(capacity), closed);
-    ResourcePool pool = ResourcePool.of(capacity, NOTHING, 0, closed);
+    ResourcePool pool = ResourcePool.of(capacity, NOTHING, 0, PoolStatus.OPEN.withClosed(closed));
     List<Amounts> held = new ArrayList<>();
     int granted = 0;
     for (int step = 0; step < 40; step++) {
@@ -57,7 +57,7 @@ final class ResourcePoolTest {
           .isEqualTo(model.holding(held))
           .hasToString(model.holding(held).toString())
           .isEqualTo(
-              ResourcePool.of(pool.capacity(), pool.used(), pool.allocations(), pool.isClosed()));
+              ResourcePool.of(pool.capacity(), pool.used(), pool.allocations(), pool.status()));
     }
     return granted;
   }
@@ -67,8 +67,12 @@ final class ResourcePoolTest {
     Amounts one = both(1);
     for (int digits = 1; digits <= 18; digits++) {
       long power = Math.powExact(10L, digits);
-      ResourcePool below = ResourcePool.of(both(power), both(power - 1), power - 1, true);
-      ResourcePool full = ResourcePool.of(both(power), both(power), power, true);
+      ResourcePool below =
+          ResourcePool.of(
+              both(power), both(power - 1), power - 1, new PoolStatus(true, false, Amounts.NONE));
+      ResourcePool full =
+          ResourcePool.of(
+              both(power), both(power), power, new PoolStatus(true, false, Amounts.NONE));
 
       assertThat(below.allocate(one)).isEqualTo(full);
       assertThat(full.free(one)).isEqualTo(below);
@@ -96,7 +100,7 @@ final class ResourcePoolTest {
   void aPoolWritesTheTextThatItWasReadFrom(String text) {
     ResourcePool read = ResourcePool.parse(text.getBytes(US_ASCII));
 
-    assertThat(ResourcePool.of(read.capacity(), read.used(), read.allocations(), read.isClosed()))
+    assertThat(ResourcePool.of(read.capacity(), read.used(), read.allocations(), read.status()))
         .hasToString(text);
   }
 
@@ -123,9 +127,9 @@ final class ResourcePoolTest {
   @Test
   void aSumThatOverflowsIsRefused() {
     Amounts most = both(Long.MAX_VALUE);
-    ResourcePool full = ResourcePool.of(most, most, 1, false);
+    ResourcePool full = ResourcePool.of(most, most, 1, PoolStatus.OPEN);
 
-    assertThat(ResourcePool.of(most, NOTHING, 0, false).allocate(most)).isEqualTo(full);
+    assertThat(ResourcePool.of(most, NOTHING, 0, PoolStatus.OPEN).allocate(most)).isEqualTo(full);
     assertThat(full.allocate(both(1))).isNull();
     assertThat(full.allocate(most)).isNull();
   }
@@ -133,7 +137,7 @@ final class ResourcePoolTest {
   @ParameterizedTest
   @CsvSource({"1, a=2", "1, aa=1", "1, c=1", "0, ''"})
   void freeingWhatWasNotAllocatedFails(long allocations, String freed) {
-    ResourcePool pool = ResourcePool.of(both(5), both(allocations), allocations, false);
+    ResourcePool pool = ResourcePool.of(both(5), both(allocations), allocations, PoolStatus.OPEN);
 
     assertThatThrownBy(() -> pool.free(Amounts.of(freed)))
         .isInstanceOf(IllegalStateException.class);

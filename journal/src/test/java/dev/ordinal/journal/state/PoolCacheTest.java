@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Effect;
 import dev.ordinal.journal.record.KeyAge;
@@ -48,7 +49,7 @@ final class PoolCacheTest {
   @Test
   void aPoolThatWasReturnedDoesNotChangeLater() {
     Key key = Key.of("pool");
-    ResourcePool empty = ResourcePool.of(Amounts.of("cpu=8"), Amounts.of(""), 0, false);
+    ResourcePool empty = ResourcePool.of(Amounts.of("cpu=8"), Amounts.of(""), 0, PoolStatus.OPEN);
     cache.offer(key, new VersionHeader(1, KeyAge.first(1), 0, 0, new KeyState.Pool(empty)));
     VersionHeader before = requireNonNull(cache.find(key));
 
@@ -71,7 +72,11 @@ final class PoolCacheTest {
       case 1 -> new KeyState.Stored(Value.of("plain"));
       default ->
           new KeyState.Pool(
-              ResourcePool.of(capacity, used, random.nextInt(5), random.nextBoolean()));
+              ResourcePool.of(
+                  capacity,
+                  used,
+                  random.nextInt(5),
+                  new PoolStatus(random.nextBoolean(), false, Amounts.NONE)));
     };
   }
 }

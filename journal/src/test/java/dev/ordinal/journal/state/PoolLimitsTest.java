@@ -13,6 +13,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.RecordSize;
@@ -149,7 +150,9 @@ final class PoolLimitsTest {
                 .mapToObj(i -> i + "=" + Long.MAX_VALUE)
                 .collect(Collectors.joining(" ")));
     Key key = Key.of("p".repeat(PoolLevels.EARLY_POOL_BYTES_MAX - most.text().length));
-    KeyState largest = new KeyState.Pool(ResourcePool.of(most, most, Long.MAX_VALUE, true));
+    KeyState largest =
+        new KeyState.Pool(
+            ResourcePool.of(most, most, Long.MAX_VALUE, new PoolStatus(true, false, Amounts.NONE)));
 
     assertThat(Limits.LEASE_ALLOCATIONS_MAX * RecordSize.ofPools(key, largest))
         .isLessThanOrEqualTo(Limits.POOL_WRITE_BYTES_MAX);

@@ -3,7 +3,12 @@ package dev.ordinal.journal.state;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.store.StateStore;
+import dev.ordinal.journal.transaction.Command;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
+import dev.ordinal.journal.transaction.Operation;
+import dev.ordinal.journal.transaction.Transaction;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -33,6 +38,66 @@ final class PoolMutantsTest {
   @Test
   void anAllocationThatIsLostInASnapshotIsCaught() {
     SEARCH.assertBreaks(Check.POOLS, 8, runs(_ -> List.of(), RIGHT));
+  }
+
+  @Test
+  void aReservationThatIsReadAsAnOrdinaryAllocationIsCaught() {
+    SEARCH.assertBreaks(Check.POOLS, 1, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
+  }
+
+  @Test
+  void aNameThatOutlivesItsHolderIsCaught() {
+    UnaryOperator<List<Allocation>> unnamed = asOrdinary(Allocation.Kind.NAME);
+
+    SEARCH.assertBreaks(Check.POOLS, 1, runs(unnamed, unnamed));
+  }
+
+  @Test
+  void aPartialMoveThatFreesEverythingIsCaught() {
+    UnaryOperator<Operation> whole =
+        each ->
+            each
+                        instanceof
+                        Operation.Reallocate(Key key, var demands, KeyRange range, boolean blind)
+                    && range != null
+                ? new Operation.Reallocate(key, demands, KeyRange.EVERYTHING, blind)
+                : each;
+
+    SEARCH.assertBreaks(Check.POOLS, 1, hearing(all -> all.stream().map(whole).toList()));
+  }
+
+  @Test
+  void anAlternativeThatDeletesBeforeItTriesInOrderIsCaught() {
+    Comparator<Operation> deletionsFirst =
+        Comparator.comparing(each -> !(each instanceof Operation.Delete));
+
+    SEARCH.assertBreaks(
+        Check.POOLS, 1, hearing(all -> all.stream().sorted(deletionsFirst).toList()));
+  }
+
+  private static UnaryOperator<List<Allocation>> asOrdinary(Allocation.Kind kind) {
+    return held ->
+        held.stream()
+            .map(each -> each.kind() == kind ? new Allocation(each.pool(), each.amounts()) : each)
+            .toList();
+  }
+
+  /** The machine gets other operations than the model, in blind transactions of one alternative. */
+  private static LongConsumer hearing(UnaryOperator<List<Operation>> change) {
+    UnaryOperator<Command> heard =
+        command -> {
+          if (!(command instanceof Command.Submit(Transaction sent, long judgedAt, long owner))
+              || sent.isConditional()) {
+            return command;
+          }
+          List<Operation> all = sent.groups().getFirst().alternatives().getFirst().operations();
+          return sent.equals(Transaction.blind(all).from(sent.origin()))
+              ? new Command.Submit(
+                  Transaction.blind(change.apply(all)).from(sent.origin()), judgedAt, owner)
+              : command;
+        };
+    return MutantSearch.runs(
+        new JournalRun.Variant(6, (_, index) -> index, heard, true), new MemoryStores());
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Command;
@@ -51,7 +52,7 @@ final class PoolOperationsTest {
 
     assertThat(store.pool(NODE)).hasToString("cpu=1/100000 gpu=3/3 allocations=1 capacity:gpu:2");
     assertThat(refusalOf(place(1, demand("gpu=1", NODE))).text())
-        .contains("node lacks 2 of gpu: only 0 is free");
+        .contains("it needs gpu, but none is free in node");
   }
 
   @Test
@@ -63,8 +64,8 @@ final class PoolOperationsTest {
                     place(0, demand("gpu=4", OTHER, NODE)), place(1, demand("cpu=1", NODE), large))
                 .text())
         .isEqualTo(
-            "demand 1 of row/20001 is not met: other lacks 4 of gpu: only 4 is free after this"
-                + " transaction took 4 (candidates: 2 exhausted, 1 missing)");
+            "demand 1 of row/20001 is not met: it needs 8 gpu, but only 4 is free in other after"
+                + " this transaction took 4 (candidates: 2 exhausted, 1 missing)");
   }
 
   @Test
@@ -101,7 +102,9 @@ final class PoolOperationsTest {
     for (Key pool : List.of(wide, largePool(0))) {
       Refusal tooLarge = new Refusal.OnPool(pool, PoolProblem.TOO_LARGE);
       assertThat(refusalOf(new Operation.SetCapacity(pool, "gpu", 1))).isEqualTo(tooLarge);
-      assertThat(refusalOf(place(0, new Demand(Amounts.of("gpu=1"), List.of(pool), true, 1))))
+      assertThat(
+              refusalOf(
+                  place(0, new Demand(Amounts.of("gpu=1"), List.of(pool), Demand.Kind.FORCED, 1))))
           .isEqualTo(tooLarge);
     }
   }
@@ -110,7 +113,12 @@ final class PoolOperationsTest {
   void theLargestPoolStaysBelow8KiB() {
     String used =
         dimensions(Amounts.DIMENSIONS_MAX, Long.MAX_VALUE).replace("=", "n".repeat(28) + "=");
-    ResourcePool pool = ResourcePool.of(Amounts.of(""), Amounts.of(used), Long.MAX_VALUE, true);
+    ResourcePool pool =
+        ResourcePool.of(
+            Amounts.of(""),
+            Amounts.of(used),
+            Long.MAX_VALUE,
+            new PoolStatus(true, false, Amounts.NONE));
 
     assertThat(pool.capacity().text()).hasSizeGreaterThan(Limits.POOL_BYTES_MAX);
     assertThat(pool.text()).hasSize(pool.textBytes()).hasSizeLessThan(8 << 10);
@@ -156,7 +164,7 @@ final class PoolOperationsTest {
               .mapToObj(PoolOperationsTest::largePool)
               .toList();
       store.commit(each(0, each, at -> create(pools.get(at), "n=1")));
-      commit(move(i, new Demand(Amounts.of("n=1"), pools, false, each)));
+      commit(move(i, new Demand(Amounts.of("n=1"), pools, Demand.Kind.ORDINARY, each)));
     }
     long before = store.view().head().order().order();
 

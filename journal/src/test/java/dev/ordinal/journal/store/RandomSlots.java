@@ -4,6 +4,7 @@ import dev.ordinal.journal.outcome.GroupOutcome;
 import dev.ordinal.journal.outcome.Outcome;
 import dev.ordinal.journal.outcome.Placement;
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.pool.PoolStatus;
 import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.Digest;
@@ -223,7 +224,12 @@ final class RandomSlots {
 
   private KeyState pool() {
     Amounts all = amounts();
-    return new KeyState.Pool(ResourcePool.of(all, all, random.nextInt(999), random.nextBoolean()));
+    return new KeyState.Pool(
+        ResourcePool.of(
+            all,
+            all,
+            random.nextInt(999),
+            new PoolStatus(random.nextBoolean(), false, Amounts.NONE)));
   }
 
   /** Some make their row too long for the {@link VersionIndex}. */

@@ -43,7 +43,11 @@ public final class StoreKeys {
   private static boolean areWrittenBy(Operation operation) {
     return operation instanceof Operation.DeleteRange deletion
         ? deletion.range().overlaps(Reserved.ALL)
-        : Reserved.ALL.contains(operation.key());
+        : Reserved.ALL.contains(operation.key()) || hasOne(operation.exclusiveNames());
+  }
+
+  private static boolean hasOne(List<Key> names) {
+    return !names.isEmpty() && names.stream().anyMatch(Reserved.ALL::contains);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.ordinal.server.access;
 
 import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Condition;
+import dev.ordinal.journal.transaction.Demand.Kind;
 import dev.ordinal.journal.transaction.Group;
 import dev.ordinal.journal.transaction.Guard;
 import dev.ordinal.journal.transaction.Key;
@@ -82,7 +83,7 @@ public record TransactionNeeds(List<RequiredRight> needs, SortedSet<Long> leases
     var demands = operation.demands();
     if (demands != null) {
       for (var demand : demands) {
-        Right right = demand.forced() ? Right.WRITE : Right.ALLOCATE;
+        Right right = demand.kind() == Kind.FORCED ? Right.WRITE : Right.ALLOCATE;
         demand.pools().forEach(pool -> needs.add(RequiredRight.of(right, pool)));
       }
     }

@@ -6,9 +6,17 @@ import dev.ordinal.consensus.entry.Payload;
 import dev.ordinal.journal.codec.CommandCodec;
 import dev.ordinal.journal.codec.CommandEncoder;
 import dev.ordinal.journal.outcome.Outcome;
+import dev.ordinal.journal.read.SnapshotReader;
+import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.retention.NotRetained;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.store.KeyPage;
+import dev.ordinal.journal.store.StorageFailure;
 import dev.ordinal.journal.transaction.Command;
+import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Stamp;
+import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.server.auth.AuthorizedCall;
 import dev.ordinal.server.auth.Authorizer;
 import dev.ordinal.server.auth.IdentityQuotas;
@@ -162,10 +170,22 @@ public final class CommitPipeline {
     if (replica.consensus().role() != ReplicaView.Role.LEADER) {
       return;
     }
-    switch (disks.admit(checked.submit().transaction(), checked.encoded().length())) {
+    Transaction transaction = checked.submit().transaction();
+    switch (disks.admit(transaction, checked.encoded().length(), this::currentHeader)) {
       case ADMITTED -> {}
       case DELAYED -> throw Errors.nearQuota();
       case STORE_FULL -> throw Errors.storeFull(disks.advice());
+    }
+  }
+
+  private @Nullable VersionHeader currentHeader(Key key) {
+    SnapshotReader reader = replica.journal().reader();
+    try {
+      List<KeyPage.Entry> found =
+          reader.scanKeys(KeyRange.of(key), reader.lastOrder(), 1).entries();
+      return found.isEmpty() ? null : found.getFirst().header();
+    } catch (NotRetained | StorageFailure e) {
+      return null; // The key then counts as new, and the client is told to retry or to free space.
     }
   }
 

@@ -1,6 +1,8 @@
 package dev.ordinal.server.disk;
 
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.state.Head;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Limits;
 import dev.ordinal.journal.transaction.Transaction;
 import dev.ordinal.journal.validation.Evaluation;
@@ -10,7 +12,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces the disk quota: admits transactions to the log while the members' disks have room. A
@@ -101,22 +105,33 @@ public final class WriteGate {
     allowance = Allowance.of(disks, last.quotaSetting(), last.space().level(), since);
   }
 
-  /** Counts {@code transaction}, which is encoded in {@code bytes}, if it may enter the log. */
-  public Entry admit(Transaction transaction, int bytes) {
+  /**
+   * Counts {@code transaction}, which is encoded in {@code bytes}, if it may enter the log.
+   *
+   * @param rows returns the header of a key's current version. It is asked only near the quota
+   */
+  public Entry admit(
+      Transaction transaction, int bytes, Function<Key, @Nullable VersionHeader> rows) {
     Allowance now = present();
     DiskSpace.Room room = now.space().room();
     boolean isFull = now.space().level() == DiskSpace.Level.FULL;
     long taken = admittedBytes.get() - now.since().admittedBytes();
     long recorded = head.get().order().bytes() - now.since().recordBytes();
+    boolean mayAdd = !isFull && Math.max(taken, recorded) < room.forWrites();
+    boolean isDelete = !mayAdd && DiskSpace.isDelete(transaction);
+    boolean isPoolChange = !mayAdd && !isDelete && DiskSpace.isPoolChange(transaction, rows);
     boolean hasRoom =
-        (!isFull && Math.max(taken, recorded) < room.forWrites())
-            || (taken < room.forDeletes() && DiskSpace.isDelete(transaction));
+        mayAdd
+            || (isDelete && taken < room.forDeletes())
+            || (isPoolChange && Math.max(taken, recorded) < room.forPoolChanges());
     if (hasRoom && !(isFull && room.isCompacting())) {
       admittedBytes.addAndGet(
           bytes + RECORD_BYTES + keptBytesMax(transaction) + poolBytesMax(transaction));
       return Entry.ADMITTED;
     }
-    if (!isFull || (room.forDeletes() > 0 && DiskSpace.isDelete(transaction))) {
+    if (!isFull
+        || (isDelete && room.forDeletes() > 0)
+        || (isPoolChange && room.forPoolChanges() > 0)) {
       return Entry.DELAYED;
     }
     refused.increment();

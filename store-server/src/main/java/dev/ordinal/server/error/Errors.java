@@ -423,9 +423,7 @@ public final class Errors {
     }
     return error(
         ErrorReason.VIOLATION,
-        ordered.getFirst() instanceof Refusal.OnPool onPool
-            ? onPool.text()
-            : "a guard or a bound does not hold: " + ordered.getFirst(),
+        ordered.getFirst().text(),
         Violation.newBuilder().addAllRefusals(first).setCurrentOrder(currentOrder).build());
   }
 

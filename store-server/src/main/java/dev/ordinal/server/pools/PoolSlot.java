@@ -46,10 +46,10 @@ final class PoolSlot {
 
   /** The slot must be vacant, or have this key. */
   void fill(Key ownKey, ResourcePool next, long order) {
-    if (pool == null || !pool.hasShapeOf(next) || pool.isClosed() != next.isClosed()) {
+    if (pool == null || !pool.hasShapeOf(next) || !pool.status().equals(next.status())) {
       key = pool == null ? ownKey : key;
       definedAt = order;
-      bytes = VACANT_BYTES + POOL_BYTES + key.length();
+      bytes = VACANT_BYTES + POOL_BYTES + key.length() + next.status().reserved().text().length;
       for (int i = 0; i < next.dimensions(); i++) {
         bytes += DIMENSION_BYTES + next.name(i).length();
       }
@@ -72,6 +72,12 @@ final class PoolSlot {
       definition.setKey(UnsafeByteOperations.unsafeWrap(key.bytes())).setClosed(pool.isClosed());
       for (int i = 0; i < pool.dimensions(); i++) {
         definition.addDimensions(pool.name(i)).addCapacities(pool.capacity(i));
+        if (pool.status().isReserved()) {
+          definition.addReserved(pool.status().reserved().get(pool.name(i)));
+        }
+      }
+      if (pool.status().isName()) {
+        definition.setExclusive(true);
       }
     }
     return definition.build();

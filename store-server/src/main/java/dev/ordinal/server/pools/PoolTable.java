@@ -37,7 +37,7 @@ public final class PoolTable {
    */
   private long[] changedAt = new long[0];
 
-  /** The last order ID that has created, resized, closed, opened or deleted a pool. */
+  /** The last order ID that has changed a pool in more than its ordinary use. */
   private long lastDefinedAt;
 
   private long order;
@@ -131,6 +131,11 @@ public final class PoolTable {
   /** The order ID of the table's state. */
   public long order() {
     return order;
+  }
+
+  /** The number of its slots, all of which {@link #stepFrom} may visit. */
+  public int size() {
+    return slots.size();
   }
 
   /** The estimated heap size. */

@@ -1,7 +1,12 @@
 package dev.ordinal.server.quota;
 
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Transaction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How full a store is.
@@ -28,9 +33,10 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
   /**
    * The bytes of commands that the disks can take for certain; negative if they can take none.
    *
+   * @param forPoolChanges less than for deletes, so that busy schedulers cannot use that up
    * @param isCompacting whether a member's compaction takes the room for deletes at present
    */
-  public record Room(long forWrites, long forDeletes, boolean isCompacting) {}
+  public record Room(long forWrites, long forPoolChanges, long forDeletes, boolean isCompacting) {}
 
   /**
    * Whether {@code transaction} counts as a delete. Any other one adds data, if only its record in
@@ -47,6 +53,45 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
                 || each instanceof Operation.Reallocate
                 || each instanceof Operation.CreateCounter
                 || each instanceof Operation.CreatePool);
+  }
+
+  /**
+   * Whether {@code transaction} changes pools or allocations, and adds no key or value. An operator
+   * needs that to close a dead machine, and a scheduler to free or move a task. Like a delete, it
+   * may also delete keys and change counters.
+   *
+   * @param present returns the header of a key's current version, or null if it does not exist
+   */
+  public static boolean isPoolChange(
+      Transaction transaction, Function<Key, @Nullable VersionHeader> present) {
+    return transaction.hasOperation(each ->
+        each.demands() != null
+            || each instanceof Operation.ChangePool
+            || each instanceof Operation.SetCapacity)
+        && !transaction.hasOperation(each -> addsKeyOrValue(each, present));
+  }
+
+  private static boolean addsKeyOrValue(
+      Operation operation, Function<Key, @Nullable VersionHeader> present) {
+    return switch (operation) {
+      case Operation.Put put ->
+          put.demands() == null
+              || !put.exclusiveNames().isEmpty()
+              || !(present.apply(put.key()) instanceof VersionHeader row
+                  && row.state() instanceof KeyState.Stored
+                  && put.value().length() <= row.valueBytes());
+      case Operation.Reallocate move -> !move.exclusiveNames().isEmpty();
+      case Operation.UpdateValue _, Operation.CreateCounter _, Operation.CreatePool _ -> true;
+      case Operation.Delete _,
+          Operation.DeleteRange _,
+          Operation.DeleteHolders _,
+          Operation.ChangePool _,
+          Operation.SetCapacity _,
+          Operation.Add _,
+          Operation.Claim _,
+          Operation.SetBounds _ ->
+          false;
+    };
   }
 
   /**

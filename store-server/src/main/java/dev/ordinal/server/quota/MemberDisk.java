@@ -32,6 +32,11 @@ public record MemberDisk(
     return state + free - reserve() - live;
   }
 
+  /** How large changes of pools may make the state. All live data can still be deleted then. */
+  long poolChangeLimit() {
+    return writeLimit() + reserve() / 4;
+  }
+
   /** How large deletes may make the state. */
   long deleteLimit() {
     return state + free - reserve() / 2;

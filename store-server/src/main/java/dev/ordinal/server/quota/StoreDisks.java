@@ -51,6 +51,7 @@ public record StoreDisks(
     DiskSpace.Room room =
         new DiskSpace.Room(
             (quota + OVERSHOOT_BYTES - used) / GROWTH - unflushed,
+            (limit(MemberDisk::poolChangeLimit).bytes() - used) / GROWTH - unflushed,
             (limit(MemberDisk::deleteLimit).bytes() - used) / GROWTH - unflushed,
             reporting.values().stream().anyMatch(MemberDisk::compacting));
     return new DiskSpace(level(used, quota, before), used, quota, isSet ? 0 : disks.node(), room);

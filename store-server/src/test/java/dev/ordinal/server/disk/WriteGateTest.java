@@ -3,6 +3,9 @@ package dev.ordinal.server.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.journal.pool.Amounts;
+import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.Version;
+import dev.ordinal.journal.record.VersionHeader;
 import dev.ordinal.journal.state.Head;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
@@ -54,7 +57,7 @@ class WriteGateTest {
     Transaction move = Transaction.blind(List.of(new Operation.Reallocate(KEY, List.of(), true)));
     Transaction clear =
         Transaction.blind(List.of(new Operation.DeleteHolders(KEY, KeyRange.EVERYTHING)));
-    assertThat(gate.admit(move, COMMAND_BYTES)).isEqualTo(WriteGate.Entry.ADMITTED);
+    assertThat(gate.admit(move, COMMAND_BYTES, _ -> null)).isEqualTo(WriteGate.Entry.ADMITTED);
 
     head.set(
         new Head(
@@ -69,8 +72,54 @@ class WriteGateTest {
             first.settings(),
             first.times()));
 
-    assertThat(gate.admit(move, COMMAND_BYTES)).isEqualTo(WriteGate.Entry.DELAYED);
-    assertThat(gate.admit(clear, COMMAND_BYTES)).isEqualTo(WriteGate.Entry.ADMITTED);
+    assertThat(gate.admit(move, COMMAND_BYTES, _ -> null)).isEqualTo(WriteGate.Entry.DELAYED);
+    assertThat(gate.admit(clear, COMMAND_BYTES, _ -> null)).isEqualTo(WriteGate.Entry.ADMITTED);
+  }
+
+  @Test
+  void aFullStoreTakesChangesOfPoolsThatAddNoKeyOrValue() {
+    Demand plain = new Demand(Amounts.of("cpu=1"), List.of(Key.of("node")));
+    Demand name = new Demand(Amounts.NONE, List.of(Key.of("port")), Demand.Kind.EXCLUSIVE, 1);
+    Key other = Key.of("other");
+
+    assertThat(
+            Stream.of(
+                new Operation.ChangePool(other, null, true, true),
+                new Operation.SetCapacity(other, "cpu", 0),
+                new Operation.Reallocate(KEY, List.of(plain), true),
+                new Operation.Put(KEY, Value.of("done"), true, Tenure.FOREVER, List.of())))
+        .allSatisfy(each -> assertThat(inFullStore(each, 0)).isEqualTo(WriteGate.Entry.ADMITTED));
+    assertThat(
+            Stream.of(
+                new Operation.CreatePool(other, Amounts.NONE, true),
+                new Operation.Reallocate(KEY, List.of(name), true),
+                new Operation.Put(KEY, Value.of("done"), true),
+                new Operation.Put(KEY, Value.of("a longer value"), true, Tenure.FOREVER, List.of()),
+                new Operation.Put(other, Value.of(""), true, Tenure.FOREVER, List.of(plain))))
+        .allSatisfy(each -> assertThat(inFullStore(each, 0)).isEqualTo(WriteGate.Entry.STORE_FULL));
+  }
+
+  @Test
+  void changesOfPoolsLeaveTheSpaceThatDeletesNeed() {
+    long used = 8 << 20;
+
+    assertThat(inFullStore(new Operation.Reallocate(KEY, List.of(), true), used))
+        .isEqualTo(WriteGate.Entry.STORE_FULL);
+    assertThat(inFullStore(new Operation.Delete(KEY, true), used))
+        .isEqualTo(WriteGate.Entry.ADMITTED);
+  }
+
+  /** The disk is {@code moreBytes} beyond the point at which the store became full. */
+  private static WriteGate.Entry inFullStore(Operation operation, long moreBytes) {
+    long state = (8 << 20) + moreBytes;
+    MemberDisk disk = new MemberDisk(DISK_BYTES, DISK_BYTES - state, state, 0, 0, 0, false);
+    Head head = Head.initial(1, Horizon.Limits.SMALL);
+    VersionHeader task = VersionHeader.of(new Version(1, new KeyState.Stored(Value.of("running"))));
+    return new WriteGate(new StoreDisks(Map.of(1, disk), Map.of(), Set.of(1)), () -> head)
+        .admit(
+            Transaction.blind(List.of(operation)),
+            COMMAND_BYTES,
+            key -> key.equals(KEY) ? task : null);
   }
 
   private WriteGate gate() {
@@ -82,7 +131,7 @@ class WriteGateTest {
   private long admitted(Operation operation) {
     WriteGate gate = gate();
     Transaction transaction = Transaction.blind(List.of(operation));
-    return Stream.generate(() -> gate.admit(transaction, COMMAND_BYTES))
+    return Stream.generate(() -> gate.admit(transaction, COMMAND_BYTES, _ -> null))
         .limit(DISK_BYTES / COMMAND_BYTES)
         .takeWhile(WriteGate.Entry.ADMITTED::equals)
         .count();

@@ -96,6 +96,39 @@ class PoolRightsTest {
   }
 
   @Test
+  void theRightToAllocateReservesAndTakesNames() {
+    Operation.Builder reservation = allocate("team/waits", "cpu=4", "quota").toBuilder();
+    reservation.getAllocateBuilder().getDemandsBuilder(0).setReserving(true);
+    reservation.getAllocateBuilder().getPutBuilder().setTtlMillis(60_000);
+
+    write("team", reservation.build(), name("quota/port"));
+    write("team", on("team/waits").setDelete(Delete.getDefaultInstance()).build());
+
+    assertThatThrownBy(() -> write("team", name("port"))).hasMessageContaining("allocate port");
+    assertThatThrownBy(() -> write("admin", name("ordinal.access/rule/name")))
+        .hasMessageContaining("ordinal.access/");
+  }
+
+  private static Operation name(String key) {
+    Operation.Builder holder = allocate("team/named", "", key).toBuilder();
+    holder.getAllocateBuilder().getDemandsBuilder(0).setExclusive(true);
+    return holder.build();
+  }
+
+  @Test
+  void aPartialMoveNeedsNoRightOnWhatItKeeps() {
+    write("admin", createPool("budget", "cpu=1"), allocate("team/moved", "cpu=1", "budget"));
+    Operation.Builder move = on("team/moved");
+    move.getReallocateBuilder().getReplacedBuilder().setStart(OWN.getStart()).setEnd(OWN.getEnd());
+    move.getReallocateBuilder().addDemandsBuilder().setAmounts("cpu=1").addPools(bytes("team/to"));
+
+    write("team", createPool("team/to", "cpu=1"), move.build());
+
+    assertThatThrownBy(() -> write("admin", allocate("other", "cpu=1", "budget")))
+        .hasMessageContaining("none is free in budget");
+  }
+
+  @Test
   void deletingHoldersNeedsTheRightToWriteTheirRange() {
     Operation.Builder clear = on("team/other").setDeleteHolders(DeleteHolders.getDefaultInstance());
     assertThatThrownBy(() -> write("team", clear.build())).hasMessageContaining("write all keys");

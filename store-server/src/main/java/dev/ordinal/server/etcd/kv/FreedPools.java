@@ -1,6 +1,5 @@
 package dev.ordinal.server.etcd.kv;
 
-import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
@@ -31,7 +30,10 @@ final class FreedPools {
     this.revision = revision;
   }
 
-  /** The version at {@code revision} of each pool that a deleted row has held. */
+  /**
+   * The version at {@code revision} of each pool that a deleted row has held. That of a name is a
+   * deletion.
+   */
   static Map<Key, Version> of(List<KeyRange> deletions, KvView before, long revision) {
     FreedPools freed = new FreedPools(before, revision);
     deletions.forEach(freed::delete);
@@ -54,8 +56,8 @@ final class FreedPools {
 
   private void free(Allocation allocation) {
     Version last = Objects.requireNonNull(pools.computeIfAbsent(allocation.pool(), before::get));
-    ResourcePool rest = ((KeyState.Pool) last.state()).pool().free(allocation.amounts());
+    KeyState rest = allocation.freedFrom(((KeyState.Pool) last.state()).pool());
     KeyAge age = last.order() == revision ? last.age() : KeyAge.after(last, revision);
-    pools.put(allocation.pool(), new Version(revision, new KeyState.Pool(rest), age));
+    pools.put(allocation.pool(), new Version(revision, rest, age));
   }
 }

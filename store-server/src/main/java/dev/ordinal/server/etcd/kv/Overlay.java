@@ -84,9 +84,11 @@ final class Overlay {
         return versionOf(own.put());
       }
       Version stored = deleted().anyMatch(range -> range.contains(key)) ? null : before.get(key);
-      return stored != null && stored.state() instanceof KeyState.Pool
-          ? freed().getOrDefault(key, stored)
-          : stored;
+      if (stored == null || !(stored.state() instanceof KeyState.Pool)) {
+        return stored;
+      }
+      Version pool = freed().getOrDefault(key, stored);
+      return pool.state().exists() ? pool : null;
     }
 
     private Map<Key, Version> freed() {
@@ -136,7 +138,10 @@ final class Overlay {
       NavigableMap<Key, T> merged = new TreeMap<>();
       stored.forEach(each -> merged.put(keyOf.apply(each), each));
       if (stored.stream().map(stateOf).anyMatch(KeyState.Pool.class::isInstance)) {
-        freed().forEach((key, pool) -> merged.replace(key, written.apply(key, pool)));
+        freed()
+            .forEach((key, pool) ->
+                merged.computeIfPresent(
+                    key, (_, _) -> pool.state().exists() ? written.apply(key, pool) : null));
       }
       deleted().forEach(range -> within(merged, range).clear());
       within(puts, covered)

@@ -33,6 +33,9 @@ record KnownLevel(FeatureLevel level) {
   /** The lowest level at which a row is valid, and at least 0.4. */
   static FeatureLevel neededBy(Key key, KeyState state) {
     if (state instanceof KeyState.Pool(ResourcePool pool)) {
+      if (pool.status().isName() || pool.status().isReserved()) {
+        return FeatureLevel.V0_9;
+      }
       return pool.isOvercommitted() ? FeatureLevel.V0_8 : PoolLevels.ofPool(key, pool.capacity());
     }
     if (Reserved.isRule(key) && state.exists() && Rule.of(key) instanceof Rule.Grant grant) {
@@ -42,6 +45,9 @@ record KnownLevel(FeatureLevel level) {
     FeatureLevel needed =
         allocations.isEmpty() ? FeatureLevel.V0_4 : PoolLevels.ofRow(allocations.size());
     for (Allocation each : allocations) {
+      if (each.kind() != Allocation.Kind.ORDINARY) {
+        return FeatureLevel.V0_9;
+      }
       needed = higher(needed, PoolLevels.ofPool(each.pool(), each.amounts()));
     }
     return needed;

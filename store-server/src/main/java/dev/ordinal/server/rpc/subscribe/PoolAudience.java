@@ -30,6 +30,11 @@ final class PoolAudience implements AutoCloseable {
   /** What an audience counts even without pools. It bounds their number, and so a round. */
   private static final long OWN_BYTES = 16 << 10;
 
+  /** An event loop may also run consensus, so it builds only the updates within these bounds. */
+  private static final int QUICK_POOLS_MAX = 16_384;
+
+  private static final int QUICK_RECORDS_MAX = 512;
+
   private final StoreApi store;
   private final long history;
   private final Subscription subscription;
@@ -106,14 +111,18 @@ final class PoolAudience implements AutoCloseable {
   }
 
   /**
-   * Sends {@code watcher} the update that it is owed, if that takes little work and no disk.
-   * Returns false if a round must do it.
+   * Sends {@code watcher} the update that it is owed, if that is little work, from memory. Returns
+   * false if a round must do it.
    */
   boolean serveQuickly(PoolWatcher watcher) {
-    if (isLoading() || !watcher.position().isLoaded()) {
+    if (isLoading() || !watcher.position().isLoaded() || watcher.isCancelled()) {
       return false;
     }
     noteAnswer(watcher);
+    if (table.size() > QUICK_POOLS_MAX
+        || watcher.wantedOrder() - watcher.position().order() > QUICK_RECORDS_MAX) {
+      return !watcher.isOwed();
+    }
     if (watcher.isOwed() && table.order() < watcher.wantedOrder() && subscription.isInMemory()) {
       take(subscription.next());
     }

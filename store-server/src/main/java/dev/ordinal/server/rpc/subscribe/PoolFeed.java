@@ -133,6 +133,8 @@ public final class PoolFeed implements AutoCloseable {
     wakesOnCommit = true; // The round may miss a commit, and then find that it needs one.
     PoolRound round = new PoolRound(System.nanoTime(), pausedUntilNanos, readAllAtNanos);
     readAllAtNanos = round.readsAll() ? round.nowNanos() : readAllAtNanos;
+    // An event loop may have closed an audience since the last round. Nobody may join it.
+    audiences.values().removeIf(audience -> audience.watchers().isEmpty());
     for (Arrival next = arrivals.poll(); next != null; next = arrivals.poll()) {
       join(next);
     }
@@ -159,7 +161,7 @@ public final class PoolFeed implements AutoCloseable {
     }
   }
 
-  /** Runs on an event loop, so it waits neither for the lock nor for the disk. */
+  /** Runs on an event loop, so it leaves the work to a round rather than wait for the lock. */
   private void serveAfterAnswer(PoolAudience audience, PoolWatcher watcher) {
     boolean isServed = false;
     if (lock.tryLock()) {

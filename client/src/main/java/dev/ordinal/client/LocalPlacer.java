@@ -1,0 +1,154 @@
+package dev.ordinal.client;
+
+import dev.ordinal.common.Host;
+import dev.ordinal.common.Mailbox;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** The thread of a {@link Placer}. It takes calls, and runs {@link PlacementRounds} for them. */
+final class LocalPlacer implements Placer {
+  /** The longest time between two rounds. They also notice a lost lease. */
+  private static final Duration IDLE_MAX = Duration.ofSeconds(1);
+
+  private final Host host;
+  private final PoolWatch watch;
+  private final PlacementRounds rounds;
+  private final Mailbox<Boolean> wakeUps;
+  private final AtomicInteger pending = new AtomicInteger();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+  /** Guarded by this object's monitor, like {@link #isClosed}. */
+  private List<PendingPlacement> arrivals = new ArrayList<>();
+
+  private boolean isClosed;
+  private volatile @Nullable Thread thread;
+
+  private LocalPlacer(OrdinalClient client, PoolWatch watch) {
+    this.host = client.host();
+    this.watch = watch;
+    this.rounds = new PlacementRounds(client, watch);
+    this.wakeUps = new Mailbox<>(host, 1);
+  }
+
+  /** Takes {@code watch} over. */
+  static Placer start(OrdinalClient client, PoolWatch watch) {
+    LocalPlacer placer = new LocalPlacer(client, watch);
+    var unused = client.host().start("ordinal-placer", StoreClient::daemon, placer::run);
+    return placer;
+  }
+
+  @Override
+  public CompletableFuture<PlacementResult> placeGang(
+      List<PlacementRequest> tasks, PlacementWait wait) {
+    PlacementCall call = new PlacementCall(tasks, wait, host.nanoTime());
+    CompletableFuture<PlacementResult> result = Promise.on(host, this::checkMayWait);
+    OrdinalException refusal = admit(new PendingPlacement(call, result, pending::decrementAndGet));
+    if (refusal != null) {
+      result.completeExceptionally(refusal);
+    }
+    var unused = result.whenComplete((value, failure) -> wake());
+    wake();
+    return result;
+  }
+
+  private synchronized @Nullable OrdinalException admit(PendingPlacement placement) {
+    if (isClosed) {
+      return closed();
+    }
+    if (pending.get() >= PENDING_MAX) {
+      return new OrdinalException(
+          OrdinalException.Kind.OVERLOADED,
+          "%d placements are pending; wait for some, or cancel them".formatted(PENDING_MAX));
+    }
+    pending.incrementAndGet();
+    arrivals.add(placement);
+    return null;
+  }
+
+  private static OrdinalException closed() {
+    return new OrdinalException(OrdinalException.Kind.CLOSED, "the placer is closed");
+  }
+
+  private boolean isOwnThread() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  private void checkMayWait() {
+    if (isOwnThread()) {
+      throw new IllegalStateException(
+          "this thread completes the placer's futures and must not wait for one; chain them");
+    }
+  }
+
+  private void wake() {
+    boolean unused = wakeUps.offer(true);
+  }
+
+  @Override
+  public int pending() {
+    return pending.get();
+  }
+
+  private void run() {
+    thread = Thread.currentThread();
+    try {
+      while (takeArrivals()) {
+        if (!rounds.run()) {
+          idle();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      markClosed();
+      boolean unused = takeArrivals();
+      rounds.failAll(closed());
+      watch.close();
+      ended.complete(null);
+    }
+  }
+
+  /** Returns false once the placer is closed. */
+  private synchronized boolean takeArrivals() {
+    rounds.add(arrivals);
+    arrivals = new ArrayList<>();
+    return !isClosed;
+  }
+
+  /** Waits for a call, a cancellation, a later view or a timer. */
+  private void idle() throws InterruptedException {
+    if (rounds.isEmpty()) {
+      var unused = wakeUps.take();
+      return;
+    }
+    CompletableFuture<PoolWatch.View> later =
+        watch.awaitOrder(OrderId.of(rounds.order().value() + 1));
+    var unused = later.whenComplete((view, failure) -> wake());
+    var woken = wakeUps.poll(rounds.idleTime(IDLE_MAX));
+    if (!later.cancel(false)) {
+      rounds.failAllUnless(later);
+    }
+    var spent = wakeUps.drain(); // The next round sees whatever they stood for.
+  }
+
+  private synchronized void markClosed() {
+    isClosed = true;
+  }
+
+  @Override
+  public void close() {
+    markClosed();
+    wake();
+    if (!isOwnThread()) {
+      try {
+        host.await(ended);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

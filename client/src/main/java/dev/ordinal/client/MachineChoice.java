@@ -1,0 +1,192 @@
+package dev.ordinal.client;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToDoubleBiFunction;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/** Chooses the candidates of tasks, and plans on the first of each. It does no I/O. */
+final class MachineChoice {
+  /** With so many, a task is rarely refused because a competitor was faster. */
+  private static final int CANDIDATES_MAX = 8;
+
+  private final Machines machines;
+  private final RandomGenerator random;
+
+  private record Ranked(int position, double rank) {}
+
+  MachineChoice(Machines machines, RandomGenerator random) {
+    this.machines = machines;
+    this.random = random;
+  }
+
+  /** For each task, the machines on which it fits. Empty if there is none for one of them. */
+  List<List<Key>> toPlace(List<PlacementRequest> tasks, Obstacles known) {
+    return choose(tasks, known, false);
+  }
+
+  /** For each task, a machine to reserve. Empty if there is none for one of them. */
+  List<List<Key>> toReserve(List<PlacementRequest> tasks, Obstacles known) {
+    return choose(tasks, known, true);
+  }
+
+  private List<List<Key>> choose(List<PlacementRequest> tasks, Obstacles known, boolean reserves) {
+    // In a gang, a task's second choice could take the machine of a later task.
+    int wanted = tasks.size() > 1 || reserves ? 1 : CANDIDATES_MAX;
+    int earlierPlans = machines.plans();
+    Set<Key> own = new HashSet<>();
+    List<List<Key>> chosen = new ArrayList<>();
+    for (PlacementRequest task : tasks) {
+      Search search = new Search(task, known, reserves, own);
+      List<Ranked> best = search.best(wanted);
+      if (best.isEmpty()) {
+        machines.forgetPlansAfter(earlierPlans);
+        return List.of();
+      }
+      search.planOn(best.get(0).position());
+      chosen.add(best.stream().map(each -> machines.key(each.position())).toList());
+    }
+    return chosen;
+  }
+
+  /** Whether one of {@code tasks} fits on one of the machines {@code keys}, or could reserve it. */
+  boolean hasChance(List<PlacementRequest> tasks, Set<Key> keys, boolean mayReserve) {
+    for (Key key : keys) {
+      Pool pool = machines.find(key);
+      for (int i = 0; pool != null && i < tasks.size(); i++) {
+        Amounts size = tasks.get(i).size();
+        if (pool.fits(size) || (mayReserve && !pool.isReserved() && isReservable(pool, size))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static boolean isReservable(Pool pool, Amounts size) {
+    Amounts capacity = pool.capacity();
+    Amounts reserved = pool.reserved();
+    return !pool.isClosed() && size.isWithin(name -> capacity.get(name) - reserved.get(name));
+  }
+
+  /**
+   * Why {@code tasks} would not fit even on empty machines, if that is certain. It counts how many
+   * tasks of each size the machines could hold, which is exact for a gang of equal tasks.
+   */
+  Optional<String> whyNever(List<PlacementRequest> tasks, Obstacles known) {
+    for (Amounts size : tasks.stream().map(PlacementRequest::size).distinct().toList()) {
+      List<PlacementRequest> large =
+          tasks.stream().filter(task -> task.size().covers(size)).toList();
+      long places = 0;
+      for (int i = 0; places < large.size() && i < machines.size(); i++) {
+        Key key = machines.key(i);
+        if (large.stream().anyMatch(task -> task.allows(key) && !known.isHopeless(task, key))) {
+          places += Math.min(large.size(), timesWithin(size, machines.pool(i).capacity()));
+        }
+      }
+      if (places < large.size()) {
+        return Optional.of(
+            "%s needs %s; the %d watched machines have capacity for %d of %d such tasks"
+                .formatted(large.get(0).key(), size, machines.size(), places, large.size()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static long timesWithin(Amounts size, Amounts capacity) {
+    return size.toMap().entrySet().stream()
+        .mapToLong(each -> capacity.get(each.getKey()) / each.getValue())
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** The search for the machines of one task. */
+  private final class Search {
+    private final PlacementRequest task;
+    private final Obstacles known;
+    private final boolean reserves;
+
+    /** The machines that earlier tasks of the gang have chosen. */
+    private final Set<Key> own;
+
+    Search(PlacementRequest task, Obstacles known, boolean reserves, Set<Key> own) {
+      this.task = task;
+      this.known = known;
+      this.reserves = reserves;
+      this.own = own;
+    }
+
+    /** It starts at a random machine, so that competitors break ties differently. */
+    List<Ranked> best(int wanted) {
+      ToDoubleBiFunction<Key, Pool> ranking = reserves ? missingShare() : task.ranking();
+      List<Ranked> best = new ArrayList<>();
+      int count = machines.size();
+      int first = count == 0 ? 0 : random.nextInt(count);
+      for (int i = 0; i < count && (ranking != null || best.size() < wanted); i++) {
+        int position = (first + i) % count;
+        Key key = machines.key(position);
+        Pool pool = machines.pool(position);
+        if (!hasCapacity(key, pool) || !task.allows(key)) {
+          continue;
+        }
+        double rank = ranking == null ? 0 : ranking.applyAsDouble(key, pool);
+        if ((best.size() < wanted || rank < best.get(wanted - 1).rank()) && isUnhindered(key)) {
+          best.add(new Ranked(position, rank));
+          best.sort(Comparator.comparingDouble(Ranked::rank));
+          best.subList(Math.min(wanted, best.size()), best.size()).clear();
+        }
+      }
+      return best;
+    }
+
+    private boolean hasCapacity(Key key, Pool pool) {
+      return reserves
+          ? (!pool.isReserved() || own.contains(key)) && isReservable(pool, task.size())
+          : pool.fits(task.size());
+    }
+
+    /** Ranks a machine by the largest share of a dimension that its tasks would have to free. */
+    private ToDoubleBiFunction<Key, Pool> missingShare() {
+      Map<String, Long> size = task.size().toMap();
+      return (key, pool) ->
+          size.entrySet().stream()
+              .mapToDouble(each ->
+                  (double) (each.getValue() - pool.free(each.getKey()))
+                      / pool.capacity().get(each.getKey()))
+              .reduce(0, Math::max);
+    }
+
+    private boolean isUnhindered(Key machine) {
+      return !known.isRefused(task, machine)
+          && (!task.hasLocalDemands()
+              || names(machine).allMatch(each -> freeNames(each).size() == each.count()));
+    }
+
+    private Stream<AllocationRequest> names(Key machine) {
+      return task.localDemands(machine).stream().filter(AllocationRequest::isExclusive);
+    }
+
+    private List<Key> freeNames(AllocationRequest demand) {
+      return demand.pools().stream()
+          .filter(name -> !machines.isPlanned(name) && !known.isTaken(name))
+          .distinct()
+          .limit(demand.count())
+          .toList();
+    }
+
+    void planOn(int position) {
+      Pool pool = machines.pool(position);
+      machines.plan(position, reserves ? pool.reserving(task.size()) : pool.plus(task.size()));
+      own.add(machines.key(position));
+      if (task.hasLocalDemands()) {
+        names(machines.key(position)).forEach(each -> freeNames(each).forEach(machines::planName));
+      }
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.ordinal.client;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machines of a {@link Placer}: the pools of a view, plus the machines' shares and the names
+ * that the next transaction is planned to take. It has no threads and does no I/O.
+ */
+final class Machines {
+  private final List<Key> keys = new ArrayList<>();
+  private final List<Pool> pools = new ArrayList<>();
+  private final Map<Key, Integer> positions = new HashMap<>();
+  private final Set<Key> plannedNames = new HashSet<>();
+
+  /** Undoes what is planned, from the last entry to the first. */
+  private final List<Runnable> undo = new ArrayList<>();
+
+  private Set<Key> improved = new LinkedHashSet<>();
+  private PoolWatch.View view;
+
+  Machines(PoolWatch.View view) {
+    this.view = view;
+    load();
+  }
+
+  private void load() {
+    keys.clear();
+    pools.clear();
+    positions.clear();
+    view.pools()
+        .forEach((key, pool) -> {
+          if (isMachine(pool)) {
+            positions.put(key, keys.size());
+            keys.add(key);
+            pools.add(pool);
+          }
+        });
+  }
+
+  private static boolean isMachine(@Nullable Pool pool) {
+    return pool != null && !pool.isName();
+  }
+
+  /** Forgets what is planned, and continues from {@code next}. */
+  void follow(PoolWatch.View next) {
+    forgetPlansAfter(0);
+    boolean hasOtherKeys = false;
+    for (PoolWatch.Change change :
+        next == view ? List.<PoolWatch.Change>of() : next.changesSince(view)) {
+      hasOtherKeys |= isMachine(change.before()) != isMachine(change.after());
+      apply(change.key(), change.after());
+    }
+    view = next;
+    if (hasOtherKeys) {
+      load();
+    }
+  }
+
+  private void apply(Key key, @Nullable Pool after) {
+    if (after == null || after.isName()) {
+      improved.remove(key);
+      return;
+    }
+    Integer position = positions.get(key);
+    if (position == null || after.hasImprovedOn(pools.set(position, after))) {
+      improved.add(key);
+    }
+  }
+
+  /** The order ID of its view. */
+  OrderId order() {
+    return view.order();
+  }
+
+  int size() {
+    return keys.size();
+  }
+
+  Key key(int position) {
+    return keys.get(position);
+  }
+
+  Pool pool(int position) {
+    return pools.get(position);
+  }
+
+  @Nullable Pool find(Key key) {
+    Integer position = positions.get(key);
+    return position == null ? null : pools.get(position);
+  }
+
+  /** Returns and forgets the machines on which a waiting task may have got a chance. */
+  Set<Key> takeImproved() {
+    Set<Key> taken = improved;
+    improved = new LinkedHashSet<>();
+    return taken;
+  }
+
+  /** Makes {@link #takeImproved} return {@code machine} again. */
+  void reconsider(Key machine) {
+    improved.add(machine);
+  }
+
+  /** Plans that a machine becomes {@code next}. */
+  void plan(int position, Pool next) {
+    Pool before = pools.set(position, next);
+    undo.add(() -> pools.set(position, before));
+  }
+
+  void planName(Key name) {
+    if (plannedNames.add(name)) {
+      undo.add(() -> plannedNames.remove(name));
+    }
+  }
+
+  boolean isPlanned(Key name) {
+    return plannedNames.contains(name);
+  }
+
+  /** How many changes are planned. */
+  int plans() {
+    return undo.size();
+  }
+
+  /** Keeps only the first {@code count} of its {@link #plans}. */
+  void forgetPlansAfter(int count) {
+    while (undo.size() > count) {
+      undo.remove(undo.size() - 1).run();
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.ordinal.client;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A call of a {@link Placer} with its future, and what it must give back when it ends. */
+final class PendingPlacement {
+  private static final Logger LOG = LoggerFactory.getLogger(PendingPlacement.class);
+
+  /** Long enough for a failover, and short enough that a dead scheduler wastes little. */
+  private static final Duration RESERVATION_TTL = Duration.ofSeconds(10);
+
+  private final PlacementCall call;
+  private final CompletableFuture<PlacementResult> future;
+  private final Runnable onEnd;
+
+  /** Revoking it ends the reservation, even one whose outcome is unknown. */
+  private @Nullable Lease lease;
+
+  private @Nullable RuntimeException failure;
+
+  PendingPlacement(PlacementCall call, CompletableFuture<PlacementResult> future, Runnable onEnd) {
+    this.call = call;
+    this.future = future;
+    this.onEnd = onEnd;
+  }
+
+  PlacementCall call() {
+    return call;
+  }
+
+  void fail(RuntimeException cause) {
+    failure = failure == null ? cause : failure;
+  }
+
+  /** Whether it is decided, has failed, or is no longer wanted. */
+  boolean isOver() {
+    return call.result() != null || failure != null || future.isDone();
+  }
+
+  Group group(PlacementAttempt attempt, OrdinalClient client) {
+    if (attempt.purpose() == PlacementAttempt.Purpose.RESERVE && lease == null) {
+      lease = client.lease(RESERVATION_TTL);
+    }
+    return attempt.group(lease);
+  }
+
+  /** Releases a reservation that the call has given up, or failed to make. */
+  void checkReservation(Machines machines) {
+    if (lease != null) {
+      call.checkReservation(machines, lease.isHeld());
+      if (!call.hasReservation()) {
+        release();
+      }
+    }
+  }
+
+  private void release() {
+    if (lease != null) {
+      lease.close();
+      lease = null;
+    }
+  }
+
+  /** Completes the future of a call that {@link #isOver}. */
+  void end(OrdinalClient client) {
+    release();
+    onEnd.run();
+    PlacementResult result = call.result();
+    if (result == null) {
+      if (failure != null
+          && !future.completeExceptionally(failure)
+          && failure instanceof NotCommittedException refusal
+          && refusal.outcome() instanceof Outcome.Unknown) {
+        warn(refusal.outcome());
+      }
+    } else if (!future.complete(result) && result.isPlaced()) {
+      takeBack(result.order(), client);
+    }
+  }
+
+  /** Deletes the rows that were created at {@code order}, but none that has replaced them. */
+  private void takeBack(OrderId order, OrdinalClient client) {
+    Step[] steps =
+        call.tasks().stream()
+            .map(task ->
+                Step.when(Condition.on(task.key()).createdAt(Condition.Comparison.EQUAL, order))
+                    .then(Step.delete(task.key())))
+            .toArray(Step[]::new);
+    Outcome outcome = client.commit(ConditionalTransaction.of(steps).transaction());
+    if (!outcome.isCommitted()) {
+      warn(outcome);
+    }
+  }
+
+  private void warn(Outcome outcome) {
+    LOG.atWarn()
+        .addKeyValue("task", call.tasks().get(0).key())
+        .addKeyValue("outcome", outcome)
+        .log("a cancelled placement may have left its rows; delete them");
+  }
+}

@@ -1,0 +1,279 @@
+package dev.ordinal.client;
+
+import dev.ordinal.client.PlacementAttempt.Purpose;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine of one call of a {@link Placer}. It decides what to try next, and learns from
+ * the store's answers. It has no threads and does no I/O.
+ */
+final class PlacementCall {
+  /** After so many refusals in a row for lack of capacity, it pauses as if nothing fit. */
+  private static final int LOST_RACES_MAX = 100;
+
+  private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
+  private static final long PAUSE_MAX_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private enum State {
+    /** It plans in the next round. */
+    READY,
+    /** Nothing fit, but the view may be older than the call. */
+    NEEDS_CURRENT_VIEW,
+    /** It plans again when a machine improves, or when a pause ends. */
+    WAITING,
+    /** Something is in the way that the watch does not show. It plans again when a pause ends. */
+    PAUSED
+  }
+
+  private final List<PlacementRequest> tasks;
+  private final @Nullable Key reservations;
+  private final long deadlineNanos;
+  private final Obstacles obstacles = new Obstacles();
+
+  private State state = State.READY;
+  private boolean hasCurrentView;
+  private int lostRaces;
+
+  /** Whether the store has refused something since the last pause that only a retry can detect. */
+  private boolean retries;
+
+  private long retryAtNanos;
+  private long pauseNanos = FIRST_PAUSE_NANOS;
+
+  /** The store's last explanation; null before the first. */
+  private @Nullable String refusal;
+
+  /** For each task, the machine that it has reserved. Empty without a reservation. */
+  private List<Key> reserved = List.of();
+
+  private @Nullable PlacementResult result;
+
+  PlacementCall(List<PlacementRequest> tasks, PlacementWait wait, long nowNanos) {
+    this.tasks = List.copyOf(tasks);
+    long keys = this.tasks.stream().map(PlacementRequest::key).distinct().count();
+    if (keys == 0 || keys < tasks.size()) {
+      throw new IllegalArgumentException(
+          "a gang needs at least one task, and a key for each, but has %d tasks with %d keys"
+              .formatted(tasks.size(), keys));
+    }
+    if (wait.reservations() != null
+        && tasks.stream().anyMatch(task -> task.size().equals(Amounts.NONE))) {
+      throw new IllegalArgumentException("a task without a size cannot reserve; give it a size");
+    }
+    this.reservations = wait.reservations();
+    this.deadlineNanos = nowNanos + wait.time().toNanos();
+  }
+
+  List<PlacementRequest> tasks() {
+    return tasks;
+  }
+
+  Key reservationOf(PlacementRequest task) {
+    return Key.of(Objects.requireNonNull(reservations).bytes().concat(task.key().bytes()));
+  }
+
+  boolean hasReservation() {
+    return !reserved.isEmpty();
+  }
+
+  /** Null until the call is decided. */
+  @Nullable PlacementResult result() {
+    return result;
+  }
+
+  private boolean isReady() {
+    return state == State.READY;
+  }
+
+  boolean needsCurrentView() {
+    return state == State.NEEDS_CURRENT_VIEW;
+  }
+
+  /**
+   * Notes that all later views have every commit from before the call.
+   *
+   * @param existing has those of its tasks whose rows exist. They may be why nothing fits
+   */
+  void viewIsCurrent(Set<Key> existing) {
+    hasCurrentView = true;
+    state = State.READY;
+    tasks.stream()
+        .map(PlacementRequest::key)
+        .filter(existing::contains)
+        .findFirst()
+        .ifPresent(row -> result = PlacementResult.existing(row));
+  }
+
+  /** The time until {@link #plan} has something to do, unless a machine improves. */
+  long idleNanos(long nowNanos) {
+    if (isReady()) {
+      return 0;
+    }
+    long untilDeadline = deadlineNanos - nowNanos;
+    return retries ? Math.min(untilDeadline, retryAtNanos - nowNanos) : untilDeadline;
+  }
+
+  /** Ends a wait or a pause whose time is over. */
+  private void passTime(long nowNanos) {
+    if (nowNanos - deadlineNanos >= 0) {
+      result = PlacementResult.full(refusal != null ? refusal : shortage());
+    } else if (retries && nowNanos - retryAtNanos >= 0) {
+      obstacles.forgetTemporary();
+      pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX_NANOS);
+      retries = false;
+      refusal = null;
+      lostRaces = 0;
+      state = State.READY;
+    }
+  }
+
+  private String shortage() {
+    return tasks.size() == 1
+        ? "no machine has %s free for %s".formatted(tasks.get(0).size(), tasks.get(0).key())
+        : "the machines lack free capacity for all %d tasks".formatted(tasks.size());
+  }
+
+  /** Gives up a reservation that is gone, or on a machine that can no longer take its tasks. */
+  void checkReservation(Machines machines, boolean isLeaseHeld) {
+    for (Key machine : reserved) {
+      Pool pool = machines.find(machine);
+      if (!isLeaseHeld
+          || pool == null
+          || pool.isClosed()
+          || !pool.isReserved()
+          || !pool.capacity().covers(pool.reserved())) {
+        reserved = List.of();
+        state = State.READY;
+      }
+    }
+  }
+
+  /** Returns what to send next; null if the call waits or is decided. */
+  @Nullable PlacementAttempt plan(
+      Machines machines, MachineChoice choice, Set<Key> improved, long nowNanos) {
+    // It gives up only in a later round, because another call may not get what it has planned.
+    boolean hasWaited = state == State.WAITING || state == State.PAUSED;
+    PlacementAttempt attempt = nextAttempt(machines, choice, improved, nowNanos);
+    if (attempt == null && hasWaited && result == null) {
+      passTime(nowNanos);
+    }
+    return attempt;
+  }
+
+  private @Nullable PlacementAttempt nextAttempt(
+      Machines machines, MachineChoice choice, Set<Key> improved, long nowNanos) {
+    if (hasReservation() && reserved.stream().allMatch(key -> isFree(machines.find(key)))) {
+      return new PlacementAttempt(this, Purpose.CONFIRM, reserved.stream().map(List::of).toList());
+    }
+    boolean mayReserve = reservations != null && !hasReservation() && nowNanos - deadlineNanos < 0;
+    if (!isReady() && !(state == State.WAITING && choice.hasChance(tasks, improved, mayReserve))) {
+      return null;
+    }
+    List<List<Key>> fitting = choice.toPlace(tasks, obstacles);
+    if (!fitting.isEmpty()) {
+      return new PlacementAttempt(this, Purpose.PLACE, fitting);
+    }
+    if (!hasCurrentView) {
+      state = State.NEEDS_CURRENT_VIEW;
+      return null;
+    }
+    List<List<Key>> reservable = mayReserve ? choice.toReserve(tasks, obstacles) : List.of();
+    if (!reservable.isEmpty()) {
+      return new PlacementAttempt(this, Purpose.RESERVE, reservable);
+    }
+    awaitCapacity(choice, nowNanos);
+    return null;
+  }
+
+  private static boolean isFree(@Nullable Pool pool) {
+    return pool != null && pool.isReservationFree();
+  }
+
+  private void awaitCapacity(MachineChoice choice, long nowNanos) {
+    Optional<String> never = choice.whyNever(tasks, obstacles);
+    if (never.isPresent()) {
+      result = PlacementResult.never(never.get() + (refusal == null ? "" : "; " + refusal));
+    } else if (tasks.stream().anyMatch(PlacementRequest::hasLocalDemands)) {
+      // The obstacle may also be a name that another call has only planned to take.
+      retryAfterPause(nowNanos);
+    }
+    state = State.WAITING;
+  }
+
+  private void retryAfterPause(long nowNanos) {
+    retryAtNanos = retries ? retryAtNanos : nowNanos + pauseNanos;
+    retries = true;
+  }
+
+  private void pause(long nowNanos) {
+    retryAfterPause(nowNanos);
+    state = State.PAUSED;
+  }
+
+  void accepted(PlacementAttempt attempt, Outcome.Committed outcome) {
+    if (attempt.purpose() == Purpose.RESERVE) {
+      reserved = attempt.firstChoices();
+      refusal = null;
+      lostRaces = 0;
+      state = State.READY;
+      return;
+    }
+    Map<Key, List<Key>> placements = new LinkedHashMap<>();
+    tasks.forEach(task -> placements.put(task.key(), outcome.placements().get(task.key())));
+    result = PlacementResult.placed(outcome.order(), Collections.unmodifiableMap(placements));
+  }
+
+  /** Takes a refusal that no pool has caused. */
+  void refused(PlacementAttempt attempt, RefusalReason reason, long nowNanos) {
+    Key guarded = reason instanceof RefusalReason.GuardFailed failed ? failed.key() : null;
+    if (guarded != null && tasks.stream().anyMatch(task -> task.key().equals(guarded))) {
+      result = PlacementResult.existing(guarded);
+    } else if (attempt.purpose() == Purpose.RESERVE
+        && (guarded == null
+            || tasks.stream().anyMatch(task -> reservationOf(task).equals(guarded)))) {
+      // A competitor has reserved for the same task, or the reservation's lease is the problem.
+      refusal = guarded == null ? reason.toString() : guarded + " exists already";
+      pause(nowNanos);
+    } else {
+      result = PlacementResult.refused(reason.toString());
+    }
+  }
+
+  void refused(PlacementAttempt attempt, PoolDiagnosis why, long nowNanos) {
+    UnmetDemand unmet = why.unmetDemand().orElse(null);
+    if (unmet == null) {
+      result = PlacementResult.refused(why.toString());
+      return;
+    }
+    refusal = why.toString();
+    reserved = attempt.purpose() == Purpose.CONFIRM ? List.of() : reserved;
+    state = State.READY;
+    int index = indexOf(unmet.row(), attempt.purpose());
+    if (unmet.demand() == 0) {
+      if (++lostRaces >= LOST_RACES_MAX) {
+        pause(nowNanos);
+      }
+    } else if (tasks.get(index).isLocalDemand(unmet.demand())) {
+      obstacles.add(tasks.get(index), attempt.candidates().get(index), why);
+    } else if (why.neverFits()) {
+      result = PlacementResult.never(why.toString());
+    } else {
+      pause(nowNanos);
+    }
+  }
+
+  private int indexOf(Key row, Purpose purpose) {
+    return tasks.stream()
+        .map(task -> purpose == Purpose.RESERVE ? reservationOf(task) : task.key())
+        .toList()
+        .indexOf(row);
+  }
+}
