@@ -2,7 +2,7 @@
 
 import pytest
 
-from ordinal.store import Allocation, Client, Demand, Pool, Refusal, RefusedError, Row, Transaction, UnmetDemand
+from ordinal.store import Allocation, Client, Demand, Pool, Range, Refusal, RefusedError, Row, Transaction, UnmetDemand
 
 pytestmark = pytest.mark.store
 
@@ -109,6 +109,69 @@ def test_holders_are_listed_across_pages_and_deleted(client: Client) -> None:
         list(clearing.scan("t/task/"))
     client.commit(clearing)
     assert [each.key for each in client.scan("t/")] == [b"t/live", tasks[3]]
+
+
+def test_a_task_that_is_placed_again_leaves_a_closed_machine_and_a_failed_gpu(client: Client) -> None:
+    create(client, n1=8, n2=8, gpu0=1, gpu1=1)
+    placement = Transaction().allocate("t/task", "", cpu(4, "n1", "n2"), cpu(1, "gpu0", "gpu1"))
+    client.commit(placement)
+    client.commit(Transaction().close_pool("t/n1").set_capacity("t/gpu0", "cpu", 0))
+    assert client.commit(placement).placements[b"t/task"] == [b"t/n2", b"t/gpu1"]
+
+
+@pytest.mark.parametrize("machines", ["t/node", Range(b"t/n", b"t/o")])
+def test_a_move_keeps_the_quota(client: Client, machines: str | Range) -> None:
+    create(client, node1=8, node2=8, quota=4)
+    client.commit(Transaction().allocate("t/task", "", cpu(4, "node1"), cpu(4, "quota")))
+    client.commit(Transaction().reallocate("t/task", cpu(4, "node2"), replacing=machines))
+    assert [each.pool for each in row(client, "t/task").allocations] == [b"t/node2", b"t/quota"]
+    assert [row(client, f"t/{name}").pool.used["cpu"] for name in ("node1", "node2", "quota")] == [0, 4, 4]
+
+
+def test_a_migration_takes_over_its_share_of_a_drained_machine(client: Client) -> None:
+    create(client, source=8, target=8)
+    client.commit(Transaction().allocate("t/guest", "", cpu(8, "source")))
+    client.commit(Transaction().close_pool("t/source"))
+    client.commit(Transaction().allocate("t/guest", "", cpu(8, "target")).allocate("t/migration", "", cpu(8, "source")))
+
+
+def test_rows_and_watches_show_reservations_and_names(client: Client) -> None:
+    create(client, node=8, small=1)
+    name = Demand.exclusive(["t/port"])
+    with client.watch_pools("t/") as watch:
+
+        def pool(key: str) -> Pool:
+            watch.wait_for(client.snapshot().order)
+            assert watch.view().pools[key.encode()] == row(client, key).pool
+            return row(client, key).pool
+
+        client.commit(Transaction().allocate("t/old", "", cpu(6, "node")))
+        client.commit(Transaction().allocate("t/next", "", cpu(8, "node").reserving(), name, ttl=PATIENCE))
+        assert [each.kind for each in row(client, "t/next").allocations] == ["RESERVATION", "NAME"]
+        node = pool("t/node")
+        assert (node.capacity["cpu"], node.used["cpu"], node.reserved) == (8, 14, {"cpu": 8})
+        assert node.is_reserved and not (node.is_reservation_free or node.is_overcommitted or node.is_name)
+        assert pool("t/port").is_name
+        assert refusal(client, Transaction().allocate("t/late", "", name)).key == b"t/port"
+        unmet = refusal(client, Transaction().allocate("t/late", "", cpu(2, "node", "small"))).unmet_demand
+        assert unmet and not unmet.never_fits
+        assert (unmet.exhausted, unmet.too_small, unmet.reserved, unmet.needed, unmet.capacity) == (2, 1, 1, 2, 8)
+
+        client.delete("t/old")
+        assert pool("t/node").is_reservation_free
+        client.commit(Transaction().allocate("t/next", "", cpu(8, "node")))
+        assert not pool("t/node").is_reserved and client.get("t/port") is None
+
+
+def test_a_demand_has_one_kind() -> None:
+    with pytest.raises(ValueError, match="only one of"):
+        cpu(1, "node").forced().reserving()
+    with pytest.raises(ValueError, match="no amounts"):
+        cpu(0, "node").reserving()
+
+
+def test_every_refusal_is_explained_by_the_store(client: Client) -> None:
+    assert refusal(client, Transaction().require_exists("t/none").delete("t/other")).text
 
 
 def test_a_candidate_can_be_read_after_an_allocation(client: Client) -> None:

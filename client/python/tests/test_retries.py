@@ -1,5 +1,6 @@
 """The client against a scripted replica, for the failures that a real one seldom shows."""
 
+import asyncio
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from itertools import count
@@ -9,7 +10,16 @@ from typing import Any
 import grpc
 import pytest
 
-from ordinal.store import Client, NotRetainedError, OutcomeUnknownError, Pool, RefusedError, StoreError, _replicas
+from ordinal.store import (
+    AsyncClient,
+    Client,
+    NotRetainedError,
+    OutcomeUnknownError,
+    Pool,
+    RefusedError,
+    StoreError,
+    _replicas,
+)
 from ordinal.store._wire import Message, message, message_type
 
 LOST = ""
@@ -82,6 +92,22 @@ def test_a_retry_has_the_same_numbers(replica: Replica, client: Client) -> None:
     replica.reasons = [LOST, "UNDETERMINED", "NOT_LEADER", "EXPIRED"]
     assert client.put("k", "v").order == client.put("k", "w").order == 7
     assert replica.numbers == [(1, 1, 0)] * 5 + [(1, 2, 1)]
+
+
+def test_asyncio_retries_with_the_same_numbers_and_headers(replica: Replica, client: Client, tmp_path: Path) -> None:
+    async def commit() -> None:
+        async with AsyncClient(profile=tmp_path, timeout=300) as client:
+            replica.reasons = [LOST, "UNDETERMINED", "NOT_LEADER", "EXPIRED"]
+            assert (await client.put("k", "v")).order == 7
+            replica.reasons = [LOST, "STORE_FULL"]
+            with pytest.raises(OutcomeUnknownError):
+                await client.put("k", "v")
+
+    asyncio.run(commit())
+    assert replica.numbers == [(1, 1, 0)] * 5 + [(1, 2, 1)] * 2
+    assert {(each["authorization"], each["ordinal-history"]) for each in replica.headers} == {
+        ("Bearer first", "recovered")
+    }
 
 
 def test_an_ended_session_is_replaced_if_nothing_is_in_doubt(replica: Replica, client: Client) -> None:

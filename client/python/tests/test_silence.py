@@ -1,5 +1,6 @@
 """Streams at scripted replicas that fall silent or are stalled."""
 
+import asyncio
 import threading
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -8,7 +9,8 @@ from typing import Any
 import grpc
 import pytest
 
-from ordinal.store import Client, UnavailableError, _silence, _subscription
+from ordinal.store import AsyncClient, Client, UnavailableError, _feed, _silence
+from ordinal.store._runtime import Threads, finish
 from ordinal.store._wire import Message, message, message_type
 
 FOREVER = 300
@@ -56,7 +58,7 @@ class Replica:
 @pytest.fixture
 def replicas(monkeypatch: pytest.MonkeyPatch) -> Iterator[list[Replica]]:
     monkeypatch.setattr(_silence, "OVERDUE_SECONDS", 0.05)
-    for module in (_silence, _subscription):
+    for module in (_silence, _feed):
         monkeypatch.setattr(module, "SILENCE_SECONDS", 0.2)
     both = [Replica(), Replica()]
     yield both
@@ -89,7 +91,7 @@ def test_a_silent_replica_is_left_without_a_gap(replicas: list[Replica], has_hea
 def test_an_idle_replica_without_heartbeats_is_probed_and_kept(
     replicas: list[Replica], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    for module in (_silence, _subscription):
+    for module in (_silence, _feed):
         monkeypatch.setattr(module, "SILENCE_SECONDS", FOREVER)
     replicas[0].replies = [state(1)]
     with connect(replicas) as client, client.mirror():
@@ -115,12 +117,37 @@ def test_an_outage_is_an_error_that_passes(replicas: list[Replica], follow: Any)
         assert (next(records).order, records.outage, follower.outage) == (3, None, None)
 
 
+class Replies(list[Message]):
+    async def read(self) -> Message | None:
+        return self.pop(0) if self else None
+
+    def cancel(self) -> None:
+        self.clear()
+
+
 def test_the_quick_pages_of_a_load_do_not_lower_a_limit_that_has_grown() -> None:
+    async def serves(_: float) -> bool:
+        return True
+
     pages = [message("SubscribeReply", state={"order": 1})] * 5
-    timer = _silence.SilenceTimer(pages, 12.0, lambda _: True, lambda: None)
-    assert list(timer.replies()) == pages
-    timer.stop()
+    timer = _silence.SilenceTimer(Threads(), Replies(pages), 12.0, serves, lambda: None)
+    assert list(iter(lambda: finish(timer.read()), None)) == pages
+    timer.cancel()
     assert timer.limit >= 12.0
+
+
+@pytest.mark.parametrize("has_heartbeats", [True, False])
+def test_asyncio_leaves_a_silent_replica_without_a_gap(replicas: list[Replica], has_heartbeats: bool) -> None:
+    replicas[0].replies = [record(3), {"heartbeat": {}}] if has_heartbeats else [record(3)]
+    replicas[0].has_leader = has_heartbeats
+    replicas[1].replies = [{"heartbeat": {}}, record(3), record(4)]
+
+    async def follow() -> list[int]:
+        client = AsyncClient([each.address for each in replicas], timeout=FOREVER)
+        async with client, client.subscribe(after=1, through=4) as records:
+            return [each.order async for each in records]
+
+    assert asyncio.run(follow()) == [3, 4]
 
 
 def test_a_reader_may_want_stale_data(replicas: list[Replica]) -> None:

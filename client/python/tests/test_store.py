@@ -27,6 +27,7 @@ from ordinal.store import (
     View,
     Writes,
 )
+from ordinal.store._runtime import finish
 from ordinal.store._wire import Message, message
 
 pytestmark = pytest.mark.store
@@ -158,7 +159,7 @@ def test_a_holder_learns_from_its_renewal_that_the_lease_has_ended(
 ) -> None:
     monkeypatch.setattr("ordinal.store._lease.RENEWALS_A_TTL", 1200)
     lease = client.lease(3600)
-    client._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=lease.id))
+    finish(client._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=lease.id)))
     assert lease.lost.wait(PATIENCE)
 
 
@@ -263,9 +264,9 @@ def test_an_unknown_outcome_can_be_asked_for_after_later_commits(wire: Wire, cli
     assert committed and row and (committed.order, committed.choices) == (row.modified_at, {0: 1})
     assert client.query_outcome(lose("request", choice)) is None
     refused = lose("reply", Transaction().require_absent("t/a").delete("t/b"))
-    with pytest.raises(RefusedError, match="GUARD"):
+    with pytest.raises(RefusedError, match="t/a"):
         client.query_outcome(refused)
-    client._replicas.call("Store/CloseSession", message("CloseSessionRequest", session=refused._session))
+    finish(client._replicas.call("Store/CloseSession", message("CloseSessionRequest", session=refused._session)))
     with pytest.raises(OutcomeUnknownError):
         client.query_outcome(refused)
 
@@ -319,7 +320,7 @@ def test_a_pool_is_resized_closed_and_opened(client: Client) -> None:
     assert refused.value.refusals == [Refusal("POOL_CLOSED", b"t/a", 0)]
     client.commit(Transaction().open_pool("t/a"))
     client.commit(placement)
-    with pytest.raises(RefusedError, match="t/a lacks 1 of cpu"):
+    with pytest.raises(RefusedError, match="needs 1 cpu, but"):
         client.commit(Transaction().allocate("t/2", "", Demand({"cpu": 1}, ["t/a"])))
     client.commit(Transaction().allocate("t/1", "done").resize_pool("t/a", {}))
     assert pool(client, "t/a") == Pool({}, {}, 0, is_closed=False)

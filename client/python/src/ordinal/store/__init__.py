@@ -1,19 +1,34 @@
-"""The client of the store. `Client` is the entry point."""
+"""The client of the store. `Client` and `AsyncClient` are the entry points."""
 
-from ._client import Client, Transacted
+from ._aio.client import AsyncClient
+from ._aio.handles import AsyncLease, AsyncMirror, AsyncPlacer, AsyncPoolWatch, AsyncSubscription
+from ._aio.views import AsyncTransaction, AsyncView
+from ._client import Client
 from ._errors import DeniedError, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
 from ._lease import Lease
 from ._mirror import Mirror
+from ._placing.placer import Placer
+from ._placing.task import Placement, Task
 from ._pool_watch import PoolView, PoolWatch
 from ._pools import Allocation, Demand, Pool
+from ._reruns import Transacted
 from ._security import Tls
 from ._subscription import Subscription
 from ._transaction import Transaction, Writes
 from ._values import Committed, Counter, Data, Range, Record, Refusal, Row, UnmetDemand
 from ._view import View
+from ._waiting import wait_any
 
 __all__ = [
     "Allocation",
+    "AsyncClient",
+    "AsyncLease",
+    "AsyncMirror",
+    "AsyncPlacer",
+    "AsyncPoolWatch",
+    "AsyncSubscription",
+    "AsyncTransaction",
+    "AsyncView",
     "Client",
     "Committed",
     "Counter",
@@ -24,6 +39,8 @@ __all__ = [
     "Mirror",
     "NotRetainedError",
     "OutcomeUnknownError",
+    "Placement",
+    "Placer",
     "Pool",
     "PoolView",
     "PoolWatch",
@@ -34,6 +51,7 @@ __all__ = [
     "Row",
     "StoreError",
     "Subscription",
+    "Task",
     "Tls",
     "Transacted",
     "Transaction",
@@ -41,4 +59,5 @@ __all__ = [
     "UnmetDemand",
     "View",
     "Writes",
+    "wait_any",
 ]

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from ._values import Refusal, read_refusal
+from ._values import Refusal, read_refusal, text_of
 from ._wire import Message, message_type
 
 
@@ -54,7 +54,7 @@ def error_of(outcome: Message) -> StoreError:
             refusals = [read_refusal(each.refusal) for each in outcome.refused.groups if each.HasField("refusal")]
             reason = "CONFLICT" if any(each.kind in _CONFLICTS for each in refusals) else "VIOLATION"
             text = _explanation(refusals) or f"the transaction was refused: {refusals[:1]}"
-            return RefusedError(text, reason, refusals[:_REFUSALS_MAX], outcome.refused.current_order)
+            return RefusedError(text, reason, refusals[:REFUSALS_MAX], outcome.refused.current_order)
         case "too_old" | "out_of_range":
             reason = "NOT_RETAINED" if kind == "too_old" else "BEYOND_HEAD"
             return NotRetainedError("the store lacked the transaction's snapshot; take a new one", reason)
@@ -65,15 +65,17 @@ def error_of(outcome: Message) -> StoreError:
 
 
 def _explanation(refusals: Sequence[Refusal]) -> str:
-    """Explains the first refusal if it is that of a pool. A store of 0.7.0 sends no text."""
-    if not refusals or not refusals[0].kind.startswith("POOL"):
+    """Explains the first refusal. A store of 0.8.0 sends a text only for a pool, and one of 0.7.0 sends none."""
+    if not refusals:
         return ""
     first = refusals[0]
+    if first.text or not first.kind.startswith("POOL"):
+        return first.text
     lack = f", short of {first.shortfall} {first.dimension}" if first.dimension else ""
-    return first.text or f"{first.key.decode(errors='backslashreplace')}: {first.kind}{lack}"
+    return f"{text_of(first.key)}: {first.kind}{lack}"
 
 
-_REFUSALS_MAX = 16
+REFUSALS_MAX = 16
 _CONFLICTS = {"WRITE", "DELETE", "PHANTOM", "JOURNAL_MOVED"}
 _TYPES = {"UNAUTHENTICATED": DeniedError, "PERMISSION_DENIED": DeniedError, "OUT_OF_RANGE": NotRetainedError}
 _FINAL_CODES = {*_TYPES, "INVALID_ARGUMENT", "UNIMPLEMENTED"}
@@ -113,7 +115,8 @@ class Failure:
     def __init__(self, error: Any) -> None:
         self.code: str = error.code().name
         self.text: str = error.details() or self.code
-        trailer = dict(error.trailing_metadata() or ()).get("grpc-status-details-bin", b"")
+        # The metadata of grpc.aio 1.51 looks like a mapping, but iterates over pairs.
+        trailer = dict(iter(error.trailing_metadata() or ())).get("grpc-status-details-bin", b"")
         details = message_type("RpcStatus").FromString(trailer).details
         self._details = {each.type_url.rpartition(".")[2]: each.value for each in details}
         info = self._detail("ErrorInfo")

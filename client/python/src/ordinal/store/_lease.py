@@ -4,10 +4,12 @@ import logging
 import threading
 import time
 from contextlib import AbstractContextManager, suppress
+from typing import cast
 
 from ._errors import StoreError, UnavailableError
 from ._forks import is_inherited, refuse_inherited
 from ._replicas import Replicas
+from ._runtime import finish
 from ._sessions import random_id
 from ._values import millis
 from ._wire import message
@@ -16,30 +18,16 @@ RENEWALS_A_TTL = 4
 GRANTS_MAX = 3
 
 
-class Lease(AbstractContextManager["Lease"]):
-    """A lease, which a thread renews until it or its client is closed."""
+class BaseLease:
+    """Renews a lease until it or its client is closed."""
 
     def __init__(self, replicas: Replicas, ttl: float) -> None:
         self.id = random_id()
         self.ttl = ttl
-        self._lost = threading.Event()
+        self._lost = replicas.runtime.flag()
         self._replicas = replicas
         self._lock = threading.Lock()
-        request = message("LeaseGrantRequest", lease=self.id, ttl_millis=millis(ttl))
-        deadline = time.monotonic() + replicas.timeout
-        # The time counts from the request. So a slow grant is repeated, which renews the lease.
-        for _ in range(GRANTS_MAX):
-            self._held_until = time.monotonic() + ttl
-            replicas.call("Lease/Grant", request, deadline)
-            if self._held_until - time.monotonic() >= ttl / 2:
-                break
-        threading.Thread(target=self._keep_alive, name="ordinal-lease", daemon=True).start()
-
-    @property
-    def lost(self) -> threading.Event:
-        """It is set when the renewals have ended."""
-        refuse_inherited()
-        return self._lost
+        self._held_until = 0.0
 
     @property
     def is_held(self) -> bool:
@@ -47,35 +35,42 @@ class Lease(AbstractContextManager["Lease"]):
         refuse_inherited()
         with self._lock:
             if time.monotonic() >= self._held_until or self._replicas.closed.is_set():
-                self.lost.set()
-            return not self.lost.is_set()
+                self._lost.set()
+            return not self._lost.is_set()
 
-    def close(self) -> None:
-        """Revokes the lease: the store deletes its keys and releases its claims. After an error, it expires."""
+    async def _grant(self) -> None:
+        request = message("LeaseGrantRequest", lease=self.id, ttl_millis=millis(self.ttl))
+        deadline = time.monotonic() + self._replicas.timeout
+        # The time counts from the request. So a slow grant is repeated, which renews the lease.
+        for _ in range(GRANTS_MAX):
+            self._held_until = time.monotonic() + self.ttl
+            await self._replicas.call("Lease/Grant", request, deadline)
+            if self._held_until - time.monotonic() >= self.ttl / 2:
+                break
+        self._replicas.runtime.spawn("lease", self._keep_alive())
+
+    async def _revoke(self, deadline: float | None = None) -> None:
         if is_inherited():
             return  # The parent still holds it.
-        self.lost.set()
+        self._lost.set()
         try:
-            self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id))
+            await self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id), deadline)
         except StoreError as error:
             if error.reason != "LEASE_UNKNOWN":
                 raise
 
-    def __exit__(self, *_: object) -> None:
-        self.close()
-
-    def _keep_alive(self) -> None:
+    async def _keep_alive(self) -> None:
         request = message("KeepAliveRequest", leases=[self.id])
         limit = interval = self.ttl / RENEWALS_A_TTL
         try:
-            while (
-                not self.lost.wait(max(0.01, self._held_until - self.ttl + interval - time.monotonic()))
-                and self.is_held
-            ):
+            while True:
+                pause = max(0.01, self._held_until - self.ttl + interval - time.monotonic())
+                if await self._replicas.runtime.wait(self._lost, pause) or not self.is_held:
+                    return
                 sent = time.monotonic()
                 with suppress(UnavailableError):
                     # A stream with one request and one reply is the same as a unary call.
-                    reply = self._replicas.call("Lease/KeepAlive", request, min(sent + limit, self._held_until))
+                    reply = await self._replicas.call("Lease/KeepAlive", request, min(sent + limit, self._held_until))
                     if reply.ended_leases:
                         return
                     with self._lock:
@@ -85,4 +80,21 @@ class Lease(AbstractContextManager["Lease"]):
             if self.is_held:
                 logging.getLogger("ordinal.store").warning("the lease %d cannot be renewed: %s", self.id, error)
         finally:
-            self.lost.set()
+            self._lost.set()
+
+
+class Lease(BaseLease, AbstractContextManager["Lease"]):
+    """A lease, which a thread renews until it or its client is closed."""
+
+    @property
+    def lost(self) -> threading.Event:
+        """It is set when the renewals have ended."""
+        refuse_inherited()
+        return cast(threading.Event, self._lost)
+
+    def close(self) -> None:
+        """Revokes the lease: the store deletes its keys and releases its claims. After an error, it expires."""
+        finish(self._revoke())
+
+    def __exit__(self, *_: object) -> None:
+        self.close()

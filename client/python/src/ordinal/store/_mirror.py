@@ -1,22 +1,22 @@
 """A copy of some prefixes in memory."""
 
-import threading
 from bisect import bisect_left, insort
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import AbstractContextManager
 from weakref import WeakSet
 
-from ._follower import Follower
+from ._feed import Event, Feed
+from ._follower import Copy, Follower, Version
 from ._forks import refuse_inherited
 from ._replicas import Replicas
-from ._subscription import Event, Feed
 from ._values import Data, Range, Record, Row, encode
-from ._view import Position, Snapshot, View
+from ._view import Position, View
 
 
 class _Table:
     """The latest rows. Each view that is still in use keeps the rows that have changed since its order ID."""
 
-    def __init__(self, rows: Iterable[Row], lock: threading.Condition) -> None:
+    def __init__(self, rows: Iterable[Row], lock: AbstractContextManager[object]) -> None:
         self.lock = lock
         self.rows = {row.key: row for row in rows}
         self.keys = sorted(self.rows)
@@ -36,7 +36,8 @@ class _Table:
 
 
 class _MirrorView(View):
-    def __init__(self, table: _Table, scope: Sequence[Range], store: Snapshot) -> None:
+    def __init__(self, table: _Table, scope: Sequence[Range], store: View, version: Version) -> None:
+        self._version = version
         self.replaced: dict[bytes, Row | None] = {}
         self._table = table
         self._scope = scope
@@ -68,26 +69,31 @@ class _MirrorView(View):
             return [row for key in keys if (row := self.replaced.get(key, self._table.rows.get(key)))]
 
 
-class Mirror(Follower):
-    """Follows some prefixes in a thread. It loads them again if it falls behind the store's retention."""
+class RowCopy(Copy[View]):
+    """`outside` returns the view that reads the keys outside its prefixes."""
 
-    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], keys_only: bool) -> None:
-        super().__init__(replicas, Feed(replicas, prefixes, None, keys_only), "mirror")
+    def __init__(
+        self, replicas: Replicas, prefixes: Sequence[Data], keys_only: bool, outside: Callable[[Position], View]
+    ) -> None:
+        super().__init__(replicas, Feed(replicas, list(map(encode, prefixes)), None, keys_only), "mirror")
         self._scope = [Range.of(prefix) for prefix in prefixes or [b""]]
-        self._table = _Table((), self._changed)
-        self._load()
+        self._outside = outside
+        self._table = _Table((), self._lock)
 
-    def view(self) -> View:
-        """Returns its present state, which may be stale and never changes. Other keys are read from the store."""
-        refuse_inherited()
-        with self._changed:
-            if self._end:
-                raise self._end
-            return _MirrorView(self._table, self._scope, Snapshot(self._replicas, self._position))
+    def _view(self) -> View:
+        return _MirrorView(self._table, self._scope, self._outside(self._position), self._version())
 
     def _apply(self, position: Position, event: Event) -> None:
         if isinstance(event, list):
-            self._table = _Table(event, self._changed)
+            self._table = _Table(event, self._lock)
         elif isinstance(event, Record):
             self._table.apply(event)
         self._position = position
+        self.changes += event is not None
+
+
+class Mirror(Follower[View]):
+    """Follows some prefixes in a thread. It loads them again if it falls behind the store's retention.
+
+    Its views read other keys from the store.
+    """

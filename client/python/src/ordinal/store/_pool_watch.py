@@ -1,16 +1,16 @@
 """The newest state of some resource pools, in memory."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import chain, islice
+from itertools import islice
 from types import MappingProxyType
 
-from ._follower import Follower
+from ._feed import Event, Feed
+from ._follower import Copy, Follower, Version
 from ._forks import refuse_inherited
 from ._pools import Amounts, Pool, PoolChanges
 from ._replicas import Replicas
-from ._subscription import Event, Feed
-from ._values import Record
+from ._values import Data, Record, encode
 from ._view import Position
 from ._wire import Message
 
@@ -21,6 +21,7 @@ class PoolView:
 
     order: int
     pools: Mapping[bytes, Pool] = field(hash=False)
+    _version: Version | None = field(default=None, compare=False, repr=False, kw_only=True)
 
     def changes_since(self, earlier: "PoolView") -> dict[bytes, Pool | None]:
         """Returns the pools that differ from those of `earlier`, with None for a deleted one."""
@@ -33,7 +34,7 @@ class _Numbers:
     """Decodes the updates of one stream, as `PoolUpdate` in store.proto describes them."""
 
     def __init__(self) -> None:
-        self._definitions: dict[int, tuple[bytes, Amounts, bool]] = {}
+        self._definitions: dict[int, tuple[bytes, Amounts, bool, Amounts, bool]] = {}
         self._pools: dict[int, Pool] = {}
         # What the next complete state changes: the keys that numbers had in the previous one, and the new pools.
         self._replaced: list[bytes] = []
@@ -46,13 +47,14 @@ class _Numbers:
                 self._changed.discard(each.number)
             if each.key:
                 capacity = Amounts(zip(each.dimensions, each.capacities, strict=True))
-                self._definitions[each.number] = each.key, capacity, each.closed
+                reserved = Amounts(term for term in zip(each.dimensions, each.reserved, strict=False) if term[1])
+                self._definitions[each.number] = each.key, capacity, each.closed, reserved, each.exclusive
         uses = iter(update.uses)
         for number in uses:
-            _, capacity, is_closed = self._definitions[number]
+            _, capacity, is_closed, reserved, is_name = self._definitions[number]
             allocations = next(uses)
             used = Amounts(zip(capacity, islice(uses, len(capacity)), strict=True))
-            self._pools[number] = Pool(capacity, used, allocations, is_closed)
+            self._pools[number] = Pool(capacity, used, allocations, is_closed, reserved, is_name)
             self._changed.add(number)
 
     def take_changes(self) -> dict[bytes, Pool | None]:
@@ -68,26 +70,22 @@ class _PoolFeed(Feed):
     def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], delay: float) -> None:
         super().__init__(replicas, prefixes, None, keys_only=True)
         self._delay_millis = round(delay * 1000)
+        self._numbers, self._is_first = _Numbers(), True
 
-    def _request(self) -> Message:
-        self.position = None
-        request = super()._request()
+    def _begin(self) -> Message:
+        self.position, self._numbers, self._is_first = None, _Numbers(), True
+        request = super()._begin()
         request.pool_delay_millis = self._delay_millis
         return request
 
-    def _decode(self, replies: Iterable[Message]) -> Iterator[tuple[Position, Event]]:
-        rest = iter(replies)
-        if (first := next(rest, None)) is None:
+    def _decode(self, reply: Message) -> Iterator[tuple[Position, Event]]:
+        if not reply.HasField("pools"):
+            yield from super()._decode(reply)
             return
-        if not first.HasField("pools"):
-            yield from super()._decode(chain([first], rest))
-            return
-        numbers, is_first = _Numbers(), True
-        for reply in chain([first], rest):
-            numbers.apply(reply.pools)
-            if reply.pools.HasField("order"):
-                yield Position(reply.pools.order, reply.history), PoolChanges(numbers.take_changes(), is_first)
-                is_first = False
+        self._numbers.apply(reply.pools)
+        if reply.pools.HasField("order"):
+            is_first, self._is_first = self._is_first, False
+            yield Position(reply.pools.order, reply.history), PoolChanges(self._numbers.take_changes(), is_first)
 
 
 def _changes_of(event: Event) -> PoolChanges:
@@ -99,54 +97,39 @@ def _changes_of(event: Event) -> PoolChanges:
     return event or PoolChanges({}, is_first=False)
 
 
-class PoolWatch(Follower):
-    """Follows the resource pools under some prefixes in a thread.
-
-    It costs far less than a mirror, because the store sends only the newest numbers of each pool that has changed.
-    So its views skip order IDs.
-    """
-
-    def __init__(self, replicas: Replicas, prefixes: Sequence[bytes], delay: float) -> None:
+class PoolCopy(Copy[PoolView]):
+    def __init__(self, replicas: Replicas, prefixes: Sequence[Data], delay: float) -> None:
         if not 0 <= delay <= 1:
             raise ValueError(f"the delay is {delay}; give seconds from 0 to 1")
-        super().__init__(replicas, _PoolFeed(replicas, prefixes, delay), "watch")
+        super().__init__(replicas, _PoolFeed(replicas, list(map(encode, prefixes)), delay), "watch")
         # The pools of the present stream, and a copy of those at `_position` once somebody needs it.
         self._pools: dict[bytes, Pool] = {}
         self._is_sorted = True
-        self._view: PoolView | None = None
-        self._load()
+        self._latest: PoolView | None = None
+        self._has_unpublished_changes = False
 
-    def view(self) -> PoolView:
-        """Returns its present state, which may be stale."""
-        refuse_inherited()
-        with self._changed:
-            if self._end:
-                raise self._end
-            return self._copy()
-
-    def wait_for(self, order: int, timeout: float | None = None) -> bool:
-        """Waits until it has reached an order ID. It returns False after `timeout` seconds.
-
-        Without `timeout`, it raises its `outage`.
-        The order ID of one of this client's own commits arrives without the watch's delay.
-        """
+    async def wait_for(self, order: int, timeout: float | None = None) -> bool:
         refuse_inherited()
         self._feed.follow_client()
-        return super().wait_for(order, timeout)
+        return await super().wait_for(order, timeout)
 
-    def _copy(self) -> PoolView:
-        if self._view is None:
+    def _view(self) -> PoolView:
+        if self._latest is None:
             if not self._is_sorted:
                 self._pools, self._is_sorted = dict(sorted(self._pools.items())), True
-            self._view = PoolView(self._position.order, MappingProxyType(self._pools.copy()))
-        return self._view
+            pools = MappingProxyType(self._pools.copy())
+            self._latest = PoolView(self._position.order, pools, _version=self._version())
+        return self._latest
 
     def _apply(self, position: Position, event: Event) -> None:
-        if position.history == self._position.history and position.order < self._position.order:
-            self._copy()  # A new stream comes from a replica that lags. Keep the view until it has caught up.
-        else:
-            self._position, self._view = position, None
         changes = _changes_of(event)
+        self._has_unpublished_changes |= changes.is_first or bool(changes.pools)
+        if position.history == self._position.history and position.order < self._position.order:
+            self._view()  # A new stream comes from a replica that lags. Keep the view until it has caught up.
+        else:
+            self._position, self._latest = position, None
+            self.changes += self._has_unpublished_changes
+            self._has_unpublished_changes = False
         if changes.is_first:
             self._pools = {}
         for key, pool in changes.pools.items():
@@ -155,3 +138,11 @@ class PoolWatch(Follower):
             else:
                 self._is_sorted &= key in self._pools
                 self._pools[key] = pool
+
+
+class PoolWatch(Follower[PoolView]):
+    """Follows the resource pools under some prefixes in a thread.
+
+    It costs far less than a mirror, because the store sends only the newest numbers of each pool that has changed.
+    So its views skip order IDs. The order ID of one of this client's own commits arrives without the watch's delay.
+    """

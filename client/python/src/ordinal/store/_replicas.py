@@ -2,7 +2,7 @@
 
 import threading
 import time
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import grpc
@@ -10,8 +10,9 @@ import grpc
 from .._backoff import pauses
 from ._errors import DeniedError, Failure, StoreError, UnavailableError
 from ._forks import note_closed, note_connected, refuse_inherited
+from ._runtime import Headers, Runtime, Stream
 from ._security import Tls, credentials, is_loopback
-from ._wire import Message, message, stub
+from ._wire import Message, message
 
 FIRST_ATTEMPT_SECONDS = 3.0
 MEMBERS_PAUSE_SECONDS = 10
@@ -35,15 +36,17 @@ class Replicas:
 
     def __init__(
         self,
+        runtime: Runtime,
         seeds: Sequence[str],
         tls: Tls | None,
         token: Callable[[], str] | None,
         timeout: float,
         allows_stale_streams: bool,
     ) -> None:
+        self.runtime = runtime
         self.allows_stale_streams = allows_stale_streams
         self.timeout = timeout
-        self.closed = threading.Event()
+        self.closed = runtime.flag()
         self.current = seeds[0]
         # The history to which the order ID of the client's last commit belongs; 0: none yet.
         self.commit_history = 0
@@ -65,7 +68,7 @@ class Replicas:
             self._require_open()
             note_connected(self)
 
-    def call(
+    async def call(
         self, method: str, request: Message, deadline: float | None = None, failures: list[Failure] | None = None
     ) -> Message:
         """Repeats a call until it succeeds, fails for good, or the deadline passes. It appends to `failures`."""
@@ -76,11 +79,11 @@ class Replicas:
         while True:
             address, began = self.current, time.monotonic()
             try:
-                reply = self._attempt(address, method, request, min(limit, deadline - time.monotonic()))
+                reply = await self._attempt(address, method, request, min(limit, deadline - time.monotonic()))
             except grpc.RpcError as error:
                 failure = Failure(error)
             else:
-                self._learn_members(address, min(limit, deadline - time.monotonic()))
+                await self._learn_members(address, min(limit, deadline - time.monotonic()))
                 return reply
             failures.append(failure)
             self.recover(address, failure, failures[-2] if len(failures) > 1 else None)
@@ -89,21 +92,21 @@ class Replicas:
             pause = max(next(backoff), 0 if failure.leader else failure.pause_seconds)
             if time.monotonic() + pause >= deadline:
                 raise self.unavailable(failure.text, failure.reason)
-            self.closed.wait(pause)
+            await self.runtime.wait(self.closed, pause)
 
-    def stream(self, address: str, method: str, request: Message) -> Any:
+    async def stream(self, address: str, method: str, request: Message) -> Stream:
         """Opens a stream of replies."""
         self.begin_use()
-        self._learn_members(address, FIRST_ATTEMPT_SECONDS)
+        await self._learn_members(address, FIRST_ATTEMPT_SECONDS)
         headers = self._headers(self._history)
         with self._lock:
-            return stub(self._channel(address).unary_stream, method)(request, metadata=headers)
+            return self.runtime.stream(self._channel(address), method, request, headers)
 
-    def serves(self, address: str, seconds: float) -> bool:
+    async def serves(self, address: str, seconds: float) -> bool:
         """Whether a replica has a leader and applies its commits. A denial says nothing against it."""
         consistency: dict[str, object] = {"latest" if self.allows_stale_streams else "linearizable": {}}
         try:
-            self._attempt(address, "Store/Read", message("ReadRequest", keys=[b"\0"], **consistency), seconds)
+            await self._attempt(address, "Store/Read", message("ReadRequest", keys=[b"\0"], **consistency), seconds)
         except grpc.RpcError as error:
             return Failure(error).code not in ("UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED")
         except StoreError:
@@ -114,7 +117,7 @@ class Replicas:
         """Makes later calls use a new connection. One that has lost packets may stay blocked."""
         with self._lock:
             if connection == (address, self._channels.get(address)):
-                self._channels.pop(address, None)
+                self._abandon(address)
 
     def connection(self, address: str | None = None) -> object:
         """Returns a value that identifies the present connection to a replica, by default the one that gets calls."""
@@ -131,7 +134,7 @@ class Replicas:
         with self._lock:
             if self._tls and (may_be_renewed or (failure.code == "UNAVAILABLE" and not failure.reason)):
                 # A new channel reads the files again. Calls on the old one go on.
-                self._channels.pop(address, None)
+                self._abandon(address)
             if self.current != address or may_be_renewed or failure.reason == "OVERLOADED":
                 return
             self.current = failure.leader or self._next_after(address)
@@ -141,13 +144,16 @@ class Replicas:
         text = f"the store at {','.join(self._known)}, {tls} TLS, has not served the request in time: {cause}"
         return UnavailableError(text, reason)
 
-    def close(self) -> None:
+    async def close(self) -> None:
         with self._lock:
             self.closed.set()
-            for channel in self._channels.values():
-                channel.close()
-            self._channels.clear()
-            note_closed(self)
+            channels, self._channels = self._channels, {}
+        await self.runtime.close(channels.values())
+        note_closed(self)
+
+    def _abandon(self, address: str) -> None:
+        if address in self._channels:
+            self.runtime.abandon(self._channels.pop(address))
 
     def _next_after(self, failed: str) -> str:
         """Takes turns regardless of hints, so that hints to a dead leader keep no replica from being tried."""
@@ -155,28 +161,28 @@ class Replicas:
         self._turn += self._known[self._turn % len(self._known)] == failed
         return self._known[self._turn % len(self._known)]
 
-    def _attempt(self, address: str, method: str, request: Message, seconds: float) -> Message:
+    async def _attempt(self, address: str, method: str, request: Message, seconds: float) -> Message:
         sent = self._history
         headers = self._headers(sent)
         with self._lock:
-            call = stub(self._channel(address).unary_unary, method)
+            channel = self._channel(address)
         try:
-            reply, done = call.with_call(request, timeout=seconds, metadata=headers)
+            reply, announced = await self.runtime.call(channel, method, request, seconds, headers)
         except ValueError:
             self._require_open()
             raise
         # The replica has compared its history only with the one that was sent.
         with self._lock:
             if self._history == sent:
-                self._history = dict(done.initial_metadata() or ()).get(_HISTORY_HEADER, sent)
+                self._history = dict(announced).get(_HISTORY_HEADER, sent)
         return reply
 
-    def _learn_members(self, address: str, seconds: float) -> None:
+    async def _learn_members(self, address: str, seconds: float) -> None:
         if time.monotonic() < self._members_due:
             return
         self._members_due = time.monotonic() + MEMBERS_PAUSE_SECONDS
         try:
-            status = self._attempt(address, "Store/Status", message("StatusRequest"), seconds)
+            status = await self._attempt(address, "Store/Status", message("StatusRequest"), seconds)
         except grpc.RpcError as error:
             if Failure(error).is_transient:
                 self._members_due = 0.0  # Without the members, it could not leave its only seed.
@@ -186,9 +192,9 @@ class Replicas:
         with self._lock:
             self._known = list(dict.fromkeys(self._seeds + [each.address for each in status.members if each.address]))
             for former in self._channels.keys() - {*self._known, self.current}:
-                del self._channels[former]
+                self._abandon(former)
 
-    def _headers(self, history: str) -> Iterable[tuple[str, str]]:
+    def _headers(self, history: str) -> Headers:
         headers = [(_HISTORY_HEADER, history)] if history else []
         return [*headers, ("authorization", f"Bearer {self._token()}")] if self._token else headers
 
@@ -203,9 +209,5 @@ class Replicas:
                 raise DeniedError(
                     f"a token goes to {address} only with TLS; set ORDINAL_TLS_CA, or give tls=Tls(ca=FILE)"
                 )
-            self._channels[address] = (
-                grpc.secure_channel(address, credentials(self._tls), _OPTIONS)
-                if self._tls
-                else grpc.insecure_channel(address, _OPTIONS)
-            )
+            self._channels[address] = self.runtime.connect(address, self._tls and credentials(self._tls), _OPTIONS)
         return self._channels[address]

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from ._errors import WITHOUT_EFFECT, Failure, NotRetainedError, OutcomeUnknownError, RefusedError, StoreError, error_of
 from ._replicas import Replicas
+from ._runtime import Signal
 from ._values import millis
 from ._wire import Message, message
 
@@ -39,25 +40,26 @@ class _Session:
 
 
 class Sessions:
-    """Numbers the transactions of all threads. It replaces a session that has ended, was idle, or has a doubt."""
+    """Numbers the transactions of all callers. It replaces a session that has ended, was idle, or has a doubt."""
 
     def __init__(self, replicas: Replicas, name: str) -> None:
         self._replicas = replicas
         self._name = name
         self._session: _Session | None = None
-        self._opening = threading.Lock()
-        self._settled = threading.Condition()
+        self._opening = replicas.runtime.mutex()
+        self._lock = threading.Lock()
+        self._settled = Signal(replicas.runtime)
 
-    def commit(self, request: Message) -> Message:
+    async def commit(self, request: Message) -> Message:
         """Sends a `CommitRequest` until its outcome is known, and returns the `Committed`."""
         self._replicas.begin_use()
         deadline = time.monotonic() + self._replicas.timeout
         while True:
-            session = self._open(deadline)
-            self._number(session, request.transaction, deadline)
+            session = await self._open(deadline)
+            await self._number(session, request.transaction, deadline)
             failures: list[Failure] = []
             try:
-                reply = self._replicas.call("Store/Commit", request, deadline, failures)
+                reply = await self._replicas.call("Store/Commit", request, deadline, failures)
                 session.used_at = time.monotonic()
                 self._replicas.commit_history = reply.history
                 return reply.committed
@@ -71,17 +73,17 @@ class Sessions:
                 if not has_ended:
                     raise
             finally:
-                with self._settled:
+                with self._lock:
                     session.pending.remove(request.transaction.sequence)
-                    self._settled.notify_all()
+                self._settled.notify()
 
-    def query(self, unknown: OutcomeUnknownError) -> Message | None:
+    async def query(self, unknown: OutcomeUnknownError) -> Message | None:
         """Returns the `Committed`, or None if the store has not applied the transaction."""
         if not unknown._session:
             raise ValueError(f"{unknown!r} names no transaction; give the error that the commit has raised")
         request = message("QueryOutcomeRequest", session=unknown._session, sequence=unknown._sequence)
         try:
-            reply = self._replicas.call("Store/QueryOutcome", request)
+            reply = await self._replicas.call("Store/QueryOutcome", request)
         except StoreError as error:
             raise unknown from error  # Any other error would say that the transaction had no effect.
         if not reply.HasField("outcome"):
@@ -90,21 +92,21 @@ class Sessions:
             raise error_of(reply.outcome)
         return reply.outcome.committed
 
-    def close(self) -> None:
+    async def close(self) -> None:
         if (session := self._session) and not session.in_doubt:
             request = message("CloseSessionRequest", session=session.id)
             with suppress(StoreError):  # The session then expires.
-                self._replicas.call("Store/CloseSession", request, time.monotonic() + CLOSE_SECONDS)
+                await self._replicas.call("Store/CloseSession", request, time.monotonic() + CLOSE_SECONDS)
 
     def _doubt(self, session: _Session, sequence: int, cause: StoreError) -> OutcomeUnknownError:
-        with self._settled:
+        with self._lock:
             session.in_doubt.add(sequence)
         error = OutcomeUnknownError(f"the transaction may have committed: {cause}", cause.reason)
         error._session, error._sequence = session.id, sequence
         return error
 
-    def _open(self, deadline: float) -> _Session:
-        with self._opening:
+    async def _open(self, deadline: float) -> _Session:
+        async with self._opening:
             now = time.monotonic()
             if self._session is None or not self._session.is_usable(now):
                 # It outlives the retries of its last transaction, so it needs no keep-alives.
@@ -112,18 +114,22 @@ class Sessions:
                 request = message(
                     "OpenSessionRequest", session={"ttl_millis": ttl, "name": self._name, "nonce": random_id()}
                 )
-                self._session = _Session(self._replicas.call("Store/OpenSession", request, deadline).session, now)
+                self._session = _Session(
+                    (await self._replicas.call("Store/OpenSession", request, deadline)).session, now
+                )
             return self._session
 
-    def _number(self, session: _Session, transaction: Message, deadline: float) -> None:
-        def has_room() -> bool:
-            return session.next - session.settled_through <= OUTCOMES_MAX
+    async def _number(self, session: _Session, transaction: Message, deadline: float) -> None:
+        def take_number() -> bool:
+            with self._lock:
+                if session.next - session.settled_through > OUTCOMES_MAX:
+                    return False
+                transaction.session = session.id
+                transaction.sequence = session.next
+                transaction.acknowledged_through = min(session.pending | session.in_doubt, default=session.next) - 1
+                session.pending.add(session.next)
+                session.next += 1
+                return True
 
-        with self._settled:
-            if not self._settled.wait_for(has_room, deadline - time.monotonic()):
-                raise self._replicas.unavailable("an earlier transaction has no outcome yet")
-            transaction.session = session.id
-            transaction.sequence = session.next
-            transaction.acknowledged_through = min(session.pending | session.in_doubt, default=session.next) - 1
-            session.pending.add(session.next)
-            session.next += 1
+        if not await self._settled.wait_until(take_number, deadline - time.monotonic()):
+            raise self._replicas.unavailable("an earlier transaction has no outcome yet")

@@ -1,10 +1,9 @@
 """Notices that a stream has fallen silent."""
 
-import threading
 import time
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Callable
 
+from ._runtime import Runtime, Stream, Work
 from ._wire import Message
 
 # A replica sends a heartbeat after each idle second.
@@ -21,9 +20,17 @@ class SilenceTimer:
     Replicas up to 0.8.0 send no heartbeats. `probe` asks such a replica, within some seconds, whether it still serves.
     """
 
-    def __init__(self, stream: Any, limit: float, probe: Callable[[float], bool], served: Callable[[], None]) -> None:
+    def __init__(
+        self,
+        runtime: Runtime,
+        stream: Stream,
+        limit: float,
+        probe: Callable[[float], Work[bool]],
+        served: Callable[[], None],
+    ) -> None:
         self.limit = limit
         self.has_expired = False
+        self._runtime = runtime
         self._stream = stream
         self._probe = probe
         self._served = served
@@ -31,27 +38,28 @@ class SilenceTimer:
         self._waiting_since: float | None = None
         self._has_heartbeats = False
         self._is_loading = False
-        self._ended = threading.Event()
+        self._ended = runtime.flag()
+        runtime.spawn("silence", self._watch())
 
-    def replies(self) -> Iterator[Message]:
-        """Yields all replies but the heartbeats."""
-        self._waiting_since = time.monotonic()
-        threading.Thread(target=self._watch, name="ordinal-silence", daemon=True).start()
-        for reply in self._stream:
+    async def read(self) -> Message | None:
+        """Returns the next reply that is no heartbeat, or None at the end."""
+        while True:
+            self._waiting_since = since = time.monotonic()
+            if (reply := await self._stream.read()) is None:
+                return None
             if reply.HasField("state"):
                 self._is_loading = not reply.state.last
-            self._heard(max(self._waiting_since, self._probed))
+            self._heard(max(since, self._probed))
             self._waiting_since = None
             if reply.HasField("records"):
                 self._served()
-            if reply.HasField("heartbeat"):
-                self._has_heartbeats = True
-            else:
-                yield reply
-            self._waiting_since = time.monotonic()
+            if not reply.HasField("heartbeat"):
+                return reply
+            self._has_heartbeats = True
 
-    def stop(self) -> None:
+    def cancel(self) -> None:
         self._ended.set()
+        self._stream.cancel()
 
     def _heard(self, since: float) -> None:
         """A slow answer raises the limit. Fast ones lower it, but not during a load, whose slow page may follow."""
@@ -61,27 +69,27 @@ class SilenceTimer:
         if now - self._began >= SERVED_SECONDS_MIN:
             self._served()
 
-    def _watch(self) -> None:
+    async def _watch(self) -> None:
         while not self._ended.is_set():
             since = self._waiting_since
             left = OVERDUE_SECONDS - (0 if since is None else time.monotonic() - max(since, self._probed))
             if left > 0:
-                self._ended.wait(left)
-            elif self._stays_silent(since):
+                await self._runtime.wait(self._ended, left)
+            elif await self._stays_silent(since):
                 self.has_expired = True
                 self._stream.cancel()
                 return
 
-    def _stays_silent(self, since: float | None) -> bool:
+    async def _stays_silent(self, since: float | None) -> bool:
         """It counts from now, so a pause of this process cannot use up the whole limit."""
         now = time.monotonic()
         end = now + self.limit - OVERDUE_SECONDS
-        if not self._has_heartbeats and self._probe(end - now):
+        if not self._has_heartbeats and await self._probe(end - now):
             self._heard(now - OVERDUE_SECONDS)
             self._probed = time.monotonic()
             return False
         while self._waiting_since == since and not self._ended.is_set():
             if (left := end - time.monotonic()) <= 0:
                 return True
-            self._ended.wait(min(left, OVERDUE_SECONDS))
+            await self._runtime.wait(self._ended, min(left, OVERDUE_SECONDS))
         return False

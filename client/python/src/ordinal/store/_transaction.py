@@ -1,11 +1,12 @@
 """Builds transactions."""
 
 import inspect
+from abc import abstractmethod
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from typing import Self, TypeVar
 
-from ._lease import Lease
+from ._lease import BaseLease
 from ._pools import Demand, checked_amount, write_amounts
 from ._values import Committed, Data, Range, Row, encode, millis, read_refusal
 from ._view import Position, View
@@ -16,11 +17,11 @@ INT64_MAX = 2**63 - 1
 T = TypeVar("T")
 
 
-def _id_of(lease: Lease | int) -> int:
+def _id_of(lease: BaseLease | int) -> int:
     return lease if isinstance(lease, int) else lease.id
 
 
-def _put(key: Data, value: Data, lease: Lease | int | None, ttl: float | None) -> Message:
+def _put(key: Data, value: Data, lease: BaseLease | int | None, ttl: float | None) -> Message:
     if lease is not None and ttl is not None:
         raise ValueError(f"{key!r} has both a lease and a ttl; leave one out")
     put = message("Put", value=encode(value))
@@ -39,6 +40,8 @@ def _demand(demand: Demand) -> Message:
         pools=list(map(encode, demand.pools)),
         forced=demand.is_forced or None,
         distinct=demand.count if demand.count > 1 else None,
+        reserving=demand.is_reserving or None,
+        exclusive=demand.is_exclusive or None,
     )
 
 
@@ -60,12 +63,12 @@ class Writes:
         self._affected_keys: set[bytes] = set()
         self._is_closed = False
 
-    def put(self, key: Data, value: Data, *, lease: Lease | int | None = None, ttl: float | None = None) -> Self:
+    def put(self, key: Data, value: Data, *, lease: BaseLease | int | None = None, ttl: float | None = None) -> Self:
         """Sets a value. The key is deleted when `lease` ends, or after `ttl` seconds."""
         return self._write(key, put=_put(key, value, lease, ttl))
 
     def allocate(
-        self, key: Data, value: Data, *demands: Demand, lease: Lease | int | None = None, ttl: float | None = None
+        self, key: Data, value: Data, *demands: Demand, lease: BaseLease | int | None = None, ttl: float | None = None
     ) -> Self:
         """Puts a value, frees the allocations that its key had, and makes one for each demand.
 
@@ -74,9 +77,17 @@ class Writes:
         """
         return self._write(key, allocate={"put": _put(key, value, lease, ttl), "demands": self._demands(demands)})
 
-    def reallocate(self, key: Data, *demands: Demand) -> Self:
-        """Replaces all allocations of a row, and keeps its value, lease and deadline. A missing row is refused."""
-        return self._write(key, reallocate={"demands": self._demands(demands)})
+    def reallocate(self, key: Data, *demands: Demand, replacing: Range | Data | None = None) -> Self:
+        """Replaces the allocations of a row, and keeps its value, lease and deadline. A missing row is refused.
+
+        With `replacing`, it frees only the allocations from the pools of that range or prefix. The others follow the
+        new ones, and need no right.
+        """
+        reallocate = message("Reallocate", demands=self._demands(demands))
+        if replacing is not None:
+            pools = Range.of(replacing)
+            reallocate.replaced.start, reallocate.replaced.end = pools.start, pools.end
+        return self._write(key, reallocate=reallocate)
 
     def update(self, key: Data, value: Data) -> Self:
         """Replaces the value of a row, and keeps its lease, deadline and allocations. A missing row is refused."""
@@ -127,7 +138,7 @@ class Writes:
         """Changes a counter. Additions do not conflict, and are refused only at a bound."""
         return self._write(key, add={"delta": delta})
 
-    def claim(self, key: Data, delta: int, lease: Lease | int) -> Self:
+    def claim(self, key: Data, delta: int, lease: BaseLease | int) -> Self:
         """Changes a counter until the lease ends."""
         return self._write(key, claim={"delta": delta, "lease": _id_of(lease)})
 
@@ -146,7 +157,7 @@ class Writes:
     def require_at_most(self, key: Data, value: int) -> Self:
         return self._require(key=encode(key), counter_at_most=value)
 
-    def require_lease(self, lease: Lease | int) -> Self:
+    def require_lease(self, lease: BaseLease | int) -> Self:
         """Requires that the lease has not ended. That fences a holder who was paused."""
         return self._require(lease_alive=_id_of(lease))
 
@@ -175,16 +186,11 @@ class Writes:
             raise ValueError("the body of this transaction has returned, so nothing more commits; write in the body")
 
 
-class Transaction(Writes, View):
-    """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
+class BaseTransaction(Writes):
+    """The writes, alternatives and labels of a transaction, and the keys that it has read."""
 
-    It cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
-    With `at_least`, it consists of calls of `one_of`, and commits if at least that number succeed.
-    """
-
-    def __init__(self, view: View | None = None, *, at_least: int | None = None) -> None:
+    def __init__(self, at_least: int | None) -> None:
         super().__init__()
-        self._view = view
         self._at_least = at_least
         self._read_keys: set[bytes] = set()
         self._read_ranges: set[Range] = set()
@@ -192,30 +198,17 @@ class Transaction(Writes, View):
         self._labels: dict[str, str] = {}
 
     @property
-    def position(self) -> Position:
-        return self._source.position
+    @abstractmethod
+    def position(self) -> Position: ...
 
     @property
     def is_read_only(self) -> bool:
         return not (self._alternative.guards or self._alternative.operations or self._choices)
 
-    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
-        wanted = set(map(encode, keys))
-        self._require_unwritten(wanted)
-        self._read_keys |= wanted
-        return {key: _unless_deleted(self._deleted_holders, row) for key, row in self._source.get_all(wanted).items()}
-
-    def scan(self, keys: Range | Data) -> Iterator[Row]:
-        range = Range.of(keys)
-        self._require_unwritten([range.start, *(key for key in self._written_keys if key in range)])
-        self._read_ranges.add(range)
-        rows = self._source.scan(range)
-        return map(partial(_unless_deleted, tuple(self._deleted_holders)), rows) if self._deleted_holders else rows
-
     def one_of(self, *alternatives: Writes) -> Self:
         """Takes the first alternative whose guards and bounds hold, after the transaction's own writes."""
         self._require_open()
-        if any(isinstance(each, Transaction) for each in alternatives):
+        if any(isinstance(each, BaseTransaction) for each in alternatives):
             raise TypeError("an alternative cannot be a Transaction; build it with Writes()")
         self._choices.append(message("Group", alternatives=[each._alternative for each in alternatives]))
         for each in alternatives:
@@ -232,15 +225,60 @@ class Transaction(Writes, View):
         return self
 
     @property
-    def _source(self) -> View:
-        if self._view is None:
-            raise ValueError("this transaction has no view to read from; use client.transact, or give it a snapshot")
-        return self._view
+    def _has_read(self) -> bool:
+        return bool(self._read_keys or self._read_ranges)
+
+    def _note_keys(self, keys: Iterable[Data]) -> set[bytes]:
+        wanted = set(map(encode, keys))
+        self._require_unwritten(wanted)
+        self._read_keys |= wanted
+        return wanted
+
+    def _note_range(self, keys: Range | Data) -> Range:
+        range = Range.of(keys)
+        self._require_unwritten([range.start, *(key for key in self._written_keys if key in range)])
+        self._read_ranges.add(range)
+        return range
+
+    def _row_check(self) -> Callable[[Row], Row]:
+        """Returns a function that refuses the rows that the transaction has deleted so far."""
+        return partial(_unless_deleted, tuple(self._deleted_holders))
 
     def _require_unwritten(self, keys: Iterable[bytes]) -> None:
         for key in keys:
             if key in self._written_keys or any(key in range for range in self._written_ranges):
                 raise ValueError(f"the transaction has written {key!r}, and would read its old state; read it first")
+
+
+class Transaction(BaseTransaction, View):
+    """Records its reads from `view`, and buffers its writes. It commits only if nothing that it has read has changed.
+
+    It cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
+    With `at_least`, it consists of calls of `one_of`, and commits if at least that number succeed.
+    """
+
+    def __init__(self, view: View | None = None, *, at_least: int | None = None) -> None:
+        super().__init__(at_least)
+        self._view = view
+
+    @property
+    def position(self) -> Position:
+        return self._source.position
+
+    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        wanted, check = self._note_keys(keys), self._row_check()
+        return {key: check(row) for key, row in self._source.get_all(wanted).items()}
+
+    def scan(self, keys: Range | Data) -> Iterator[Row]:
+        range = self._note_range(keys)
+        rows = self._source.scan(range)
+        return map(self._row_check(), rows) if self._deleted_holders else rows
+
+    @property
+    def _source(self) -> View:
+        if self._view is None:
+            raise ValueError("this transaction has no view to read from; use client.transact, or give it a snapshot")
+        return self._view
 
 
 def _is_generator_on(value: object, transaction: Transaction) -> bool:
@@ -263,19 +301,18 @@ def run_body(body: Callable[[Transaction], T], transaction: Transaction) -> T:
     if is_lazy or inspect.iscoroutine(value) or inspect.isasyncgen(value):
         raise TypeError(
             f"the body has returned {value!r}, which would run after the commit; give a function without async and "
-            "yield. Under asyncio, call asyncio.to_thread(client.transact, body)"
+            "yield. Under asyncio, use AsyncClient"
         )
     return value
 
 
-def write_request(source: Transaction) -> Message:
+def write_request(source: BaseTransaction) -> Message:
     """Returns the `CommitRequest`. The transaction's own reads and writes are its first group."""
     request = message("CommitRequest")
     transaction = request.transaction
-    has_read = bool(source._read_keys or source._read_ranges)
-    if has_read:
+    if source._has_read:
         transaction.read_order, transaction.history = source.position
-    if has_read or source._alternative.ByteSize():
+    if source._has_read or source._alternative.ByteSize():
         if source._at_least is not None:
             raise ValueError("a transaction with at_least cannot read or write by itself; put everything into one_of")
         transaction.groups.add(

@@ -17,6 +17,11 @@ def encode(data: Data) -> bytes:
     return data.encode() if isinstance(data, str) else data
 
 
+def text_of(key: Data) -> str:
+    """Returns a key for a message."""
+    return encode(key).decode(errors="backslashreplace")
+
+
 def millis(seconds: float) -> int:
     if not 0 < seconds < math.inf:
         raise ValueError(f"the time is {seconds}; give seconds above 0")
@@ -114,6 +119,10 @@ class UnmetDemand:
 
     `exhausted`, `closed` and `missing` count the candidates, over all alternatives that failed on a demand. `taken` is
     how much of the exhausted dimension the transaction itself had already taken.
+
+    Of the exhausted candidates, `too_small` would not fit even if they were empty, and `reserved` others have a
+    reservation. `needed` and `capacity` are those of the refusal's pool and dimension. These four need feature level
+    0.9, and do not count for equality.
     """
 
     row: bytes
@@ -123,13 +132,22 @@ class UnmetDemand:
     closed: int
     missing: int
     taken: int
+    too_small: int = field(default=0, compare=False)
+    reserved: int = field(default=0, compare=False)
+    needed: int = field(default=0, compare=False)
+    capacity: int = field(default=0, compare=False)
+
+    @property
+    def never_fits(self) -> bool:
+        """Whether every candidate is missing or too small, so that waiting does not help."""
+        return not self.closed and self.exhausted == self.too_small
 
 
 @dataclass(frozen=True, slots=True)
 class Refusal:
     """A check that has failed. `kind` is a name of `Refusal.Kind` in transaction.proto, such as WRITE or BOUND.
 
-    For a pool it is a name of `PoolProblem`, such as POOL_EXHAUSTED. `dimension` then says what falls short, and
+    For a pool it is a name of `PoolProblem`, such as POOL_EXHAUSTED. `dimension` then says what falls short.
     `text` is the store's explanation. `present` is the counter's value, or the number that `PoolProblem` describes.
     For POOL_IN_USE, `holders` has up to three of the rows. Only the first four fields count for equality.
     """
@@ -165,9 +183,18 @@ class Committed:
 def read_row(row: Message, modified_at: int) -> Row:
     if row.HasField("counter"):
         return Row(row.key, Counter(row.counter.value, row.counter.low, row.counter.high), modified_at)
-    allocations = tuple(Allocation(each.pool, read_amounts(each.amounts)) for each in row.allocations)
+    allocations = tuple(map(_read_allocation, row.allocations))
     lease = row.lease if row.lease > 0 else None
     return Row(row.key, row.value, modified_at, allocations, row.is_pool, row.HasField("value"), lease)
+
+
+def _read_allocation(allocation: Message) -> Allocation:
+    return Allocation(allocation.pool, read_amounts(allocation.amounts), _name_of(allocation, "kind"))
+
+
+def _name_of(message: Message, field: str) -> str:
+    kind = message.DESCRIPTOR.fields_by_name[field].enum_type.values_by_number.get(getattr(message, field))
+    return str(kind.name) if kind else "KIND_UNSPECIFIED"
 
 
 def read_record(record: Message) -> Record:
@@ -176,10 +203,8 @@ def read_record(record: Message) -> Record:
 
 
 def read_refusal(refusal: Message) -> Refusal:
-    name = "pool_problem" if refusal.pool_problem else "kind"
-    kind = refusal.DESCRIPTOR.fields_by_name[name].enum_type.values_by_number.get(getattr(refusal, name))
     return Refusal(
-        kind.name if kind else "KIND_UNSPECIFIED",
+        _name_of(refusal, "pool_problem" if refusal.pool_problem else "kind"),
         refusal.key,
         refusal.shortfall,
         refusal.dimension,
@@ -191,6 +216,5 @@ def read_refusal(refusal: Message) -> Refusal:
 
 
 def _read_unmet(unmet: Message) -> UnmetDemand:
-    return UnmetDemand(
-        unmet.row, unmet.demand, unmet.alternative, unmet.exhausted, unmet.closed, unmet.missing, unmet.taken
-    )
+    counts = unmet.exhausted, unmet.closed, unmet.missing, unmet.taken, unmet.too_small, unmet.reserved
+    return UnmetDemand(unmet.row, unmet.demand, unmet.alternative, *counts, unmet.lack.needed, unmet.lack.capacity)

@@ -1,13 +1,13 @@
 """Reads at one order ID."""
 
-import threading
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from ._forks import refuse_inherited
 from ._hot_keys import HotKeys
 from ._replicas import Replicas
+from ._runtime import Work, finish
 from ._values import Data, Range, Row, encode, read_row
 from ._wire import Message, message
 
@@ -44,69 +44,93 @@ class View(ABC):
         """Yields the rows of a range or prefix, ascending by key."""
 
 
-def find_position(replicas: Replicas, order: int | None) -> Position:
+async def find_position(replicas: Replicas, order: int | None) -> Position:
     """Returns that of a retained order ID, or of the latest, linearizably."""
-    reply = replicas.call("Store/FindMoment", message("FindMomentRequest", order=order))
+    reply = await replicas.call("Store/FindMoment", message("FindMomentRequest", order=order))
     return Position(reply.found.order, reply.history)
 
 
-def list_holders(replicas: Replicas, pool: bytes, rows: Range) -> Iterator[Row]:
-    request = message("ListHoldersRequest", pool=pool, range={"start": rows.start, "end": rows.end})
-    while True:
+class Pages:
+    """The rows of a reply that comes in pages."""
+
+    def __init__(self, fetch: Callable[[Message], Work[Message]], request: Message) -> None:
+        self._fetch = fetch
+        self._request = request
+        self.has_more = True
+
+    async def next(self) -> Iterator[Row]:
         refuse_inherited()
-        page = replicas.call("Store/ListHolders", request)
-        yield from (read_row(row, row.modified_at) for row in page.rows)
-        if not page.HasField("continuation"):
-            return
-        request.continuation, request.history = page.continuation, page.history
+        page = await self._fetch(self._request)
+        self.has_more = page.HasField("continuation")
+        self._request.continuation, self._request.history = page.continuation, page.history
+        return (read_row(row, row.modified_at) for row in page.rows)
 
 
-class Snapshot(View):
+def rows_of(pages: Pages) -> Iterator[Row]:
+    while pages.has_more:
+        yield from finish(pages.next())
+
+
+def list_holders(replicas: Replicas, pool: Data, rows: Range | Data) -> Pages:
+    range = Range.of(rows)
+    request = message("ListHoldersRequest", pool=encode(pool), range={"start": range.start, "end": range.end})
+    return Pages(lambda request: replicas.call("Store/ListHolders", request), request)
+
+
+class Reader:
     """Reads from the store. Without a position, its first read is linearizable and gives it one.
 
     That read waits for its turn if it names a `hot` key.
     """
 
     def __init__(self, replicas: Replicas, position: Position | None = None, hot: HotKeys | None = None) -> None:
+        self.known_position = position
         self._hot = hot
         self._replicas = replicas
-        self._position = position
-        self._first_read = threading.Lock()
+        self._first_read = replicas.runtime.mutex()
 
-    @property
-    def position(self) -> Position:
+    async def position(self) -> Position:
         refuse_inherited()
-        with self._first_read:
-            self._position = self._position or find_position(self._replicas, None)
-            return self._position
+        async with self._first_read:
+            self.known_position = self.known_position or await find_position(self._replicas, None)
+            return self.known_position
 
-    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
-        wanted = sorted(set(map(encode, keys)))
-        parts = (wanted[at : at + KEYS_A_REQUEST] for at in range(0, len(wanted), KEYS_A_REQUEST))
-        return {row.key: row for part in parts for row in self._rows(message("ReadRequest", keys=part))}
+    async def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        wanted, found = sorted(set(map(encode, keys))), {}
+        for at in range(0, len(wanted), KEYS_A_REQUEST):
+            pages = Pages(self._page, message("ReadRequest", keys=wanted[at : at + KEYS_A_REQUEST]))
+            while pages.has_more:
+                found.update({row.key: row for row in await pages.next()})
+        return found
 
-    def scan(self, keys: Range | Data) -> Iterator[Row]:
+    def scan(self, keys: Range | Data) -> Pages:
         range = Range.of(keys)
-        return self._rows(message("ReadRequest", range={"start": range.start, "end": range.end}))
+        return Pages(self._page, message("ReadRequest", range={"start": range.start, "end": range.end}))
 
-    def _rows(self, request: Message) -> Iterator[Row]:
-        while True:
-            page = self._page(request)
-            yield from (read_row(row, row.modified_at) for row in page.rows)
-            if not page.HasField("continuation"):
-                return
-            request.continuation = page.continuation
-
-    def _page(self, request: Message) -> Message:
-        refuse_inherited()
-        with self._first_read:
-            if self._position is None:
+    async def _page(self, request: Message) -> Message:
+        async with self._first_read:
+            if self.known_position is None:
                 request.linearizable.SetInParent()
                 if self._hot and (turn := self._hot.turn(request.keys)):
                     request.turn.CopyFrom(turn)
-                page = self._replicas.call("Store/Read", request)
-                self._position = Position(page.order, page.history)
+                page = await self._replicas.call("Store/Read", request)
+                self.known_position = Position(page.order, page.history)
                 return page
         request.ClearField("turn")
-        request.at, request.history = self._position
-        return self._replicas.call("Store/Read", request)
+        request.at, request.history = self.known_position
+        return await self._replicas.call("Store/Read", request)
+
+
+class Snapshot(View):
+    def __init__(self, reader: Reader) -> None:
+        self._reader = reader
+
+    @property
+    def position(self) -> Position:
+        return finish(self._reader.position())
+
+    def get_all(self, keys: Iterable[Data]) -> dict[bytes, Row]:
+        return finish(self._reader.get_all(list(keys)))
+
+    def scan(self, keys: Range | Data) -> Iterator[Row]:
+        return rows_of(self._reader.scan(keys))
