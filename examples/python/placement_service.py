@@ -10,14 +10,12 @@ fleet/task/JOB/INDEX  STATE NODE, where STATE is running, migrating, stopping or
 
 import json
 import time
-from collections.abc import Iterable
 from dataclasses import asdict, dataclass
-from itertools import islice
 
-from ordinal.store import Allocation, Client, Demand, Lease, RefusedError, Row, StoreError, Transaction, View, Writes
+from ordinal.store import Client, Demand, Lease, Placer, RefusedError, Row, StoreError, Task, Transaction, View, Writes
 
 NODE, GPU, ALIVE, QUOTA, JOB, TASK = (f"fleet/{kind}/" for kind in ("node", "gpu", "alive", "quota", "job", "task"))
-SPARE_CANDIDATES = 4
+DESTINATIONS_MAX = 5
 VICTIMS_MAX = 8
 
 
@@ -49,16 +47,10 @@ def name_of(key: bytes) -> str:
     return key.decode().split("/")[2]
 
 
-def again(allocations: Iterable[Allocation]) -> list[Demand]:
-    """Asks for what a row already holds. Even a closed or overcommitted pool grants that."""
-    return [Demand(each.amounts, [each.pool]) for each in allocations]
-
-
-def settle(transaction: Transaction, task: Row, node: str) -> None:
-    """Ends a migration on one of its two machines, and frees the other."""
-    quota, *machines = task.allocations
-    kept = again([quota, *(each for each in machines if name_of(each.pool) == node)])
-    transaction.reallocate(task.key, *kept).update(task.key, f"running {node}")
+def again(task: Row, node: str) -> list[Demand]:
+    """Asks for what a row already holds of its quota and a machine. Even a closed or overcommitted pool grants that."""
+    held = [each for each in task.allocations if name_of(each.pool) == node or each.pool.startswith(QUOTA.encode())]
+    return [Demand(each.amounts, [each.pool]) for each in held]
 
 
 @dataclass(frozen=True)
@@ -104,7 +96,7 @@ class Fleet:
         def release_source(transaction: Transaction) -> None:
             row = transaction.get(TASK + task)
             if row and row.text == f"migrating {node}":
-                settle(transaction, row, node)
+                transaction.reallocate(row.key, *again(row, node)).update(row.key, f"running {node}")
 
         self.client.transact(release_source)
 
@@ -112,11 +104,12 @@ class Fleet:
 class Round:
     """One pass over a view. The view may be stale, because the store checks every decision again."""
 
-    def __init__(self, client: Client, view: View) -> None:
-        self.client, self.view = client, view
+    def __init__(self, client: Client, placer: Placer, view: View) -> None:
+        self.client, self.placer, self.view = client, placer, view
         self.nodes = {name_of(row.key): row.pool for row in view.scan(NODE)}
         self.gpus = {node: {row.key: row.pool for row in view.scan(f"{GPU}{node}/")} for node in self.nodes}
-        self.jobs = {name_of(row.key): Job(**json.loads(row.text)) for row in view.scan(JOB)}
+        self.specs = {name_of(row.key): row.text for row in view.scan(JOB)}
+        self.jobs = {name: Job(**json.loads(spec)) for name, spec in self.specs.items()}
         self.alive = {name_of(row.key) for row in view.scan(ALIVE)}
         self.tasks: dict[str, list[Row]] = {}  # by "STATE NODE"
         for row in view.scan(TASK):
@@ -131,8 +124,8 @@ class Round:
                 self.clear(node)
         for name, job in sorted(self.jobs.items(), key=lambda each: -each[1].priority):
             missing = [key for index in range(job.tasks) if not self.view.get(key := f"{TASK}{name}/{index}")]
-            if missing and (nodes := self.candidates(job, len(missing))):
-                self.place(name, missing, nodes)
+            if missing and (nodes := set(self.candidates(job))):
+                self.placer.place(*(self.task(name, key, nodes) for key in missing)).result()
             elif len(missing) == 1:
                 self.preempt(name, missing[0])
 
@@ -141,28 +134,32 @@ class Round:
         arriving = self.tasks.get(f"migrating {node}", [])
         transaction = self.unless_changed(ALIVE + node, NODE + node, *(task.key for task in arriving))
         for task in arriving:
-            settle(transaction, task, name_of(task.allocations[1].pool))
+            source = next(name_of(each.pool) for each in task.allocations if each.pool.startswith(NODE.encode()))
+            transaction.reallocate(task.key, *again(task, source)).update(task.key, f"running {source}")
         self.commit(transaction.delete_holders(NODE + node, TASK).delete(NODE + node).delete_range(f"{GPU}{node}/"))
 
-    def place(self, name: str, tasks: list[str], nodes: list[str]) -> None:
-        """Places all tasks or none. One alternative for each machine keeps a task's CPUs and GPUs together."""
+    def task(self, name: str, key: str, nodes: set[str]) -> Task:
         job = self.jobs[name]
-        transaction = self.unless_changed(JOB + name, *tasks)
-        for task in tasks:
-            transaction.one_of(
-                *(Writes().allocate(task, f"running {to}", job.quota, *self.needs(job, to)) for to in nodes)
-            )
-        self.commit(transaction)
+        return Task(
+            key,
+            lambda node: f"running {name_of(node)}",
+            {"cpu": job.cpus},
+            where=lambda node: name_of(node) in nodes,
+            rank=lambda node, pool: (pool.free["cpu"], node),
+            also=[job.quota],
+            on_machine=lambda node: self.needs(job, name_of(node))[1:],
+            writes=Writes().require_value(JOB + name, self.specs[name]),
+        )
 
     def evacuate(self, node: str) -> None:
         """Moves tasks off a draining machine or a failed GPU. They hold both machines until they have arrived."""
         failed = {key for key, gpu in self.gpus[node].items() if gpu.capacity["shares"] == 0}
         for task in self.tasks.get(f"running {node}", []):
             if self.nodes[node].is_closed or any(each.pool in failed for each in task.allocations):
-                job, held = self.job_of(task), again(task.allocations)
+                job, held = self.job_of(task), again(task, node)
                 moves = [
                     Writes().reallocate(task.key, *held, *self.needs(job, to)).update(task.key, f"migrating {to}")
-                    for to in self.candidates(job, 1)
+                    for to in self.candidates(job)[:DESTINATIONS_MAX]
                     if to != node
                 ]
                 if moves:
@@ -189,7 +186,7 @@ class Round:
             writes.reallocate(row.key)
         writes.allocate(task, f"reserved {node}", job.quota, *self.needs(job, node))
         for row in victims:
-            held = [each.forced() for each in again(row.allocations)]
+            held = [each.forced() for each in again(row, node)]
             writes.allocate(row.key, f"stopping {node}", *held, ttl=self.job_of(row).grace_seconds)
         return writes
 
@@ -203,12 +200,10 @@ class Round:
         nodes = [node for node in self.alive if not self.nodes[node].is_closed and len(self.gpus[node]) >= job.gpus]
         return sorted(nodes, key=lambda node: (self.nodes[node].free["cpu"], node))
 
-    def candidates(self, job: Job, tasks: int) -> list[str]:
-        def fits(node: str) -> bool:
-            gpus = sum(gpu.fits({"shares": job.shares}) for gpu in self.gpus[node].values())
-            return gpus >= job.gpus and self.nodes[node].fits({"cpu": job.cpus})
-
-        return list(islice(filter(fits, self.usable(job)), tasks + SPARE_CANDIDATES))
+    def candidates(self, job: Job) -> list[str]:
+        nodes = [node for node in self.usable(job) if self.nodes[node].fits({"cpu": job.cpus})]
+        share = {"shares": job.shares}
+        return [node for node in nodes if sum(gpu.fits(share) for gpu in self.gpus[node].values()) >= job.gpus]
 
     def needs(self, job: Job, node: str) -> list[Demand]:
         gpus = [Demand({"shares": job.shares}, list(self.gpus[node])).distinct(job.gpus)] if job.gpus else []
@@ -231,12 +226,12 @@ class Round:
 
 
 if __name__ == "__main__":
-    with Client(name="placement-service") as client, client.mirror("fleet/") as mirror:
+    with Client(name="placement-service") as client, client.mirror("fleet/") as mirror, client.placer(NODE) as placer:
         print("scheduling", flush=True)
         while True:
             view = mirror.view()
             try:
-                Round(client, view).run()
+                Round(client, placer, view).run()
                 mirror.wait_for(view.order + 1)
             except StoreError as error:  # Even after an unknown outcome, deciding again is safe.
                 print(f"retrying: {error}", flush=True)

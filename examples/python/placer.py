@@ -9,12 +9,11 @@ import argparse
 import random
 import sys
 
-from ordinal.store import Client, Demand, RefusedError, StoreError, Transaction
+from ordinal.store import Client, RefusedError, Row, StoreError, Task, Transaction, Writes
 
 ROOT = "placer"
 NODE_CPUS = 32
-CANDIDATES = 3
-TASKS_A_SNAPSHOT = 20
+TASKS_A_ROUND = 20
 
 
 def key(kind: str, name: str) -> str:
@@ -35,51 +34,29 @@ def fill(client: Client, nodes: int, tasks: int) -> None:
     print(f"nodes: {nodes}, waiting tasks: {tasks}")
 
 
-def snapshot(client: Client) -> tuple[dict[str, int], dict[str, int]]:
-    """Returns the free CPUs by open node, and the needed CPUs by waiting task."""
-    free, waiting = {}, {}
-    for row in client.scan(f"{ROOT}/"):
-        match row.key.decode().split("/"):
-            case [_, "node", node] if not row.pool.is_closed:
-                free[node] = row.pool.free.get("cpu", 0)
-            case [_, "waiting", task]:
-                waiting[task] = int(row.value)
-    return free, waiting
-
-
-def placement(task: str, cpus: int, nodes: list[str], copy: str) -> Transaction:
-    """Moves a task that still waits to the first of the nodes that still has enough capacity."""
-    waiting = key("waiting", task)
-    demand = Demand({"cpu": cpus}, [key("node", node) for node in nodes])
-    return Transaction().require_exists(waiting).delete(waiting).allocate(key("placed", task), copy, demand)
+def task_of(waiting: Row, copy: str) -> Task:
+    """The task leaves the queue in the transaction that places it."""
+    dequeue = Writes().require_exists(waiting.key).delete(waiting.key)
+    placed = waiting.key.replace(b"/waiting/", b"/placed/", 1)
+    return Task(placed, copy, {"cpu": int(waiting.value)}, rank=lambda _, node: node.free["cpu"], writes=dequeue)
 
 
 def place(client: Client, copy: str) -> None:
     """Puts each task on the fullest node with enough capacity, until no waiting task fits."""
-    placed = refused = 0
-    while True:
-        free, waiting = snapshot(client)
-        most = max(free.values(), default=-1)
-        fitting = [task for task, cpus in waiting.items() if cpus <= most]
-        if not fitting:
-            print(f"placed: {placed}, refused: {refused}, without room: {len(waiting)}")
-            return
-        # Copies that took the tasks in the same order would collide on each.
-        for task in random.sample(fitting, min(len(fitting), TASKS_A_SNAPSHOT)):
-            cpus = waiting[task]
-            nodes = sorted((node for node in free if free[node] >= cpus), key=lambda node: free[node])
-            if not nodes:
-                continue
-            try:
-                committed = client.commit(placement(task, cpus, nodes[:CANDIDATES], copy))
-            except RefusedError:
-                refused += 1
-                break  # Another copy was faster, so the snapshot is outdated.
-            [[pool]] = committed.placements.values()
-            node = pool.decode().removeprefix(key("node", ""))
-            free[node] -= cpus
-            placed += 1
-            print(f"{task} on {node} by {copy}", flush=True)
+    placed, refused, unplaced = 0, 0, set[Row]()
+    with client.placer(key("node", "")) as placer:
+        while waiting := [row for row in client.scan(key("waiting", "")) if row not in unplaced]:
+            # Copies that took the tasks in the same order would collide on each.
+            rows = random.sample(waiting, min(len(waiting), TASKS_A_ROUND))
+            for row, call in [(row, placer.place(task_of(row, copy))) for row in rows]:
+                if node := call.result().machine:
+                    placed += 1
+                    print(f"{row.key.decode().split('/')[2]} on {node.decode().split('/')[2]} by {copy}", flush=True)
+                elif call.result().status in ("FULL", "NEVER_FITS") or client.get(row.key) == row:
+                    unplaced.add(row)
+                else:
+                    refused += 1  # Another copy was faster.
+    print(f"placed: {placed}, refused: {refused}, without room: {len(unplaced)}")
 
 
 def main() -> None:

@@ -43,19 +43,19 @@ def expect(fleet: Fleet, node: str, tasks: dict[str, str]) -> None:
 
 def pools_of(fleet: Fleet, task: str) -> list[str]:
     row = fleet.client.get(TASK + task)
-    return [each.pool.decode() for each in row.allocations] if row else []
+    return sorted(each.pool.decode() for each in row.allocations) if row else []
 
 
 def shrink_and_migrate(fleet: Fleet) -> None:
     fleet.submit("train", Job("ml", cpus=4, gpus=2, shares=500))
     expect(fleet, "a", {"train/0": "running a"})
-    assert pools_of(fleet, "train/0") == [QUOTA + "ml", NODE + "a", GPU + "a/0", GPU + "a/1"]
+    assert pools_of(fleet, "train/0") == [GPU + "a/0", GPU + "a/1", NODE + "a", QUOTA + "ml"]
     fleet.resize("a", 2)
     fleet.report_failed_gpu("a", 1)
     for node in "ab":
         expect(fleet, node, {"train/0": "migrating b"})
     fleet.report_arrived("train/0", "b")
-    assert pools_of(fleet, "train/0") == [QUOTA + "ml", NODE + "b", GPU + "b/0", GPU + "b/1"]
+    assert pools_of(fleet, "train/0") == [GPU + "b/0", GPU + "b/1", NODE + "b", QUOTA + "ml"]
     fleet.finish("train")
 
 
@@ -138,8 +138,9 @@ def fleet(client: Client) -> Iterator[Fleet]:
 
 def schedule(fleet: Fleet) -> Counter[str]:
     """Runs two rounds, and counts the states of the tasks that hold the machine a."""
-    for _ in range(2):
-        Round(fleet.client, fleet.client.snapshot()).run()
+    with fleet.client.placer(NODE) as placer:
+        for _ in range(2):
+            Round(fleet.client, placer, fleet.client.snapshot()).run()
     return Counter(fleet.tasks_on("a").values())
 
 

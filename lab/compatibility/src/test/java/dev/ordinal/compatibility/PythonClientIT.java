@@ -1,5 +1,6 @@
 package dev.ordinal.compatibility;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.local.LocalCluster;
@@ -10,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Python package uses real replicas. */
 class PythonClientIT {
@@ -27,6 +30,25 @@ class PythonClientIT {
         pytest.environment().put("ORDINAL_TEST_ADDRESSES", cluster.addresses().getFirst());
         assertThat(Program.run(0, pytest)).contains(" passed").doesNotContain(" skipped");
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSchedulerAndTheAsyncioClientSurviveTheLeader(boolean isRecent) throws Exception {
+    Python.requireDebian();
+    String interpreter = isRecent ? Python.recent() : Python.DEBIAN;
+    LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, 3);
+    try (LocalCluster cluster = LocalCluster.start(Ordinal.launcher(), layout, false)) {
+      ProcessBuilder pytest =
+          Python.of(Python.PACKAGE, interpreter, "-m", "pytest", "-q", "-m", "failover");
+      String replicas =
+          cluster.replicas().stream()
+              .map(replica -> replica.node() + "=" + replica.pid())
+              .collect(joining(","));
+      pytest.environment().put("ORDINAL_TEST_ADDRESSES", String.join(",", cluster.addresses()));
+      pytest.environment().put("ORDINAL_TEST_REPLICAS", replicas);
+      assertThat(Program.run(0, pytest)).contains(" passed").doesNotContain(" skipped");
     }
   }
 
