@@ -197,6 +197,13 @@ final class FamilyFiles {
     copyBlobs(usual);
   }
 
+  /** Removes the deleted rows, even from the memtables, if the disk has space for a rewrite. */
+  void dropTombstones() throws RocksDBException {
+    if (hasRoomFor(tables().stream().mapToLong(SstFileMetaData::size).sum())) {
+      compact(null, null, BottommostLevelCompaction.kForceOptimized);
+    }
+  }
+
   /** Whether the last purge lacked room that the disk has now. */
   boolean canResumePurge() {
     return awaitedBytes > 0 && hasRoomFor(awaitedBytes);

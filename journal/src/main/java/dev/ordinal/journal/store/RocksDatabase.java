@@ -258,7 +258,10 @@ final class RocksDatabase implements StateDatabase {
     try {
       // The default family is always empty.
       return new RocksCursor(
-          lacks(family) ? database.getDefaultColumnFamily() : handle(family), end, isBulk);
+          lacks(family) ? database.getDefaultColumnFamily() : handle(family),
+          end,
+          isBulk,
+          family == StateFamily.HOLDERS ? new TombstoneMeter(database) : null);
     } catch (RuntimeException e) {
       closeGuard.leave();
       throw e;
@@ -269,8 +272,14 @@ final class RocksDatabase implements StateDatabase {
     private final @Nullable Slice bound;
     private final ReadOptions bounded = new ReadOptions();
     private final RocksIterator rows;
+    private final @Nullable TombstoneMeter formerHolders;
 
-    private RocksCursor(ColumnFamilyHandle family, byte @Nullable [] end, boolean isBulk) {
+    private RocksCursor(
+        ColumnFamilyHandle family,
+        byte @Nullable [] end,
+        boolean isBulk,
+        @Nullable TombstoneMeter formerHolders) {
+      this.formerHolders = formerHolders;
       if (isBulk) {
         bounded.setFillCache(false).setReadaheadSize(READAHEAD_BYTES);
       }
@@ -323,6 +332,9 @@ final class RocksDatabase implements StateDatabase {
 
     @Override
     public void close() {
+      if (formerHolders != null && formerHolders.skipped() >= TombstoneMeter.SKIPPED_MAX) {
+        merger.requestHolderPurge();
+      }
       rows.close();
       bounded.close();
       if (bound != null) {

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,8 @@ final class TableMerger implements AutoCloseable {
 
   /** Purges that were requested and are not over. */
   private final AtomicInteger purges = new AtomicInteger();
+
+  private final AtomicBoolean isHolderPurgeWanted = new AtomicBoolean();
 
   private volatile @Nullable Exception failure;
 
@@ -88,6 +91,12 @@ final class TableMerger implements AutoCloseable {
     request();
   }
 
+  /** Starts a round that also drops the deleted entries of the index of holders. */
+  void requestHolderPurge() {
+    isHolderPurgeWanted.set(true);
+    request();
+  }
+
   boolean isPurging() {
     return purges.get() > 0 && failure == null;
   }
@@ -117,6 +126,10 @@ final class TableMerger implements AutoCloseable {
         if (wanted == 0 && files.canResumePurge()) {
           requestPurge();
         }
+      }
+      if (isHolderPurgeWanted.get() && families.containsKey(StateFamily.HOLDERS)) {
+        files(StateFamily.HOLDERS).dropTombstones();
+        isHolderPurgeWanted.set(false);
       }
       if (wanted > 0) {
         for (StateFamily family : OVERWRITTEN) {
