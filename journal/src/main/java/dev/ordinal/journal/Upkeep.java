@@ -56,6 +56,7 @@ final class Upkeep implements AutoCloseable {
   private long flushingBytes;
 
   private final AtomicBoolean flushWanted = new AtomicBoolean();
+  private final AtomicBoolean isIndexingHolders = new AtomicBoolean();
   private volatile boolean compactionWanted;
 
   /** The feature level when the last flush began. */
@@ -80,6 +81,23 @@ final class Upkeep implements AutoCloseable {
     long nanos = SavePolicy.PERIOD.toNanos();
     var _ = threads.scheduleWithFixedDelay(guarded(this::tick), nanos, nanos, TimeUnit.NANOSECONDS);
     threads.execute(guarded(this::loadIndex));
+    hurryHolderIndex();
+  }
+
+  /** Transactions may be waiting for this index, so it does not pause between two ticks. */
+  private void hurryHolderIndex() {
+    if (!isIndexingHolders.getAndSet(true)) {
+      threads.execute(guarded(this::indexHolders));
+    }
+  }
+
+  private void indexHolders() {
+    store.indexHolders();
+    if (store.isIndexingHolders()) {
+      threads.execute(guarded(this::indexHolders));
+    } else {
+      isIndexingHolders.set(false);
+    }
   }
 
   /** One step at a time, so that saves get their turn. */
@@ -155,6 +173,9 @@ final class Upkeep implements AutoCloseable {
       LOG.atDebug().addKeyValue("slot", slot).log("state flushed");
     }
     saveAndCollect();
+    if (store.isIndexingHolders()) {
+      hurryHolderIndex();
+    }
     if (compactionWanted) {
       store.compact();
       compactionWanted = false;

@@ -27,7 +27,8 @@ final class HolderIndex {
   private final StateDatabase database;
 
   /** The key at which building continues. A restart begins again. */
-  private byte[] next = EMPTY;
+  @SuppressWarnings("VolatileArrayField") // its elements never change
+  private volatile byte[] next = EMPTY;
 
   private volatile boolean isComplete;
 
@@ -68,6 +69,11 @@ final class HolderIndex {
 
   boolean isComplete() {
     return isComplete;
+  }
+
+  /** Whether building has begun, and the state is too large for one step. */
+  boolean isBeingBuilt() {
+    return next.length > 0;
   }
 
   /** Indexes some more rows. Checkpoints keep those up to date from then on. */

@@ -25,7 +25,10 @@ final class HolderReader {
     this.reader = reader;
   }
 
-  /** Validation may ask many times in one slot, so it pays for completing the index only once. */
+  /**
+   * Validation may ask many times in one slot, so it pays for completing the index only once. That
+   * is rare, because the leader holds such transactions back while its own index is incomplete.
+   */
   List<Key> keys(Key pool, KeyRange range, int max) {
     writer.buildHolderIndex(Integer.MAX_VALUE);
     List<Key> keys = new ArrayList<>();
@@ -74,7 +77,7 @@ final class HolderReader {
   private final class Scan implements AutoCloseable {
     private final WriteBuffer unsaved = writer.unsaved();
     private final long order = writer.head().order().order();
-    private final boolean isIndexed = writer.hasHolderIndex();
+    private final boolean isIndexed = writer.holderIndex().isComplete();
     private final Key pool;
     private final List<DirtyKeys.Cursor> dirty;
     private final StateDatabase.Cursor saved;
@@ -84,6 +87,8 @@ final class HolderReader {
 
     /** The candidate at which {@link #saved} stands; null at its end. */
     private @Nullable Key savedKey;
+
+    private long formerHolders;
 
     Scan(Key pool, KeyRange range) {
       this.pool = pool;
@@ -113,6 +118,7 @@ final class HolderReader {
           return key;
         }
         unsaved.keys().countSkipped();
+        formerHolders += isIndexed ? 1 : 0;
       }
       return null;
     }
@@ -148,6 +154,7 @@ final class HolderReader {
 
     @Override
     public void close() {
+      unsaved.keys().countFormerHolders(formerHolders);
       saved.close();
     }
   }

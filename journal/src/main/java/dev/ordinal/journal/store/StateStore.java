@@ -58,6 +58,14 @@ public interface StateStore extends StateView, AutoCloseable {
   /** Returns a page of the {@link #holders} at the last order ID, with their values. */
   HolderPage holderPage(Key pool, KeyRange rows, PageLimit limit);
 
+  /** Whether the index of holders is being built, so that {@link #holders} would wait for it. */
+  default boolean isIndexingHolders() {
+    return false;
+  }
+
+  /** Continues to build that index for a moment, if it is incomplete. Any thread may call it. */
+  default void indexHolders() {}
+
   /** Counts the keys in {@code range} at {@code order}, without reading values. */
   long count(KeyRange range, long order);
 

@@ -20,9 +20,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** A few tasks move between a few pools, and often return to a pool that they have left. */
 class HolderIndexTest {
@@ -110,6 +115,105 @@ class HolderIndexTest {
       } while (!writer.isDone());
       writer.join();
     }
+  }
+
+  @Test
+  void aStateTellsWhileItsIndexIsBeingBuilt() {
+    random.allowPools();
+    RowStateStore store = formatted();
+    store.write(slotOf(100, _ -> heldIn(POOLS.getFirst()), 0));
+    store.checkpoint();
+
+    store.indexHolders();
+    assertThat(store.isIndexingHolders()).isTrue();
+    while (store.isIndexingHolders()) {
+      store.indexHolders();
+    }
+
+    int writes = database.writes().size();
+    assertThat(store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, 200)).hasSize(100);
+    assertThat(database.writes()).hasSize(writes);
+  }
+
+  @Test
+  void listingsSoonStopPassingTheRowsThatHaveLeftAPool(@TempDir Path dir) throws RocksDBException {
+    random.allowPools();
+    Path state = dir.resolve("state");
+    int rows = TombstoneMeter.SKIPPED_MAX;
+    RocksStateStore.format(state, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    try (RocksStateStore store = RocksStateStore.open(state, RandomSlots.OWNER, StateMemory.SMALL);
+        Options options = new Options().setCreateIfMissing(true);
+        RocksDB counting = RocksDB.open(options, dir.resolve("counting").toString())) {
+      Changes placing = slotOf(rows, _ -> heldIn(POOLS.getFirst()), 0);
+      store.write(placing);
+      store.checkpoint();
+      store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, 1);
+      long placed = placing.records().getLast().order();
+      store.write(
+          slotOf(rows, i -> i % 2 == 0 ? KeyState.DELETED : heldIn(POOLS.getLast()), placed));
+      store.checkpoint();
+
+      assertThat(skippedByListing(store, counting)).isEqualTo(rows);
+      while (skippedByListing(store, counting) > 0) {
+        Thread.onSpinWait(); // until the compaction in the background has ended
+      }
+    }
+  }
+
+  @Test
+  void rowsThatHaveMovedAwayBringACheckpointForward() {
+    random.allowPools();
+    RowStateStore.format(database, RandomSlots.CLUSTER, RandomSlots.INITIAL);
+    RowStateStore store = new RowStateStore(database, StateMemory.SMALL);
+    Changes placing = slotOf(3_000, _ -> heldIn(POOLS.getFirst()), 0);
+    store.write(placing);
+    store.checkpoint();
+    store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, 1);
+    store.write(slotOf(3_000, _ -> heldIn(POOLS.getLast()), placing.records().getLast().order()));
+
+    assertThat(store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, 1)).isEmpty();
+    boolean _ = store.collect(0);
+
+    List<byte[]> left = new ArrayList<>();
+    byte[] first = HolderIndex.entry(POOLS.getFirst(), Key.EMPTY);
+    database.scan(
+        StateFamily.HOLDERS,
+        first,
+        HolderIndex.end(POOLS.getFirst()),
+        (entry, _) -> left.add(entry));
+    assertThat(left).isEmpty();
+  }
+
+  /** RocksDB counts for each thread, across all databases. */
+  private static long skippedByListing(StateStore store, RocksDB counting) {
+    TombstoneMeter meter = new TombstoneMeter(counting);
+    assertThat(store.holders(POOLS.getFirst(), KeyRange.EVERYTHING, 1)).isEmpty();
+    return meter.skipped();
+  }
+
+  private static KeyState heldIn(Key pool) {
+    return new KeyState.Stored(
+        Value.wrap(new byte[1]), List.of(new Allocation(pool, Amounts.of("cpu=1"))));
+  }
+
+  /** A slot whose one record writes so many rows. They were last written at {@code prior}. */
+  private Changes slotOf(int rows, IntFunction<KeyState> state, long prior) {
+    Changes any = random.next(1);
+    List<Effect> effects =
+        IntStream.range(0, rows)
+            .mapToObj(i ->
+                new Effect(
+                    Key.of("t%05d".formatted(i)),
+                    state.apply(i),
+                    prior,
+                    KeyAge.UNKNOWN,
+                    Version.NO_LEASE))
+            .toList();
+    return new Changes(
+        any.head(),
+        List.of(JournalRows.with(any.records().getLast(), effects)),
+        List.of(),
+        List.of());
   }
 
   private void writeAll(RowStateStore store) {

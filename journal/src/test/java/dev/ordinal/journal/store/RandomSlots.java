@@ -89,10 +89,14 @@ final class RandomSlots {
   }
 
   Changes next() {
+    return next(random.nextInt(4));
+  }
+
+  Changes next(int recordCount) {
     long slot = head.slot().slot() + 1;
     List<JournalRecord> records = new ArrayList<>();
     long order = head.order().order();
-    for (int i = random.nextInt(4); i > 0; i--) {
+    for (int i = recordCount; i > 0; i--) {
       order++;
       records.add(record(slot, order));
     }

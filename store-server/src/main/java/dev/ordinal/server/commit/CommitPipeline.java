@@ -116,8 +116,8 @@ public final class CommitPipeline {
   }
 
   /**
-   * Runs all checks on a client's transaction: mark, decode, authorize, precheck, disk quota,
-   * author's quota. Returns null if {@code commit} has got its result instead.
+   * Runs all checks on a client's transaction: mark, decode, authorize, precheck, holders, disk
+   * quota, author's quota. Returns null if {@code commit} has got its result instead.
    */
   @Nullable CheckedCommand admit(
       @Nullable AuthorizedCall author, Payload transaction, PendingCommit commit) {
@@ -131,6 +131,7 @@ public final class CommitPipeline {
       // Before the quotas: the retry of a committed transaction gets its outcome in a full store.
       known = precheck.outcomeOf(checked.submit());
       if (known == null) {
+        requireHolderIndex(checked);
         requireDiskSpace(checked);
         commit.hold(gate.reserve(author, checked));
         return checked;
@@ -163,6 +164,13 @@ public final class CommitPipeline {
       throw Errors.of(malformed);
     }
     return decoded;
+  }
+
+  private void requireHolderIndex(CheckedCommand checked) {
+    if (HolderGate.holdsBack(replica.journal(), checked.submit().transaction())
+        && replica.consensus().role() == ReplicaView.Role.LEADER) {
+      throw Errors.indexingHolders();
+    }
   }
 
   /** Only the leader checks. On other replicas consensus answers with the leader's address. */

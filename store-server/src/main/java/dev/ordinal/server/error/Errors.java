@@ -349,6 +349,12 @@ public final class Errors {
         "the store is near its quota and waits for a flush or a compaction; send it again");
   }
 
+  public static RequestFailure indexingHolders() {
+    return again(
+        ErrorReason.OVERLOADED,
+        "the store is indexing the holders of its pools, which this deletion may need; send it again");
+  }
+
   public static RequestFailure storeFull(String advice) {
     return again(ErrorReason.STORE_FULL, "the store is full: " + advice);
   }
