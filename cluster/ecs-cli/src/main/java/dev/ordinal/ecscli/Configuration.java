@@ -1,34 +1,34 @@
 package dev.ordinal.ecscli;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.ordinal.manager.client.AwsEnvironment;
+import dev.ordinal.terminal.JsonInput;
 import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The settings that {@code configure} saves for later commands. */
-record Configuration(String cluster, String endpoint) {
+record Configuration(
+    @JsonProperty(required = true) String cluster, @JsonProperty(required = true) String endpoint) {
 
   static Configuration read(Path home, AwsEnvironment aws) throws IOException {
     Path file = file(home);
     if (!Files.exists(file)) {
       return new Configuration("default", aws.endpoint().orElse("http://127.0.0.1:7500"));
     }
+    String text = TextFile.read(file);
     try {
-      Configuration saved = JsonMapper.shared().readValue(TextFile.read(file), Configuration.class);
-      if (saved.cluster != null && saved.endpoint != null) {
-        return saved;
-      }
-    } catch (JacksonException damaged) {
-      // As if something was missing.
+      return JsonInput.read(text, Configuration.class);
+    } catch (IllegalArgumentException damaged) {
+      throw new IllegalArgumentException(
+          "%s does not name a cluster and an endpoint (%s); delete it and run 'configure' again"
+              .formatted(file, damaged.getMessage()),
+          damaged);
     }
-    throw new IllegalArgumentException(
-        "%s does not name a cluster and an endpoint; delete it and run 'configure' again"
-            .formatted(file));
   }
 
   ClusterApi connect(AwsEnvironment aws) {

@@ -2,7 +2,6 @@ package dev.ordinal.batch;
 
 import static java.util.Objects.requireNonNullElse;
 
-import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -12,11 +11,11 @@ import dev.ordinal.batch.model.RetryRule;
 import dev.ordinal.batch.model.TaskSettings;
 import dev.ordinal.common.Printable;
 import dev.ordinal.engine.work.WorkOptions;
-import dev.ordinal.manager.json.Times;
 import dev.ordinal.manager.model.Entitlement;
 import dev.ordinal.manager.model.Precedence;
 import dev.ordinal.manager.model.WorkOption;
 import dev.ordinal.terminal.Grammar;
+import dev.ordinal.terminal.JsonInput;
 import dev.ordinal.terminal.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -56,12 +55,7 @@ final class JobFile {
   private static final int JOB_CHARACTERS_MAX = 64 << 10;
 
   private static final JsonMapper MAPPER =
-      Times.MILLIS
-          .mapper()
-          .rebuild()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
+      JsonInput.strict().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
   private JobFile() {}
 
@@ -80,18 +74,20 @@ final class JobFile {
       @Nullable List<String> after,
       @Nullable List<String> afterEach,
       double priority,
-      @Nullable String precedence,
+      @JsonDeserialize(using = NumberOrText.class) @Nullable String precedence,
       @Nullable String share,
       double retries,
       @Nullable List<Double> retryOn,
       @Nullable List<Double> failOn,
-      @Nullable String deadline,
-      @Nullable String cpu,
-      @Nullable String memory,
-      @Nullable String gpus,
+      @JsonDeserialize(using = NumberOrText.class) @Nullable String deadline,
+      @JsonDeserialize(using = NumberOrText.class) @Nullable String cpu,
+      @JsonDeserialize(using = NumberOrText.class) @Nullable String memory,
+      @JsonDeserialize(using = NumberOrText.class) @Nullable String gpus,
       @Nullable List<String> gpuModels,
       @Nullable String strategy,
-      @JsonAlias("environment") @Nullable SortedMap<String, String> env,
+      @JsonDeserialize(contentUsing = NumberOrText.class) @Nullable SortedMap<String, String> env,
+      @JsonDeserialize(contentUsing = NumberOrText.class)
+          @Nullable SortedMap<String, String> environment,
       @Nullable SortedMap<String, String> tags,
       @JsonAnySetter @JsonSetter(contentNulls = Nulls.SET) Map<String, JsonNode> others) {
     JobRequest request(String cluster) {
@@ -106,6 +102,8 @@ final class JobFile {
                 .formatted(JobRequest.DEADLINE_SECONDS_MAX, deadline));
       } else if (image != null && definition != null) {
         throw new IllegalArgumentException("give the field 'definition' or 'image', not both");
+      } else if (env != null && environment != null) {
+        throw new IllegalArgumentException("give the field 'env' or 'environment', not both");
       }
       return JobRequest.builder(
               cluster,
@@ -127,7 +125,7 @@ final class JobFile {
                   gpus,
                   gpuModels,
                   strategy,
-                  env))
+                  env == null ? environment : env))
           .options(
               JobOptions.of(
                       array,
@@ -147,31 +145,41 @@ final class JobFile {
       WorkOption option =
           WorkOption.ofField(field.getKey()).orElseThrow(() -> unknown(field.getKey()));
       JsonNode value = field.getValue();
-      if (value.isContainer()) {
-        throw new IllegalArgumentException(
-            "the field '%s' must be a single value".formatted(field.getKey()));
+      if (!value.isNull() && !fits(option.type(), value)) {
+        throw new IllegalArgumentException(expectation(field.getKey(), JsonInput.shown(value)));
       }
       options = options.with(option, value.isNull() ? null : plain(value.asString()));
     }
     return options;
   }
 
+  private static boolean fits(WorkOption.Type type, JsonNode value) {
+    boolean isText = value.isString() && !value.stringValue().isBlank();
+    return switch (type) {
+      case SWITCH -> value.isBoolean();
+      case NAME -> isText;
+      case TIME -> isText || value.isNumber();
+    };
+  }
+
   private static IllegalArgumentException unknown(String field) {
     String own =
         Stream.of(Line.class.getRecordComponents())
             .map(RecordComponent::getName)
-            .filter(name -> !name.equals("others"))
+            .filter(name -> !name.equals("others") && !name.equals("environment"))
             .collect(Collectors.joining(", "));
     return new IllegalArgumentException(
         "there is no field '%s'; the fields are %s, %s"
             .formatted(field, own, WorkOption.names(WorkOption::field)));
   }
 
-  /** Reads a number of JSON, or a text with a unit. An empty text is a gap in a table. */
+  /** Reads a number of JSON, or a text with a unit. */
   private static @Nullable Double amount(
       String field, @Nullable String text, Grammar<? extends Number> grammar) {
-    if (text == null || text.isBlank() || text.equals("null")) {
+    if (text == null) {
       return null;
+    } else if (text.isBlank()) {
+      throw new IllegalArgumentException(expectation(field, '"' + text + '"'));
     }
     String plain = text.strip();
     try {
@@ -186,7 +194,7 @@ final class JobFile {
 
   private static int whole(String field, double number) {
     if (number != (int) number) {
-      throw new IllegalArgumentException(expectation(field));
+      throw new IllegalArgumentException(expectation(field, String.valueOf(number)));
     }
     return (int) number;
   }
@@ -284,24 +292,28 @@ final class JobFile {
       throw new IllegalArgumentException(
           malformed.getPath().isEmpty()
               ? "the JSON is not valid: " + malformed.getOriginalMessage()
-              : expectation(malformed.getPath().getFirst().getPropertyName()),
+              : expectation(
+                  malformed.getPath().getFirst().getPropertyName(), JsonInput.shown(parser)),
           malformed);
     }
   }
 
-  private static String expectation(String field) {
+  private static String expectation(String field, String found) {
     String kind =
         switch (field) {
           case "command", "gpuModels", "after", "afterEach" -> "a list of strings";
           case "retryOn", "failOn" -> "a list of exit codes";
           case "env", "environment", "tags" -> "an object with one string for each name";
-          case "gang", "array" -> "true or false";
+          case "gang", "array", "distinctInstance", "enableExecuteCommand" -> "true or false";
           case "gpus" -> "a number";
           case "precedence" -> "a number or a string";
-          case "name", "image", "definition", "share", "strategy" -> "a string";
+          case "name", "image", "definition", "share", "strategy", "sameAttribute", "scheduler" ->
+              "a string";
+          case "cpu", "memory", "deadline", "timeLimit", "lostAfter" ->
+              "a whole number of at most 9 digits, or a string with a unit";
           default -> "a whole number of at most 9 digits";
         };
-    return "the field '%s' must be %s".formatted(field, kind);
+    return "the field '%s' must be %s, but has %s".formatted(field, kind, found);
   }
 
   private static String required(String field, @Nullable String value) {

@@ -66,6 +66,19 @@ class JobFileTest {
           {'name':'b','cpus':1} | there is no field 'cpus'
           {'name':'b','definition':'d','cpu':1.5} | the field 'cpu' must be a whole number
           {'name':'b','command':[null]} | the field 'command' must be a list of strings
+          {'name':true,'image':'i'} | the field 'name' must be a string, but has true
+          {'name':'b','image':7} | the field 'image' must be a string, but has 7
+          {'name':'b','image':'i','command':['sleep',5]} | the field 'command' must be a list of strings
+          {'name':'b','image':'i','count':''} | the field 'count' must be a whole number
+          {'name':'b','image':'i','priority':'3'} | the field 'priority' must be a whole number
+          {'name':'b','image':'i','deadline':''} | the field 'deadline' must be a whole number
+          {'name':'b','image':'i','timeLimit':''} | the field 'timeLimit' must be a whole number
+          {'name':'b','image':'i','gang':1} | the field 'gang' must be true or false, but has 1
+          {'name':'b','image':'i','gang':''} | the field 'gang' must be true or false
+          {'name':'b','image':'i','after':''} | the field 'after' must be a list
+          {'name':'b','image':'i','scheduler':true} | the field 'scheduler' must be a string
+          {'name':'b','image':'i','env':{'A':true}} | the field 'env' must be an object
+          {'name':'b','image':'i','env':{},'environment':{}} | give the field 'env' or 'environment'
           {'name':'b','name':'c'} | the JSON is not valid
           {'name':'b','definition':'d','image':'i'} | give the field 'definition' or 'image'
           {'name':'b','image':'i','retryOn':[75]} | a rule for exit codes needs retries

@@ -4,9 +4,9 @@ import com.google.common.base.Ascii;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import dev.ordinal.terminal.JsonInput;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes the messages of the protocol as JSON. */
 public final class ProtocolJson {
@@ -40,8 +40,9 @@ public final class ProtocolJson {
 
   private static <B extends Message.Builder> B read(JsonFormat.Parser parser, String json, B into) {
     try {
-      // The parser of Protocol Buffers tolerates broken JSON, and does not bound its nesting.
-      JsonNode _ = JsonMapper.shared().readTree(json);
+      // The parser of Protocol Buffers tolerates broken JSON and repeated fields, and does not
+      // bound its nesting.
+      JsonNode _ = JsonInput.tree(json);
       parser.merge(json, into);
       return into;
     } catch (JacksonException malformed) {

@@ -1,8 +1,6 @@
 package dev.ordinal.cli.txn;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonSetter;
-import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Alternative;
 import dev.ordinal.client.Amounts;
@@ -17,19 +15,20 @@ import dev.ordinal.client.Mode;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Policy;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
+import dev.ordinal.terminal.Durations;
+import dev.ordinal.terminal.JsonInput;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.json.JsonReadFeature;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A transaction as its JSON file has it; every field is optional but {@code groups}.
@@ -43,26 +42,9 @@ public record TransactionFile(
     @Nullable Long readOrder,
     @Nullable Mode mode,
     @Nullable PolicyName policy,
-    int atLeast,
+    @Nullable Integer atLeast,
     @Nullable Map<String, String> labels,
     @Nullable List<GroupJson> groups) {
-
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-          .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .changeDefaultNullHandling(_ -> JsonSetter.Value.forContentNulls(Nulls.FAIL))
-          .withConfigOverride(
-              long.class,
-              number -> number.setNullHandling(JsonSetter.Value.forValueNulls(Nulls.FAIL)))
-          // People write these files by hand, so be lenient.
-          .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-          .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
-          .enable(StreamReadFeature.INCLUDE_SOURCE_IN_LOCATION)
-          .build();
 
   /** The names of {@link Policy}. */
   public enum PolicyName {
@@ -79,7 +61,14 @@ public record TransactionFile(
       @Nullable List<OperationJson> operations,
       @Nullable List<AlternativeJson> alternatives) {
 
+    boolean reads() {
+      return !each(read).isEmpty() || !each(readRanges).isEmpty();
+    }
+
     Group group() {
+      require(
+          each(operations).isEmpty() || each(alternatives).isEmpty(),
+          "a group has \"operations\" or \"alternatives\", not both");
       Group.Builder group = Group.builder();
       each(read).forEach(key -> group.read(Key.of(key)));
       each(readRanges).forEach(range -> group.read(range.range()));
@@ -101,9 +90,7 @@ public record TransactionFile(
   }
 
   /** {@code end} is exclusive; none: no upper end. */
-  public record RangeJson(
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String start,
-      @Nullable String end) {
+  public record RangeJson(@JsonProperty(required = true) String start, @Nullable String end) {
     KeyRange range() {
       return end == null
           ? KeyRange.from(Key.of(start))
@@ -114,15 +101,19 @@ public record TransactionFile(
   /** Parses a file. Throws {@link IllegalArgumentException} that says what is wrong. */
   public static TransactionFile parse(String text) {
     try {
-      TransactionFile file = JSON.readValue(text, TransactionFile.class);
-      if (file == null) {
-        throw new IllegalArgumentException("not a transaction: the file says null");
-      }
-      return file;
-    } catch (JacksonException malformed) {
-      throw new IllegalArgumentException(
-          "not a transaction: " + MalformedJson.explain(malformed), malformed);
+      return JsonInput.read(text, TransactionFile.class);
+    } catch (IllegalArgumentException malformed) {
+      throw new IllegalArgumentException("not a transaction: " + malformed.getMessage(), malformed);
     }
+  }
+
+  /** The operations of all groups and alternatives. */
+  Stream<OperationJson> operations() {
+    return each(groups).stream()
+        .flatMap(group ->
+            Stream.concat(
+                each(group.operations).stream(),
+                each(group.alternatives).stream().flatMap(one -> each(one.operations).stream())));
   }
 
   /** The transaction; {@code history} is that of {@link #readOrder}. */
@@ -130,6 +121,7 @@ public record TransactionFile(
     if (each(groups).isEmpty()) {
       throw new IllegalArgumentException("a transaction needs at least one group in \"groups\"");
     }
+    checkReads();
     Transaction.Builder transaction =
         readOrder == null
             ? Transaction.blind()
@@ -145,12 +137,28 @@ public record TransactionFile(
     return transaction.build();
   }
 
+  private void checkReads() {
+    require(mode != Mode.AFTER_PREVIOUS, "\"mode\" must be KEYS or JOURNAL, but is AFTER_PREVIOUS");
+    require(
+        readOrder != null || mode != Mode.JOURNAL,
+        "\"mode\": \"JOURNAL\" needs \"readOrder\", the order ID that was read");
+    require(
+        readOrder != null || each(groups).stream().noneMatch(GroupJson::reads),
+        "\"read\" and \"readRanges\" need \"readOrder\", the order ID that was read");
+  }
+
   private Policy acceptance() {
+    require(
+        atLeast == null || policy == PolicyName.AT_LEAST,
+        "\"atLeast\": %d needs \"policy\": \"AT_LEAST\"".formatted(atLeast));
+    require(
+        atLeast != null || policy != PolicyName.AT_LEAST,
+        "\"policy\": \"AT_LEAST\" needs \"atLeast\", a number of groups");
     return switch (policy) {
       case null -> Policy.all();
       case ALL -> Policy.all();
       case INCREMENTAL -> Policy.incremental();
-      case AT_LEAST -> Policy.atLeast(atLeast);
+      case AT_LEAST -> Policy.atLeast(Objects.requireNonNull(atLeast));
     };
   }
 
@@ -160,7 +168,7 @@ public record TransactionFile(
 
   /** Exactly one condition beside the key. */
   public record GuardJson(
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String key,
+      @JsonProperty(required = true) String key,
       @Nullable Boolean exists,
       @Nullable String valueEquals,
       @Nullable Long counterAtLeast,
@@ -186,15 +194,18 @@ public record TransactionFile(
    *
    * @param delete true, or not there; so are {@code closePool} and {@code openPool}
    * @param allocate the demands of a put
+   * @param ttl the time to live of a put, such as {@code 30s}
+   * @param replacing the prefix of the pools whose allocations {@code reallocate} replaces
    * @param deleteHolders the prefix of the rows to delete, if they hold the pool {@code key}
    */
   public record OperationJson(
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String key,
+      @JsonProperty(required = true) String key,
       @Nullable String put,
+      @Nullable String ttl,
       @Nullable Boolean delete,
       @Nullable String deleteUntil,
       @Nullable Long add,
-      @Nullable Counter createCounter,
+      @Nullable CounterJson createCounter,
       @Nullable BoundsJson setBounds,
       @Nullable List<DemandJson> allocate,
       @Nullable Map<String, Long> createPool,
@@ -203,16 +214,21 @@ public record TransactionFile(
       @Nullable Boolean openPool,
       @Nullable String update,
       @Nullable List<DemandJson> reallocate,
+      @Nullable String replacing,
       @Nullable CapacityJson setCapacity,
       @Nullable String deleteHolders,
       boolean blind) {
     Operation operation() {
-      if (allocate != null && put == null) {
-        throw new IllegalArgumentException(
-            "\"allocate\" on %s needs the row's value in \"put\"".formatted(Printable.of(key)));
-      }
+      String on = Printable.of(key);
+      require(
+          put != null || (allocate == null && ttl == null),
+          "\"%s\" on %s needs the row's value in \"put\""
+              .formatted(ttl == null ? "allocate" : "ttl", on));
+      require(
+          replacing == null || (reallocate != null && !replacing.isEmpty()),
+          "\"replacing\" on %s needs \"reallocate\", and a prefix that is not empty".formatted(on));
       onlyOne(
-          "operation on " + Printable.of(key),
+          "operation on " + on,
           put,
           ifTrue(delete),
           deleteUntil,
@@ -238,14 +254,16 @@ public record TransactionFile(
     private Operation plain(Key on) {
       if (put != null) {
         return allocate == null
-            ? Operation.put(on, Value.of(put))
-            : Operation.allocate(on, Value.of(put), demands(allocate));
+            ? Operation.put(on, Value.of(put), tenure())
+            : Operation.allocate(on, Value.of(put), tenure(), demands(allocate));
       }
       if (update != null) {
         return Operation.update(on, Value.of(update));
       }
       if (reallocate != null) {
-        return Operation.reallocate(on, demands(reallocate));
+        return replacing == null
+            ? Operation.reallocate(on, demands(reallocate))
+            : Operation.reallocate(on, KeyRange.prefix(replacing), demands(reallocate));
       }
       if (deleteUntil != null) {
         return Operation.deleteRange(KeyRange.between(on, Key.of(deleteUntil)));
@@ -254,12 +272,25 @@ public record TransactionFile(
         return Operation.add(on, add);
       }
       if (createCounter != null) {
-        return Operation.createCounter(on, createCounter);
+        return Operation.createCounter(
+            on, new Counter(createCounter.value, createCounter.low, createCounter.high));
       }
       if (setBounds != null) {
         return Operation.setBounds(on, setBounds.low, setBounds.high);
       }
       return Boolean.TRUE.equals(delete) ? Operation.delete(on) : onPool(on);
+    }
+
+    private Tenure tenure() {
+      if (ttl == null) {
+        return Tenure.forever();
+      }
+      Optional<Duration> time = Durations.parse(ttl);
+      require(
+          time.isPresent(),
+          "\"ttl\" on %s must be a time with a unit, such as \"30s\", but is \"%s\""
+              .formatted(Printable.of(key), Printable.of(ttl)));
+      return Tenure.limited(time.orElseThrow());
     }
 
     private static AllocationRequest[] demands(List<DemandJson> demands) {
@@ -284,26 +315,47 @@ public record TransactionFile(
     }
   }
 
-  /** See {@link Demand}. */
+  /** See {@link Demand}. With {@code exclusive}, the candidates are names, without amounts. */
   public record DemandJson(
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) Map<String, Long> amounts,
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) List<String> pools,
+      @Nullable Map<String, Long> amounts,
+      @JsonProperty(required = true) List<String> pools,
       @Nullable Integer distinct,
-      boolean forced) {
+      boolean forced,
+      boolean reserving,
+      boolean exclusive) {
     AllocationRequest demand() {
-      Demand plain = Demand.of(Amounts.of(amounts), pools.stream().map(Key::of).toList());
-      AllocationRequest counted = distinct == null ? plain : plain.distinct(distinct);
-      return forced ? counted.forced() : counted;
+      List<Key> keys = pools.stream().map(Key::of).toList();
+      require(
+          exclusive == (amounts == null),
+          "the demand for %s needs either \"amounts\" or \"exclusive\": true".formatted(keys));
+      AllocationRequest demand =
+          amounts == null ? Demand.exclusive(keys) : Demand.of(Amounts.of(amounts), keys);
+      demand = distinct == null ? demand : demand.distinct(distinct);
+      demand = reserving ? demand.reserving() : demand;
+      return forced ? demand.forced() : demand;
     }
   }
 
   /** The new capacity of one dimension. */
   public record CapacityJson(
-      @JsonProperty(required = true) @JsonSetter(nulls = Nulls.FAIL) String dimension,
+      @JsonProperty(required = true) String dimension,
       @JsonProperty(required = true) long amount) {}
 
   /** New bounds of a counter, both inclusive. */
-  public record BoundsJson(long low, long high) {}
+  public record BoundsJson(
+      @JsonProperty(required = true) long low, @JsonProperty(required = true) long high) {}
+
+  /** See {@link Counter}. */
+  public record CounterJson(
+      @JsonProperty(required = true) long value,
+      @JsonProperty(required = true) long low,
+      @JsonProperty(required = true) long high) {}
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new IllegalArgumentException(otherwise);
+    }
+  }
 
   private static void onlyOne(String what, @Nullable Object... given) {
     long count = Arrays.stream(given).filter(Objects::nonNull).count();

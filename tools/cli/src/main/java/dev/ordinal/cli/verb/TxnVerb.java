@@ -2,8 +2,10 @@ package dev.ordinal.cli.verb;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
+import dev.ordinal.cli.txn.DimensionCase;
 import dev.ordinal.cli.txn.TransactionFile;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.terminal.TextFile;
 import java.io.IOException;
@@ -35,6 +37,9 @@ public final class TxnVerb extends StoreVerb {
     TransactionFile parsed =
         TransactionFile.parse(
             TextFile.decode(file, Input.read(file, FILE_BYTES_MAX, "a transaction")));
-    return Committing.print(client.commit(parsed.transaction(client.snapshot().history())), out);
+    Snapshot now = client.snapshot();
+    Transaction transaction = parsed.transaction(now.history());
+    DimensionCase.warnings(parsed, now).forEach(store::say);
+    return Committing.print(client.commit(transaction), out);
   }
 }

@@ -3,7 +3,10 @@ package dev.ordinal.cli.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.ordinal.cli.WrongTypes;
+import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Counter;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Group;
 import dev.ordinal.client.Guard;
 import dev.ordinal.client.HistoryId;
@@ -13,8 +16,10 @@ import dev.ordinal.client.Mode;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Policy;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class TransactionFileTest {
@@ -65,6 +70,78 @@ class TransactionFileTest {
   }
 
   @Test
+  void reservationsNamesAndPartialMovesHaveTheirForms() {
+    Demand cpu = Demand.of(Amounts.of("cpu", 1), Key.of("n"));
+    String demand = "{'amounts': {'cpu': 1}, 'pools': ['n']";
+    assertThat(
+            operation("'put': '', 'ttl': '30s', 'allocate': [" + demand + ", 'reserving': true}]"))
+        .isEqualTo(
+            Operation.allocate(
+                KEY, Value.of(""), Tenure.limited(Duration.ofSeconds(30)), cpu.reserving()));
+    assertThat(operation("'reallocate': [{'pools': ['n'], 'exclusive': true}]"))
+        .isEqualTo(Operation.reallocate(KEY, Demand.exclusive(Key.of("n"))));
+    assertThat(operation("'reallocate': [" + demand + "}], 'replacing': 'n'"))
+        .isEqualTo(Operation.reallocate(KEY, KeyRange.prefix("n"), cpu));
+  }
+
+  @Test
+  void noFieldIsIgnoredAndNoneIsAssumed() {
+    String put = "'operations': [{'key': 'k', 'put': ''}]";
+    refuses("{'atLeast': 1, 'groups': [{" + put + "}]}", "\"atLeast\": 1 needs");
+    refuses("{'policy': 'AT_LEAST', 'groups': [{" + put + "}]}", "needs \"atLeast\"");
+    refuses("{'mode': 'JOURNAL', 'groups': [{" + put + "}]}", "needs \"readOrder\"");
+    refuses("{'groups': [{'read': ['k'], " + put + "}]}", "need \"readOrder\"");
+    refuses("{'groups': [{'readRanges': [{'start': 'k'}], " + put + "}]}", "need \"readOrder\"");
+    refuses("{'groups': [{'alternatives': [{" + put + "}], " + put + "}]}", "not both");
+    refusesOperation("'update': '', 'ttl': '1s'", "\"ttl\" on k needs");
+    refusesOperation("'put': '', 'ttl': '5'", "a time with a unit");
+    refusesOperation("'put': '', 'replacing': 'n'", "needs \"reallocate\"");
+    refusesOperation("'reallocate': [], 'replacing': ''", "not empty");
+    refusesOperation("'reallocate': [{'pools': ['n']}]", "either \"amounts\" or");
+    refusesOperation(
+        "'reallocate': [{'pools': ['n'], 'amounts': {}, 'exclusive': true}]", "either");
+    refusesOperation(
+        "'reallocate': [{'pools': ['n'], 'exclusive': true, 'forced': true}]", "cannot also");
+    refusesOperation("'setBounds': {'high': 5}", "setBounds.low is missing");
+    refusesOperation("'createCounter': {'low': 0, 'high': 5}", "createCounter.value is missing");
+    refusesOperation("'add': 9223372036854775808", "add must be a smaller whole number");
+  }
+
+  @Test
+  void everyWrongTypeInEveryFieldIsNamed() {
+    String all =
+        """
+        {'readOrder': 1, 'mode': 'KEYS', 'policy': 'AT_LEAST', 'atLeast': 1, 'labels': {'a': 'b'},
+         'groups': [
+          {'read': ['k'], 'readRanges': [{'start': 'k', 'end': 'l'}],
+           'guards': [{'key': 'k', 'exists': true}, {'key': 'k', 'valueEquals': 'v'}],
+           'operations': [
+            {'key': 'k', 'put': 'v', 'ttl': '1s', 'blind': true, 'allocate': [
+              {'amounts': {'cpu': 1}, 'pools': ['n'], 'distinct': 1, 'forced': false,
+               'reserving': true, 'exclusive': false}]},
+            {'key': 'k', 'reallocate': [], 'replacing': 'n'}, {'key': 'k', 'update': 'v'},
+            {'key': 'k', 'delete': true}, {'key': 'k', 'deleteUntil': 'l'}, {'key': 'k', 'add': 1},
+            {'key': 'k', 'createCounter': {'value': 0, 'low': 0, 'high': 0}},
+            {'key': 'k', 'setBounds': {'low': 0, 'high': 0}},
+            {'key': 'k', 'createPool': {'cpu': 1}}, {'key': 'k', 'resizePool': {'cpu': 1}},
+            {'key': 'k', 'closePool': true}, {'key': 'k', 'openPool': true},
+            {'key': 'k', 'setCapacity': {'dimension': 'cpu', 'amount': 1}},
+            {'key': 'k', 'deleteHolders': 't'}]},
+          {'alternatives': [{'operations': [{'key': 'k', 'add': 1}], 'guards': [
+            {'key': 'k', 'counterAtLeast': 1}, {'key': 'k', 'counterAtMost': 1}]}]}]}
+        """;
+    assertThat(transaction(all).groups()).hasSize(2);
+
+    for (WrongTypes.Variant wrong : WrongTypes.of(all)) {
+      assertThatIllegalArgumentException()
+          .as(wrong.toString())
+          .isThrownBy(() -> transaction(wrong.json()))
+          .withMessageContaining(wrong.path() + " must be ")
+          .withMessageContaining("but is " + wrong.shown());
+    }
+  }
+
+  @Test
   void whatIsWrongIsNamed() {
     refuses("{\"groups\": [", "not a transaction", "line 1");
     refuses("{\"grops\": []}", "grops");
@@ -94,8 +171,8 @@ class TransactionFileTest {
 
   @Test
   void aNullIsRefusedWhereSomethingMustStand() {
-    refuses("null", "the file says null");
-    refusesOperation("\"put\": null", "operation on k", "exactly one", "0");
+    refuses("null", "one JSON object");
+    refusesOperation("\"put\": null", "operations[0].put must be a text, but is null");
     refusesOperation(
         "\"createCounter\": {\"value\": null, \"high\": 2}", "createCounter.value must be a whole");
     refuses(
@@ -145,6 +222,6 @@ class TransactionFileTest {
   }
 
   private static Transaction transaction(String text) {
-    return TransactionFile.parse(text).transaction(HistoryId.ANY);
+    return TransactionFile.parse(text.replace('\'', '"')).transaction(HistoryId.ANY);
   }
 }

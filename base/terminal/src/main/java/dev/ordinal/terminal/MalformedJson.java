@@ -1,4 +1,4 @@
-package dev.ordinal.cli.txn;
+package dev.ordinal.terminal;
 
 import dev.ordinal.common.Printable;
 import java.util.Arrays;
@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.InputCoercionException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.exc.ValueInstantiationException;
@@ -16,19 +19,24 @@ import tools.jackson.databind.exc.ValueInstantiationException;
 final class MalformedJson {
   private MalformedJson() {}
 
-  static String explain(JacksonException malformed) {
-    return what(malformed) + place(malformed.getLocation());
+  static String explain(JacksonException malformed, JsonParser parser) {
+    return what(malformed, parser) + place(malformed.getLocation());
   }
 
-  private static String what(JacksonException malformed) {
+  private static String what(JacksonException malformed, JsonParser parser) {
     String path = path(malformed.getPath());
     return switch (malformed) {
       case UnrecognizedPropertyException unknown ->
           "there is no field %s; allowed here: %s".formatted(path, known(unknown));
       case MismatchedInputException _ when path.isEmpty() ->
           "the file must hold one JSON object, and nothing after it";
+      case MismatchedInputException _ when parser.hasToken(JsonToken.END_OBJECT) ->
+          "the field %s is missing".formatted(path);
       case MismatchedInputException mismatch ->
-          "%s must be %s".formatted(path, wanted(mismatch.getTargetType()));
+          "%s must be %s, but is %s"
+              .formatted(path, wanted(mismatch.getTargetType()), JsonInput.shown(parser));
+      case InputCoercionException _ ->
+          "%s must be a smaller whole number, but is %s".formatted(path, JsonInput.shown(parser));
       case ValueInstantiationException refused when refused.getCause() != null ->
           "%s: %s".formatted(path, refused.getCause().getMessage());
       // What follows is advice for programmers.
