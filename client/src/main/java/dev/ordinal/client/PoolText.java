@@ -45,20 +45,22 @@ final class PoolText {
   }
 
   /** An overcommitted dimension appears as full, and its capacity follows in a separate term. */
-  static String write(Amounts capacity, Amounts used, long allocations, boolean isClosed) {
+  static String write(
+      Amounts capacity, Amounts used, Amounts reserved, long allocations, boolean isClosed) {
     SortedSet<String> names = new TreeSet<>(capacity.toMap().keySet());
     names.addAll(used.toMap().keySet());
     StringBuilder dimensions = new StringBuilder();
-    StringBuilder exceeded = new StringBuilder();
+    StringBuilder terms = new StringBuilder();
     for (String name : names) {
       long use = used.get(name);
       long limit = capacity.get(name);
       dimensions.append(name + "=" + use + "/" + Math.max(use, limit) + " ");
       if (use > limit) {
-        exceeded.append(" " + CAPACITY + name + ":" + limit);
+        terms.append(" " + CAPACITY + name + ":" + limit);
       }
     }
-    return dimensions + "allocations=" + allocations + exceeded + (isClosed ? " closed" : "");
+    reserved.toMap().forEach((name, amount) -> terms.append(" " + RESERVED + name + ":" + amount));
+    return dimensions + "allocations=" + allocations + terms + (isClosed ? " closed" : "");
   }
 
   static Pool parse(ByteString text) {

@@ -145,7 +145,8 @@ class PlacementIT {
     assertThat(pool.isOvercommitted()).isTrue();
     assertThat(pool.dimensions()).containsExactly("cpu", "disk", "gpu");
     assertThat(client.watchPools(List.of(A)).awaitCurrent().join().pools()).containsEntry(A, pool);
-    assertThat(StoredValues.pool(pool.capacity(), pool.used(), 5, true)).isEqualTo(row(A).value());
+    assertThat(StoredValues.pool(pool.capacity(), pool.used(), pool.reserved(), 5, true))
+        .isEqualTo(row(A).value());
   }
 
   @Test

@@ -7,14 +7,19 @@ import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +32,7 @@ class PoolRestoreIT {
   @Test
   void aRestoredStoreKnowsTheHoldersOfAnOvercommittedPool(@TempDir Path folder) {
     Path backup = folder.resolve("backup");
-    long order = save(folder.resolve("old"), backup);
+    long order = save(folder.resolve("old"), backup, overcommitting());
 
     try (TestCluster store = Restored.start(backup, order, order, order, folder.resolve("new"));
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
@@ -42,22 +47,62 @@ class PoolRestoreIT {
     }
   }
 
-  /** Returns the order ID of the backup. */
-  private static long save(Path data, Path backup) {
+  @Test
+  void reservationsNamesAndPartialMovesAreRestored(@TempDir Path folder) {
+    Key port = Key.of("port");
+    Key spare = Key.of("spare");
+    Key large = Key.of("large");
+    Amounts gpus = Amounts.of("gpu", 8);
+    Demand machine = Demand.of(gpus, NODE);
+    Transaction first =
+        Transaction.blind()
+            .createPool(NODE, gpus)
+            .createPool(spare, gpus)
+            .allocate(TASK, Value.of("train"), Demand.exclusive(port), machine)
+            .allocate(large, Value.of(""), Tenure.limited(Duration.ofHours(1)), machine.reserving())
+            .build();
+    Operation move = Operation.reallocate(TASK, KeyRange.prefix("node"), Demand.of(gpus, spare));
+    Path backup = folder.resolve("backup");
+    long order =
+        save(folder.resolve("old"), backup, first, Transaction.blind().operation(move).build());
+
+    try (TestCluster store = Restored.start(backup, order, order, order, folder.resolve("new"));
+        OrdinalClient client = OrdinalClient.connect(store.addresses())) {
+      Map<Key, Row> rows = client.snapshot().getAll(List.of(NODE, TASK, large, port));
+      assertThat(rows.get(NODE).pool()).hasToString("gpu=8/8 allocations=1 reserved:gpu:8");
+      assertThat(rows.get(large).demands()).containsExactly(machine.reserving());
+      assertThat(rows.get(TASK).demands())
+          .containsExactly(Demand.of(gpus, spare), Demand.exclusive(port));
+      assertThat(rows.get(port).pool().isName()).isTrue();
+      assertThat(client.snapshot().leaseOf(large)).isPresent();
+      client.commit(Transaction.blind().delete(TASK).delete(large).build()).orThrow();
+      assertThat(client.snapshot().get(port)).isEmpty();
+      assertThat(client.snapshot().get(NODE).orElseThrow().pool())
+          .hasToString("gpu=0/8 allocations=0");
+    }
+  }
+
+  private static Transaction overcommitting() {
     Demand[] gpus = new Demand[32];
     Arrays.fill(gpus, Demand.of(Amounts.of("gpu", 1), NODE));
-    Transaction state =
-        Transaction.blind()
-            .createPool(NODE, Amounts.of("gpu", 32))
-            .allocate(TASK, Value.of("train"), gpus)
-            .setCapacity(NODE, "gpu", 0)
-            .build();
+    return Transaction.blind()
+        .createPool(NODE, Amounts.of("gpu", 32))
+        .allocate(TASK, Value.of("train"), gpus)
+        .setCapacity(NODE, "gpu", 0)
+        .build();
+  }
+
+  /** Saves after each step, and returns the last order ID. */
+  private static long save(Path data, Path backup, Transaction... steps) {
     try (TestCluster store = TestCluster.start(data, 1);
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
       var journal = store.server(1).replica().journal();
       await().until(() -> journal.head().settings().level() == FeatureLevel.NEWEST);
-      long order = client.commit(state).orThrow().order().value();
-      Typed.backup("save", backup, "--addresses=" + store.addresses().getFirst()).endedWith(0);
+      long order = 0;
+      for (Transaction step : steps) {
+        order = client.commit(step).orThrow().order().value();
+        Typed.backup("save", backup, "--addresses=" + store.addresses().getFirst()).endedWith(0);
+      }
       return order;
     }
   }

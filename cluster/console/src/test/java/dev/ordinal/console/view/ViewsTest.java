@@ -2,10 +2,10 @@ package dev.ordinal.console.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.BackupStatus;
 import dev.ordinal.client.CommitTimes;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.HistoryId;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
@@ -178,9 +178,8 @@ class ViewsTest {
     Value pool = StoredValues.pool("cpu=1/4 allocations=1 closed");
     Value here =
         StoredValues.holding(
-            Value.of("[1]"), List.of(new Allocation(Key.of("a"), Amounts.of("cpu", 1))));
-    Value there =
-        StoredValues.holding(here, List.of(new Allocation(Key.of("b"), Amounts.of("cpu", 1))));
+            Value.of("[1]"), List.of(Demand.of(Amounts.of("cpu", 1), Key.of("a"))));
+    Value there = StoredValues.holding(here, List.of(Demand.of(Amounts.of("cpu", 1), Key.of("b"))));
 
     assertThat(ShownContent.of(key, pool, ShownContent.BRIEF).pool())
         .isEqualTo(

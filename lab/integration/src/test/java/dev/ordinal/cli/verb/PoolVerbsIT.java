@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.AccessRule;
 import dev.ordinal.client.Allocation;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
-import dev.ordinal.client.Counter;
 import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
-import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
@@ -21,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -77,7 +75,7 @@ class PoolVerbsIT {
     assertThat(run(txn(place.formatted(OTHER, A, B)) + " --json"))
         .contains(json("'placements':[{'key':{'text':'p/task/2'},'pools':[{'text':'p/node/b'}]}]"));
     String third = txn(place.formatted("p/task/3", A, B));
-    assertThat(refused(third)).contains("p/node/a lacks 2 of cpu");
+    assertThat(refused(third)).contains("only 1 is free in p/node/a");
     assertThat(refused(third + " --json"))
         .contains(json("'kind':'pool-exhausted'"), json("'dimension':'cpu'"));
     assertThat(refused("put p/node/a x")).contains("p/node/a is a pool");
@@ -95,6 +93,40 @@ class PoolVerbsIT {
           .contains(
               json("'pool':{'capacity':{'cpu':4},'used':{'cpu':3},'allocations':1,"),
               json("'allocations':[{'pool':{'text':'p/node/a'},'amounts':{'cpu':3}}]"));
+    }
+  }
+
+  @Test
+  void aValueOfTheWrongTypeChangesNothing() throws IOException {
+    OrderId before = commit(place(TASK, 4, A));
+    String stale = "{'readOrder':'','groups':[{'operations':[{'key':'p/task/1','put':'x'}]}]}";
+
+    assertThat(endingWith(2, "txn " + Files.writeString(folder.resolve("stale"), json(stale))))
+        .contains("readOrder must be a whole number, but is \"\"");
+    endingWith(2, txn("{'key':'p/node/a','setCapacity':{'dimension':'cpu','amount':''}}"));
+    endingWith(2, txn("{'key':'p/node/a','deleteHolders':true}"));
+    assertThat(client.snapshot().order()).isEqualTo(before);
+    assertThat(run(txn("{'key':'p/node/a','setCapacity':{'dimension':'CPU','amount':1}}")))
+        .contains("p/node/a has the dimension cpu; setCapacity of CPU");
+  }
+
+  @Test
+  void theManualsGrantReachesOnlyTheTeamsOwnQuota() throws IOException {
+    String grant =
+        Files.readAllLines(Path.of("../../docs/operate/access.md")).stream()
+            .filter(line -> line.startsWith("./ordinal access grant shop "))
+            .findFirst()
+            .orElseThrow();
+    Key own = Key.of("quota/shop/main");
+    Key other = Key.of("quota/shopping/main");
+    commit(Transaction.blind().createPool(own, cpu(8)).createPool(other, cpu(8)));
+    run(grant.substring("./ordinal ".length()));
+
+    try (OrdinalClient shop = store.as("shop").build();
+        var _ = shop.watchPools(List.of(Key.of("node/")))) {
+      Key task = Key.of("task/shop/a");
+      shop.commit(place(task, 8, own).build()).orThrow();
+      assertThat(shop.commit(place(task, 8, other).build())).isInstanceOf(Outcome.Invalid.class);
     }
   }
 
@@ -186,6 +218,15 @@ class PoolVerbsIT {
   }
 
   @Test
+  void rowsAreExchangedInAnOvercommittedPoolThatLooksUnchanged() {
+    AllocationRequest forced = Demand.of(cpu(9), A).forced();
+    OrderId then = commit(Transaction.blind().allocate(TASK, WEB, forced));
+    commit(Transaction.blind().delete(TASK).allocate(OTHER, WEB, forced));
+
+    assertThat(run("revert p/ --to " + then)).contains("1 added, 0 changed, 1 deleted");
+  }
+
+  @Test
   void rowsThatHoldManyLargePoolsAreDeletedAndRevertedInSteps() {
     Amounts large =
         Amounts.of(
@@ -250,48 +291,19 @@ class PoolVerbsIT {
   void anyStateIsRevertedToAnyOtherAndCopied() throws IOException {
     long seed = Long.getLong("ordinal.seed", 1);
     Random random = new Random(seed);
-    for (int round = 0; round < 20; round++) {
-      OrderId then = commit(randomState(random));
+    for (int round = 0; round < 40; round++) {
+      OrderId then = commit(RandomPools.state(random));
       Map<Key, String> expected = rows("p/");
       Path file = export("p/");
-      OrderId other = commit(randomState(random));
+      OrderId other = commit(RandomPools.state(random));
 
-      run("revert p/ --to " + then);
+      run("revert p/ --expiring --to " + then);
       assertThat(rows("p/")).as("-Dordinal.seed=%d", seed).isEqualTo(expected);
       assertThat(client.snapshot().order().value()).isEqualTo(other.value() + 1);
       commit(Transaction.blind().deleteRange(KeyRange.prefix("p/")));
       run("import " + file);
       assertThat(rows("p/")).as("-Dordinal.seed=%d", seed).isEqualTo(expected);
     }
-  }
-
-  /** Any key can be of any kind, and the pools are nearly full, full or overcommitted. */
-  private static Transaction.Builder randomState(Random random) {
-    List<Key> keys =
-        new ArrayList<>(IntStream.range(0, 9).mapToObj(i -> Key.of("p/" + i)).toList());
-    Collections.swap(keys, random.nextInt(9), random.nextInt(9));
-    Transaction.Builder state = Transaction.blind().deleteRange(KeyRange.prefix("p/"));
-    long[] used = new long[3];
-    keys.subList(0, 3).forEach(pool -> state.createPool(pool, cpu(99)));
-    state.createCounter(keys.get(3), new Counter(0, 0, 1));
-    for (Key row : keys.subList(4, 8)) {
-      Demand[] demands = new Demand[random.nextInt(6)];
-      for (int i = 0; i < demands.length; i++) {
-        int pool = random.nextInt(3);
-        int amount = random.nextInt(3);
-        used[pool] += amount;
-        demands[i] = Demand.of(cpu(amount), keys.get(pool));
-      }
-      state.allocate(row, Value.of("v" + random.nextInt(2)), demands);
-    }
-    for (int i = 0; i < used.length; i++) {
-      state.setCapacity(keys.get(i), "cpu", Math.max(0, used[i] + random.nextInt(-2, 3)));
-      state.operation(
-          random.nextBoolean()
-              ? Operation.closePool(keys.get(i))
-              : Operation.openPool(keys.get(i)));
-    }
-    return state;
   }
 
   @Test
@@ -379,6 +391,15 @@ class PoolVerbsIT {
   }
 
   @Test
+  void aLineWithoutAllocationsFreesThemAndSaysSo() throws IOException {
+    commit(place(TASK, 3, A));
+    Path file = Files.writeString(folder.resolve("bare"), json("{'key':'p/task/1','value':'db'}"));
+
+    assertThat(run("import " + file)).contains("lose their allocations", "p/task/1");
+    assertThat(row(A).pool().allocations()).isZero();
+  }
+
+  @Test
   void aBackupBringsPoolsBack() {
     Demand[] most = new Demand[Demand.PER_ROW_MAX];
     Arrays.fill(most, Demand.of(cpu(0), B));
@@ -452,8 +473,7 @@ class PoolVerbsIT {
   private static Map<Key, String> rows(String prefix) {
     try (Stream<Row> rows = client.snapshot().scan(KeyRange.prefix(prefix))) {
       return rows.collect(
-          Collectors.toMap(
-              Row::key, row -> row.content() + " " + row.isPool() + row.allocations()));
+          Collectors.toMap(Row::key, row -> row.content() + " " + row.isPool() + row.demands()));
     }
   }
 

@@ -138,6 +138,8 @@ class UndoIT {
     assertThat(rows("e/")).containsOnlyKeys(Key.of("e/plain"));
     run("revert e/ --expiring --to " + then);
     assertThat(rows("e/")).hasSize(5);
+    assertThat(List.of("e/lock", "e/leader", "e/member"))
+        .allMatch(key -> client.snapshot().leaseOf(Key.of(key)).orElse(0) < 0);
   }
 
   @Test
@@ -177,7 +179,7 @@ class UndoIT {
 
       assertThat(run("revert l/ --to " + then))
           .contains("a lease: l/ended, l/live, l/member;", "nothing to change")
-          .contains("without a lease or a time to live, and counters without claims");
+          .contains("counters are written back without claims");
     }
     assertThat(rows("l/")).isEqualTo(Map.of(ended, free, live, free));
   }
@@ -200,7 +202,7 @@ class UndoIT {
       try (Lease lease = client.lease(Duration.ofHours(1))) {
         put(key, Tenure.leased(lease));
         assertThat(run(diff)).contains("(lease " + lease.id() + ")");
-        assertThat(run("export t/")).contains("permanent: t/key");
+        assertThat(run("export t/")).contains("a new time to live: t/key");
         assertThat(run("revert t/ --to " + good)).contains("a lease: t/key; --expiring");
         assertThat(run(remedy)).contains("1 changed");
       }
@@ -209,7 +211,7 @@ class UndoIT {
   }
 
   @Test
-  void aKeyThatHadATimeToLiveBecomesPermanentOnlyOnRequest() {
+  void aKeyThatHadATimeToLiveReturnsOnRequestAndWithOne() {
     Key key = Key.of("u/key");
     OrderId then = put(key, AN_HOUR);
     Path backup = folder.resolve("expiring");
@@ -220,16 +222,47 @@ class UndoIT {
       assertThat(run(revert + " --expiring")).contains("nothing to change").doesNotContain("u/key");
       commit(Transaction.blind().delete(key));
       assertThat(run(revert)).contains("a lease: u/key;", "nothing to change");
-      assertThat(run(revert + " --expiring")).contains("1 added");
-      assertThat(run(revert + " --expiring")).contains("cannot return: u/key", "nothing to change");
+      assertThat(run(revert + " --expiring")).contains("1 added", "time to live of 10m: u/key");
+      assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
+      put(key, Tenure.forever());
+      assertThat(run(revert + " --expiring --ttl 2h")).contains("1 changed", "live of 2h: u/key");
+      assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
     }
+  }
+
+  @Test
+  void aKeyReturnsToItsLeaseIfTheCallerCanStillUseThat() {
+    Key key = Key.of("v/key");
+    store.grant("stranger", "v/", AccessRule.Right.WRITE);
+    try (Lease lease = client.lease(Duration.ofHours(1))) {
+      String revert = "revert v/ --expiring --to " + put(key, Tenure.leased(lease));
+      commit(Transaction.blind().delete(key));
+
+      assertThat(store.run("stranger", revert).text()).contains("1 added", "live of 10m: v/key");
+      assertThat(run(revert)).contains("1 changed").doesNotContain("time to live");
+      assertThat(client.snapshot().leaseOf(key)).hasValue(lease.id());
+    }
+  }
+
+  @Test
+  void anExpiringKeyIsImportedWithATimeToLive() throws IOException {
+    Key key = Key.of("w/key");
+    Path file = folder.resolve("w.jsonl");
+    try (Lease lease = client.lease(Duration.ofHours(1))) {
+      put(key, Tenure.leased(lease));
+      Files.write(file, run("export w/").lines().filter(line -> line.startsWith("{")).toList());
+      assertThat(run("import " + file)).contains("nothing to change");
+    }
+
+    assertThat(run("import --ttl 1h " + file)).contains("1 added", "time to live of 1h: w/key");
+    assertThat(client.snapshot().leaseOf(key).orElseThrow()).isNegative();
   }
 
   @Test
   void anotherClientsTimeToLiveIsKept() {
     Key key = Key.of("tenure");
     put(key, AN_HOUR);
-    GuardedWriter writer = new GuardedWriter(client, Map.of());
+    GuardedWriter writer = new GuardedWriter(client, Map.of(), AN_HOUR);
     writer.add(difference(key, Value.of("same"), Value.of("mine")));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed tenure");
@@ -255,7 +288,7 @@ class UndoIT {
   void anotherClientsChangeOfBoundsIsKept() {
     Key key = Key.of("bounds");
     commit(Transaction.blind().createCounter(key, new Counter(1, 0, 9)));
-    GuardedWriter writer = new GuardedWriter(client, Map.of());
+    GuardedWriter writer = new GuardedWriter(client, Map.of(), AN_HOUR);
     writer.add(difference(key, new Counter(1, 0, 5), new Counter(0, 0, 5)));
 
     assertThatThrownBy(writer::flush).hasMessageContaining("another client changed bounds");
@@ -266,7 +299,7 @@ class UndoIT {
   void anotherClientsWriteIsKept() {
     commit(Transaction.blind().put(Key.of("g/b"), Value.of("theirs")));
     for (Content seen : Arrays.asList(null, Value.of("old"), new Counter(0, 0, 1))) {
-      GuardedWriter writer = new GuardedWriter(client, Map.of());
+      GuardedWriter writer = new GuardedWriter(client, Map.of(), AN_HOUR);
       writer.add(difference(Key.of("g/a"), null, Value.of("mine")));
       writer.add(difference(Key.of("g/b"), seen, Value.of("mine")));
 
@@ -324,6 +357,7 @@ class UndoIT {
     "revert a/ --to 2020-01-01T00:00, 2, has no time zone",
     "revert a/ --to 1 --exclude b/, 2, was 'b/'",
     "revert ordinal.access/ --to 1, 2, cannot be reverted",
+    "revert a/ --to 1 --ttl 1m, 2, --ttl needs --expiring",
     "export --key-file k, 2, name it with --from",
     "diff 1 999999, 7, has not been reached"
   })

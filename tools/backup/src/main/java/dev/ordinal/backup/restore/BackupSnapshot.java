@@ -1,13 +1,10 @@
 package dev.ordinal.backup.restore;
 
-import com.google.protobuf.ByteString;
 import dev.ordinal.backup.archive.Archive;
 import dev.ordinal.backup.archive.ArchiveOptions;
 import dev.ordinal.backup.archive.ChainReader;
 import dev.ordinal.backup.archive.Inspector;
 import dev.ordinal.backup.error.BackupException;
-import dev.ordinal.client.Allocation;
-import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.HistoryId;
@@ -17,11 +14,9 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreMoment;
 import dev.ordinal.client.StoredValues;
-import dev.ordinal.client.Value;
 import dev.ordinal.terminal.MomentArgument;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -97,25 +92,12 @@ public final class BackupSnapshot implements AutoCloseable {
     Content content =
         message.hasCounter()
             ? new Counter(counter.getValue(), counter.getLow(), counter.getHigh())
-            : value(message.getValue(), message.getIsPool(), message.getAllocationsList());
+            : StoredValues.of(
+                message.getValue(), message.getIsPool(), message.getAllocationsList());
     Row row =
         new Row(
             Key.of(message.getKey().toByteArray()), content, OrderId.of(message.getModifiedAt()));
     return new LeasedRow(row, message.getLease());
-  }
-
-  static Value value(
-      ByteString bytes, boolean isPool, List<dev.ordinal.proto.store.v1.Allocation> allocations) {
-    return isPool
-        ? StoredValues.pool(bytes.toStringUtf8())
-        : StoredValues.holding(
-            Value.of(bytes.toByteArray()),
-            allocations.stream().map(BackupSnapshot::allocation).toList());
-  }
-
-  private static Allocation allocation(dev.ordinal.proto.store.v1.Allocation message) {
-    return new Allocation(
-        Key.of(message.getPool().toByteArray()), Amounts.parse(message.getAmounts()));
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.StoreMoment;
+import dev.ordinal.client.StoredValues;
 import dev.ordinal.proto.store.v1.Effect;
 import dev.ordinal.proto.store.v1.Record;
 import dev.ordinal.terminal.MomentArgument;
@@ -93,8 +94,7 @@ public final class BackupSpan implements AutoCloseable {
     Content content =
         switch (effect.getStateCase()) {
           case VALUE ->
-              BackupSnapshot.value(
-                  effect.getValue(), effect.getIsPool(), effect.getAllocationsList());
+              StoredValues.of(effect.getValue(), effect.getIsPool(), effect.getAllocationsList());
           case COUNTER -> new Counter(counter.getValue(), counter.getLow(), counter.getHigh());
           case DELETED, STATE_NOT_SET -> null;
         };

@@ -1,7 +1,7 @@
 package dev.ordinal.cli.print;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import dev.ordinal.client.Allocation;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Change;
 import dev.ordinal.client.Content;
@@ -52,7 +52,9 @@ public final class Shown {
       Map<String, Long> used,
       long allocations,
       boolean closed,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean overcommitted) {
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean overcommitted,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> reserved,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean exclusive) {
     static PoolState of(Pool pool) {
       Map<String, Long> capacity = new TreeMap<>();
       Map<String, Long> used = new TreeMap<>();
@@ -61,14 +63,24 @@ public final class Shown {
         used.put(dimension, pool.used().get(dimension));
       }
       return new PoolState(
-          capacity, used, pool.allocations(), pool.isClosed(), pool.isOvercommitted());
+          capacity,
+          used,
+          pool.allocations(),
+          pool.isClosed(),
+          pool.isOvercommitted(),
+          pool.reserved().toMap(),
+          pool.isName());
     }
   }
 
   /** What a row holds of a pool. */
-  public record Allocated(Bytes pool, Map<String, Long> amounts) {
-    static Allocated of(Allocation allocation) {
-      return new Allocated(Bytes.of(allocation.pool().toBytes()), allocation.amounts().toMap());
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Allocated(Bytes pool, Map<String, Long> amounts, @Nullable String kind) {
+    static Allocated of(AllocationRequest held) {
+      return new Allocated(
+          Bytes.of(held.pools().getFirst().toBytes()),
+          held.amounts().toMap(),
+          AllocationKind.of(held).field());
     }
   }
 
@@ -94,7 +106,7 @@ public final class Shown {
         case Value value -> {
           PoolState pool = value.pool().map(PoolState::of).orElse(null);
           Bytes bytes = pool == null ? Bytes.of(value.toBytes()) : null;
-          List<Allocated> held = value.allocations().stream().map(Allocated::of).toList();
+          List<Allocated> held = value.demands().stream().map(Allocated::of).toList();
           yield new Entry(name, bytes, null, pool, held.isEmpty() ? null : held, null, modifiedAt);
         }
       };
@@ -143,18 +155,24 @@ public final class Shown {
       case Value value ->
           value
               .pool()
-              .map(pool -> pool + "  (pool)")
-              .orElseGet(() -> text(value) + note(value.allocations()));
+              .map(pool -> pool + (pool.isName() ? "  (name)" : "  (pool)"))
+              .orElseGet(() -> text(value) + note(value.demands()));
       case Counter(long value, long low, long high) ->
           "%,d in [%,d, %,d]".formatted(value, low, high);
     };
   }
 
-  private static String note(List<Allocation> allocations) {
+  private static String note(List<AllocationRequest> held) {
     StringJoiner note = new StringJoiner(", ", "  (holds ", ")").setEmptyValue("");
-    for (Allocation each : allocations) {
+    for (AllocationRequest each : held) {
       String amounts = each.amounts().equals(Amounts.NONE) ? "0" : each.amounts().toString();
-      note.add(amounts + " of " + each.pool());
+      String what =
+          switch (AllocationKind.of(each)) {
+            case ORDINARY -> amounts + " of ";
+            case RESERVATION -> "a reservation of " + amounts + " in ";
+            case NAME -> "the name ";
+          };
+      note.add(what + each.pools().getFirst());
     }
     return note.toString();
   }

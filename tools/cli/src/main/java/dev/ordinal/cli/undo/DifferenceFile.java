@@ -1,6 +1,7 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Allocation;
+import dev.ordinal.cli.print.AllocationKind;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
@@ -118,20 +119,22 @@ final class DifferenceFile implements AutoCloseable {
   }
 
   private void writeValue(Value value) throws IOException {
-    List<Allocation> allocations = value.allocations();
+    List<AllocationRequest> allocations = value.demands();
     writeBytes(value.toBytes());
     out.write(allocations.size());
-    for (Allocation each : allocations) {
-      writeBytes(each.pool().toBytes());
+    for (AllocationRequest each : allocations) {
+      out.writeUTF(AllocationKind.of(each).name());
       out.writeUTF(each.amounts().toString());
+      writeBytes(each.pools().getFirst().toBytes());
     }
   }
 
   private static Value readValue(DataInputStream in) throws IOException {
     Value value = Value.of(readBytes(in));
-    List<Allocation> allocations = new ArrayList<>();
+    List<AllocationRequest> allocations = new ArrayList<>();
     for (int left = in.readByte(); left > 0; left--) {
-      allocations.add(new Allocation(Key.of(readBytes(in)), Amounts.parse(in.readUTF())));
+      AllocationKind kind = AllocationKind.valueOf(in.readUTF());
+      allocations.add(kind.demand(Amounts.parse(in.readUTF()), Key.of(readBytes(in))));
     }
     return StoredValues.holding(value, allocations);
   }

@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The keys that must not be copied, because they depend on a lease and the copy would be permanent:
- * locks, elections, leased and expired keys, and counters with claims. A row names its lease from
- * feature level 0.3 on. Older rows and claims are found by their traces.
+ * The keys that are copied only on request, because they depend on a lease: locks, elections,
+ * leased and expired keys, and counters with claims. A row names its lease from feature level 0.3
+ * on. Older rows and claims are found by their traces.
  */
 public final class ExpiringKeys {
   /** The client keeps a row for each won election: this prefix, 16 digits, a slash and the key. */
@@ -129,10 +129,7 @@ public final class ExpiringKeys {
     return keys.contains(row.key()) || isLock(row.content());
   }
 
-  /**
-   * Whether undoing {@code change} would make an expiring key permanent, or take one from its
-   * lease.
-   */
+  /** Whether undoing {@code change} would write an expiring key, or take one from its lease. */
   public boolean affects(KeyDifference change) {
     KeyContent then = change.before();
     KeyContent now = change.after();

@@ -9,6 +9,7 @@ import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
 import dev.ordinal.client.Snapshot;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class GuardedWriter {
 
   private final OrdinalClient client;
   private final Map<String, String> labels;
+  private final Tenure timeToLive;
 
   /** What each key must hold before the queued operations. Null: it must not exist. */
   private final Map<Key, @Nullable KeyContent> expected = new LinkedHashMap<>();
@@ -49,6 +51,10 @@ public final class GuardedWriter {
   private final List<Operation> operations = new ArrayList<>();
   private final List<KeyDifference> completed = new ArrayList<>();
   private final Set<Key> pools = new HashSet<>();
+
+  /** The queued operations free and overwrite these. They exist when the guards are checked. */
+  private final Set<Key> freedNames = new HashSet<>();
+
   private long bytes;
   private final DifferenceCounts written = new DifferenceCounts();
   private long transactions;
@@ -80,8 +86,12 @@ public final class GuardedWriter {
     }
   }
 
-  /** Each transaction gets {@code labels}. */
-  public GuardedWriter(OrdinalClient client, Map<String, String> labels) {
+  /**
+   * Each transaction gets {@code labels}, and each key that expires without a lease {@code
+   * timeToLive}.
+   */
+  public GuardedWriter(OrdinalClient client, Map<String, String> labels, Tenure timeToLive) {
+    this.timeToLive = timeToLive;
     this.client = client;
     this.labels = labels;
   }
@@ -104,17 +114,40 @@ public final class GuardedWriter {
 
   /** Queues a write after those that its key already has. */
   void addPart(KeyWrite write) {
-    List<Operation> parts = write.operations();
-    long size = write.bytes();
-    if (operations.size() + parts.size() > Transaction.OPERATIONS_MAX
-        || bytes + size + newPoolBytes(write) > BYTES_MAX) {
-      flush();
+    List<Operation> parts = write.operations(timeToLive);
+    long size = write.bytes(parts);
+    keepTogether(new Size(parts.size(), size + newPoolBytes(write)));
+    Key key = write.difference().key();
+    if (write.difference().before() == null && pools.contains(key) && !isPending(key)) {
+      freedNames.add(key);
     }
-    expect(write.difference().key(), write.difference().before());
-    write.closedPools().forEach(this::expect);
+    expect(key, write.difference().before());
+    write.adjustedPools().forEach(this::expect);
     operations.addAll(parts);
     bytes += size + newPoolBytes(write);
     pools.addAll(write.pools());
+  }
+
+  /** What writes take of a transaction's limits. */
+  record Size(long operations, long bytes) {
+    Size plus(Size other) {
+      return new Size(operations + other.operations, bytes + other.bytes);
+    }
+  }
+
+  /** The most that {@code write} can take. */
+  Size sizeOf(KeyWrite write) {
+    List<Operation> parts = write.operations(timeToLive);
+    long poolBytes = write.pools().stream().mapToLong(pool -> write.planOf(pool).bytesMax()).sum();
+    return new Size(parts.size(), write.bytes(parts) + poolBytes);
+  }
+
+  /** Commits what is queued, unless writes of the size {@code next} still fit beside it. */
+  void keepTogether(Size next) {
+    if (operations.size() + next.operations > Transaction.OPERATIONS_MAX
+        || bytes + next.bytes > BYTES_MAX) {
+      flush();
+    }
   }
 
   /** What the pools of {@code write} add to those that the queued operations change. */
@@ -157,6 +190,7 @@ public final class GuardedWriter {
     expected.clear();
     operations.clear();
     pools.clear();
+    freedNames.clear();
     bytes = 0;
   }
 
@@ -172,9 +206,9 @@ public final class GuardedWriter {
     Transaction.Builder transaction = begin();
     labels.forEach(transaction::label);
     expected.forEach((key, seen) -> {
-      if (seen == null) {
+      if (seen == null && !freedNames.contains(key)) {
         transaction.require(Guard.absent(key));
-      } else if (seen.content() instanceof Value value && value.pool().isEmpty()) {
+      } else if (seen != null && seen.content() instanceof Value value && value.pool().isEmpty()) {
         transaction.require(Guard.valueEquals(key, value));
       }
     });

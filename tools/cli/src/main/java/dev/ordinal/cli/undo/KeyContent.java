@@ -1,14 +1,15 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Allocation;
-import dev.ordinal.client.Amounts;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param lease as in {@link LeasedRow}
  */
 public record KeyContent(Content content, long lease) {
+  private static final long TIME_TO_LIVE = -1;
+
+  public static KeyContent withTimeToLive(Content content) {
+    return new KeyContent(content, TIME_TO_LIVE);
+  }
+
   public static KeyContent permanent(Content content) {
     return new KeyContent(content, LeasedRow.NO_LEASE);
   }
@@ -38,20 +45,49 @@ public record KeyContent(Content content, long lease) {
     return lease < 0;
   }
 
-  /** Null unless {@code side} is a pool. */
+  /** Null unless {@code side} is a pool or a name. */
   static @Nullable Pool pool(@Nullable KeyContent side) {
     return side != null && side.content instanceof Value value ? value.pool().orElse(null) : null;
   }
 
-  static List<Allocation> allocations(@Nullable KeyContent side) {
-    return side != null && side.content instanceof Value value ? value.allocations() : List.of();
+  static boolean isName(@Nullable KeyContent side) {
+    Pool pool = pool(side);
+    return pool != null && pool.isName();
+  }
+
+  /** The row of a name comes and goes with its holder. To a writer, it does not exist. */
+  static @Nullable KeyContent unlessName(@Nullable KeyContent side) {
+    return isName(side) ? null : side;
+  }
+
+  /** Each as the demand that makes it, which has one candidate. */
+  static List<AllocationRequest> allocations(@Nullable KeyContent side) {
+    return side != null && side.content instanceof Value value ? value.demands() : List.of();
+  }
+
+  static List<Key> heldPools(@Nullable KeyContent side) {
+    return allocations(side).stream().map(each -> each.pools().getFirst()).toList();
   }
 
   /** What {@code side} holds of one pool. */
-  static List<Amounts> heldOf(Key pool, @Nullable KeyContent side) {
+  static List<AllocationRequest> heldOf(Key pool, @Nullable KeyContent side) {
+    return allocations(side).stream().filter(each -> each.pools().contains(pool)).toList();
+  }
+
+  static boolean reserves(@Nullable KeyContent side) {
+    return allocations(side).stream().anyMatch(AllocationRequest::isReserving);
+  }
+
+  /** {@code side} with other allocations. Only a value has any. */
+  static @Nullable KeyContent holding(@Nullable KeyContent side, List<AllocationRequest> held) {
+    return side != null && side.content instanceof Value value && value.pool().isEmpty()
+        ? new KeyContent(StoredValues.holding(value, held), side.lease)
+        : side;
+  }
+
+  static List<AllocationRequest> withoutReservations(@Nullable KeyContent side) {
     return allocations(side).stream()
-        .filter(each -> each.pool().equals(pool))
-        .map(Allocation::amounts)
+        .filter(Predicate.not(AllocationRequest::isReserving))
         .toList();
   }
 
@@ -73,7 +109,9 @@ public record KeyContent(Content content, long lease) {
     Pool own = pool(this);
     Pool theirs = pool(other);
     return (own != null && theirs != null)
-        ? own.capacity().equals(theirs.capacity()) && own.isClosed() == theirs.isClosed()
+        ? own.capacity().equals(theirs.capacity())
+            && own.isClosed() == theirs.isClosed()
+            && own.isName() == theirs.isName()
         : isSameAs(other);
   }
 }

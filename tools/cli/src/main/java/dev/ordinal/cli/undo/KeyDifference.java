@@ -8,23 +8,31 @@ import org.jspecify.annotations.Nullable;
  * state.
  */
 public record KeyDifference(Key key, @Nullable KeyContent before, @Nullable KeyContent after) {
-  /** The write that undoes this difference. It makes the key permanent. */
-  public KeyDifference undone() {
-    return new KeyDifference(
-        key, after, before == null ? null : KeyContent.permanent(before.content()));
+  /** Whether the key expires in both states, and has the same content. */
+  public boolean isOnlyOtherEnd() {
+    return before != null
+        && after != null
+        && !before.isPermanent()
+        && !after.isPermanent()
+        && before.hasContentOf(after);
   }
 
-  /** Whether only the key's lease or time to live could undo this difference. */
-  public boolean needsOldLease() {
-    return before != null && after != null && !before.isPermanent() && before.hasContentOf(after);
-  }
-
-  /** Whether the key is a pool that differs only in its use. */
+  /** Whether it only follows from other rows: the use of a pool, or the row of a name. */
   public boolean isOnlyUse() {
-    return before != null && before.isWrittenAs(after);
+    KeyContent old = KeyContent.unlessName(before);
+    return old == null ? KeyContent.unlessName(after) == null : old.isWrittenAs(after);
   }
 
-  /** Whether the key is a pool in either state. */
+  public boolean givesTimeToLive() {
+    return after != null && after.hasTimeToLive();
+  }
+
+  /** Whether the key has allocations only in the earlier state. */
+  public boolean freesAll() {
+    return changesAllocations() && KeyContent.allocations(after).isEmpty();
+  }
+
+  /** Whether the key is a pool or a name in either state. */
   boolean isOfPool() {
     return KeyContent.pool(before) != null || KeyContent.pool(after) != null;
   }

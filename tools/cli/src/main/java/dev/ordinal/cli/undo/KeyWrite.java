@@ -1,13 +1,12 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Allocation;
 import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
-import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Pool;
+import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param plans by pool
  */
 record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
-  /** Covers the tags, lengths and numbers of one key's guards and operations. */
+  /** Covers the tags, lengths and numbers of one operation and its guard. */
   private static final int OVERHEAD_BYTES = 128;
 
   KeyWrite(KeyDifference difference) {
@@ -35,19 +34,48 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return plans.getOrDefault(pool, PoolPlan.UNREAD);
   }
 
-  /** The closed pools that it allocates from, and opens only meanwhile. */
-  Map<Key, KeyContent> closedPools() {
-    Map<Key, KeyContent> closed = new TreeMap<>();
-    for (Allocation each : KeyContent.allocations(difference.after())) {
-      closed.computeIfAbsent(each.pool(), pool -> keeps(pool) ? null : planOf(pool).closed());
+  /** The pools that it opens or enlarges, only while it allocates. */
+  Map<Key, KeyContent> adjustedPools() {
+    Map<Key, KeyContent> adjusted = new TreeMap<>();
+    for (Key pool : KeyContent.heldPools(difference.after())) {
+      PoolPlan plan = planOf(pool);
+      if (plan.target() != null && !keeps(pool) && (plan.isClosed() || !raised(pool).isEmpty())) {
+        adjusted.put(pool, plan.target());
+      }
     }
-    return closed;
+    return adjusted;
   }
 
-  List<Operation> operations() {
-    Map<Key, KeyContent> closedPools = closedPools();
+  /** The capacities that {@code pool} needs to accept the row's reservation. */
+  private Map<String, Long> raised(Key pool) {
+    return KeyContent.reserves(difference.after())
+        ? planOf(pool).reserving().beyondCapacity().toMap()
+        : Map.of();
+  }
+
+  /** Whether it reserves a pool together with other rows. */
+  boolean sharesReservation() {
+    return KeyContent.allocations(difference.after()).stream()
+        .anyMatch(
+            each -> each.isReserving() && planOf(each.pools().getFirst()).reserving().isShared());
+  }
+
+  /** {@code timeToLive} is for a key that expires without a lease. */
+  List<Operation> operations(Tenure timeToLive) {
     List<Operation> all = new ArrayList<>();
-    closedPools.keySet().forEach(pool -> all.add(Operation.openPool(pool)));
+    List<Operation> afterwards = new ArrayList<>();
+    for (Key pool : adjustedPools().keySet()) {
+      PoolPlan plan = planOf(pool);
+      if (plan.isClosed()) {
+        all.add(Operation.openPool(pool));
+        afterwards.add(Operation.closePool(pool));
+      }
+      raised(pool)
+          .forEach((name, amount) -> {
+            all.add(Operation.setCapacity(pool, name, amount));
+            afterwards.add(Operation.setCapacity(pool, name, plan.capacity(name)));
+          });
+    }
     if (deletesFirst()) {
       all.add(Operation.delete(difference.key()));
     }
@@ -55,9 +83,13 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
       case null -> {}
       case Counter counter -> all.add(Operation.createCounter(difference.key(), counter));
       case Value value ->
-          all.addAll(value.pool().map(this::setPool).orElseGet(() -> List.of(put(value))));
+          all.addAll(
+              value
+                  .pool()
+                  .map(this::setPool)
+                  .orElseGet(() -> List.of(put(value, tenure(timeToLive)))));
     }
-    closedPools.keySet().forEach(pool -> all.add(Operation.closePool(pool)));
+    all.addAll(afterwards);
     return all;
   }
 
@@ -75,7 +107,7 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     List<Operation> all = new ArrayList<>();
     if (old == null) {
       all.add(Operation.createPool(key, pool.capacity()));
-    } else if (!planOf(key).overcommitted().isEmpty()) {
+    } else if (!planOf(key).exceeded().isEmpty()) {
       // Unlike a resize, these may go below the use. Old dimensions go before new ones come.
       Stream.concat(old.dimensions().stream(), pool.dimensions().stream())
           .distinct()
@@ -91,51 +123,60 @@ record KeyWrite(KeyDifference difference, Map<Key, PoolPlan> plans) {
     return all;
   }
 
-  private Operation put(Value value) {
-    if (!difference.changesAllocations()) {
-      return Operation.put(difference.key(), value);
+  private Tenure tenure(Tenure timeToLive) {
+    KeyContent after = difference.after();
+    if (after == null || after.isPermanent()) {
+      return Tenure.forever();
     }
-    AllocationRequest[] demands =
-        value.allocations().stream().map(this::demand).toArray(AllocationRequest[]::new);
-    return Operation.allocate(difference.key(), value, demands);
+    return after.hasLease() ? new Tenure.Leased(after.lease()) : timeToLive;
   }
 
-  private AllocationRequest demand(Allocation wanted) {
-    Key pool = wanted.pool();
-    Demand demand = Demand.of(wanted.amounts(), pool);
+  private Operation put(Value value, Tenure tenure) {
+    if (!difference.changesAllocations()) {
+      return Operation.put(difference.key(), value, tenure);
+    }
+    AllocationRequest[] demands =
+        value.demands().stream().map(this::demand).toArray(AllocationRequest[]::new);
+    return Operation.allocate(difference.key(), value, tenure, demands);
+  }
+
+  private AllocationRequest demand(AllocationRequest wanted) {
+    Key pool = wanted.pools().getFirst();
     boolean exceeds =
-        planOf(pool).overcommitted().stream().anyMatch(name -> wanted.amounts().get(name) > 0);
-    return exceeds && !keeps(pool) ? demand.forced() : demand;
+        planOf(pool).exceeded().stream().anyMatch(name -> wanted.amounts().get(name) > 0);
+    return exceeds && !wanted.isReserving() && !keeps(pool) ? wanted.forced() : wanted;
   }
 
   /** A row may keep its part without forcing or opening the pool, which need the right to write. */
   private boolean keeps(Key pool) {
-    return KeyContent.heldOf(pool, difference.before())
+    List<AllocationRequest> held = KeyContent.heldOf(pool, difference.before());
+    return held.stream()
+        .filter(each -> !each.isReserving())
+        .toList()
         .equals(KeyContent.heldOf(pool, difference.after()));
   }
 
   /** The pools that it may change. */
   Set<Key> pools() {
-    Set<Key> pools = new HashSet<>();
-    KeyContent.allocations(difference.before()).forEach(each -> pools.add(each.pool()));
-    KeyContent.allocations(difference.after()).forEach(each -> pools.add(each.pool()));
+    Set<Key> pools = new HashSet<>(KeyContent.heldPools(difference.before()));
+    pools.addAll(KeyContent.heldPools(difference.after()));
     if (difference.isOfPool()) {
       pools.add(difference.key());
     }
     return pools;
   }
 
-  /** An upper bound for the size of its guard and operations. */
-  long bytes() {
-    long bytes =
-        (long) OVERHEAD_BYTES
-            + size(content(difference.before()))
-            + size(content(difference.after()));
-    for (Operation operation : operations()) {
-      bytes += 2L * operation.key().toBytes().length;
+  /** An upper bound for the size of its guard and {@code operations}. */
+  long bytes(List<Operation> operations) {
+    long bytes = (long) size(content(difference.before())) + size(content(difference.after()));
+    for (Operation operation : operations) {
+      bytes += OVERHEAD_BYTES + 2L * operation.key().toBytes().length;
     }
-    for (Allocation each : KeyContent.allocations(difference.after())) {
-      bytes += OVERHEAD_BYTES + each.pool().toBytes().length + each.amounts().toString().length();
+    for (AllocationRequest each : KeyContent.allocations(difference.after())) {
+      bytes +=
+          OVERHEAD_BYTES
+              + each.pools().getFirst().toBytes().length
+              + each.amounts().toString().length();
     }
     return bytes;
   }

@@ -1,5 +1,6 @@
 package dev.ordinal.cli.undo;
 
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Pool;
@@ -21,7 +22,7 @@ final class PoolBalance {
 
   private final Key key;
 
-  /** The use after all differences. */
+  /** The use after all differences, without reservations. */
   private final Map<String, BigInteger> use = new TreeMap<>();
 
   /** What moving rows give back. The use may be higher by this much until they have moved. */
@@ -36,13 +37,26 @@ final class PoolBalance {
   /** Those that the pool has before or after the differences. */
   private final Set<String> dimensions = new TreeSet<>();
 
+  /** The reservations that no difference frees. They are there while the rows allocate. */
+  private final Map<String, BigInteger> standing = new TreeMap<>();
+
+  /** The reservations that the differences make, and the rows that make them. */
+  private final Map<String, BigInteger> reserving = new TreeMap<>();
+
+  private int reservingRows;
+  private @Nullable Key reserver;
+
+  /** A row that will hold the key as a name. */
+  private @Nullable Key namer;
+
   private long allocations;
   private boolean isWritten;
+  private boolean wasName;
 
-  /** What the key holds after all differences. */
+  /** What the key holds after all differences; null for a name. */
   private @Nullable KeyContent target;
 
-  /** A row that will allocate from the pool. */
+  /** A row that will allocate from or reserve the pool. */
   private @Nullable Key taker;
 
   /** A row that will hold more than it does. */
@@ -60,11 +74,11 @@ final class PoolBalance {
 
   /** Adds the difference of a row. */
   void add(KeyDifference row) {
-    List<Amounts> freed = KeyContent.heldOf(key, row.before());
-    List<Amounts> taken = KeyContent.heldOf(key, row.after());
+    List<AllocationRequest> freed = KeyContent.heldOf(key, row.before());
+    List<AllocationRequest> taken = KeyContent.heldOf(key, row.after());
     Map<String, BigInteger> gain = new TreeMap<>();
-    freed.forEach(amounts -> sum(gain, amounts, -1));
-    taken.forEach(amounts -> sum(gain, amounts, 1));
+    freed.forEach(each -> sum(each.isReserving() ? standing : gain, each.amounts(), -1));
+    taken.forEach(each -> sum(each.isReserving() ? reserving : gain, each.amounts(), 1));
     allocations += taken.size() - freed.size();
     gain.forEach((dimension, amount) -> {
       use.merge(dimension, amount, BigInteger::add);
@@ -75,8 +89,15 @@ final class PoolBalance {
         leaving.merge(dimension, amount.negate(), BigInteger::add);
       }
     });
-    if (!taken.isEmpty()) {
+    if (taken.stream().anyMatch(AllocationRequest::isExclusive)) {
+      namer = row.key();
+    }
+    if (!taken.stream().allMatch(AllocationRequest::isExclusive)) {
       taker = row.key();
+    }
+    if (taken.stream().anyMatch(AllocationRequest::isReserving)) {
+      reserver = row.key();
+      reservingRows++;
     }
     if (taken.size() > freed.size() || gain.values().stream().anyMatch(each -> each.signum() > 0)) {
       gainer = row.key();
@@ -92,7 +113,7 @@ final class PoolBalance {
 
   /** Such a pool cannot refuse, and the caller may have no right to read it. */
   boolean isOnlyFreed() {
-    return !isWritten && taker == null;
+    return !isWritten && taker == null && namer == null;
   }
 
   /**
@@ -104,29 +125,47 @@ final class PoolBalance {
     Pool pool = KeyContent.pool(present);
     if (pool != null) {
       sum(use, pool.used(), 1);
+      sum(use, pool.reserved(), -1);
+      sum(standing, pool.reserved(), 1);
       allocations += pool.allocations();
+      wasName = pool.isName();
       dimensions.addAll(pool.dimensions());
     }
     if (!isWritten) {
-      target = pool == null ? null : present;
+      target = KeyContent.unlessName(present);
     }
+    standing.values().removeIf(amount -> amount.signum() <= 0);
     tolerated.putAll(sourceUse.toMap());
     Pool next = KeyContent.pool(target);
     if (next != null) {
       dimensions.addAll(next.dimensions());
     }
     dimensions.addAll(use.keySet());
+    dimensions.addAll(reserving.keySet());
     if (pool != null && next != null) {
       pool.dimensions().stream()
           .filter(name -> !gained.contains(name))
           .filter(name -> next.capacity().get(name) >= pool.capacity().get(name))
-          .forEach(name -> tolerated.merge(name, pool.used().get(name), Math::max));
+          .forEach(name ->
+              tolerated.merge(name, pool.used().get(name) - pool.reserved().get(name), Math::max));
     }
   }
 
   /** Why the differences cannot be applied, if so. */
-  Optional<String> problem(boolean mayOpen) {
+  Optional<String> problem(boolean isIncluded) {
     Pool pool = KeyContent.pool(target);
+    if (namer != null && taker == null) {
+      return target == null && allocations == 1
+          ? Optional.empty()
+          : Optional.of(
+              "%s needs the name %s, but %s; delete that first"
+                  .formatted(
+                      namer, key, target == null ? "another row holds it" : "the key exists"));
+    }
+    if (namer != null) {
+      return Optional.of(
+          "%s needs %s as a name, but %s needs it as a pool".formatted(namer, key, taker));
+    }
     if (pool == null && taker != null) {
       return Optional.of(
           "%s needs the pool %s; create it first, or include it".formatted(taker, key));
@@ -139,30 +178,70 @@ final class PoolBalance {
                       + " delete them first, or include them")
                   .formatted(key, allocations));
     }
-    if (pool.isClosed() && gainer != null && !mayOpen) {
+    if (pool.isClosed() && (gainer != null || reserver != null) && !isIncluded) {
       return Optional.of(
-          "%s needs the closed pool %s; open it first, or include it".formatted(gainer, key));
+          "%s needs the closed pool %s; open it first, or include it"
+              .formatted(gainer == null ? reserver : gainer, key));
     }
     return exceeded(pool, Map.of())
         .filter(name -> exceeds(name, BigInteger.ZERO, tolerated.getOrDefault(name, 0L)))
         .findFirst()
         .map(name ->
             "the pool %s would use %,d of %s, but have only %,d; free some of it first"
-                .formatted(key, use.get(name), name, pool.capacity().get(name)));
+                .formatted(key, use.get(name), name, pool.capacity().get(name)))
+        .or(() -> reservationProblem(pool, isIncluded));
+  }
+
+  private Optional<String> reservationProblem(Pool pool, boolean isIncluded) {
+    if (reserver != null && !standing.isEmpty()) {
+      return Optional.of(
+          "%s needs to reserve the pool %s, but a row that stays has reserved it; delete that first"
+              .formatted(reserver, key));
+    }
+    if (reserving.entrySet().stream()
+        .anyMatch(each -> exceeds(each.getKey(), each.getValue(), Long.MAX_VALUE))) {
+      return Optional.of(
+          "with its reservation, the use of the pool %s would reach 2^63".formatted(key));
+    }
+    if (!isIncluded && !beyondCapacity(pool).equals(Amounts.NONE)) {
+      return Optional.of(
+          "%s needs to reserve %s in the pool %s, which is smaller; enlarge it first, or include it"
+              .formatted(reserver, beyondCapacity(pool), key));
+    }
+    return exceeded(pool, standing)
+        .filter(name -> !isIncluded && gained.contains(name) && standing.containsKey(name))
+        .findFirst()
+        .map(name ->
+            "%s needs %s that is reserved in the pool %s; wait for the reservation to end, or include the pool"
+                .formatted(gainer, name, key));
+  }
+
+  private Amounts beyondCapacity(Pool pool) {
+    Map<String, Long> beyond = new TreeMap<>();
+    reserving.forEach((name, amount) -> beyond.put(name, amount.longValueExact()));
+    beyond.entrySet().removeIf(each -> each.getValue() <= pool.capacity().get(each.getKey()));
+    return Amounts.of(beyond);
   }
 
   PoolPlan plan() {
     int bytes =
         key.toBytes().length
             + TERM_BYTES_MAX
-            + dimensions.stream().mapToInt(name -> 2 * name.length() + TERM_BYTES_MAX).sum();
+            + dimensions.stream().mapToInt(name -> 2 * name.length() + TERM_BYTES_MAX).sum()
+            + Stream.concat(standing.keySet().stream(), reserving.keySet().stream())
+                .mapToInt(name -> name.length() + TERM_BYTES_MAX)
+                .sum();
     Pool pool = KeyContent.pool(target);
     if (pool == null) {
-      return new PoolPlan(true, Set.of(), null, bytes);
+      // A row that keeps its name need not free it meanwhile.
+      return PoolPlan.withoutPool(isWritten || gainer != null, bytes);
     }
-    Set<String> overcommitted = exceeded(pool, Map.of()).collect(Collectors.toSet());
-    boolean isTight = !exceeded(pool, leaving).allMatch(overcommitted::contains);
-    return new PoolPlan(isTight, overcommitted, pool.isClosed() ? target : null, bytes);
+    Set<String> exceeded = exceeded(pool, standing).collect(Collectors.toSet());
+    Map<String, BigInteger> meanwhile = new TreeMap<>(standing);
+    leaving.forEach((name, amount) -> meanwhile.merge(name, amount, BigInteger::add));
+    boolean isTight = wasName || !exceeded(pool, meanwhile).allMatch(exceeded::contains);
+    var reservations = new PoolPlan.Reserving(reservingRows > 1, beyondCapacity(pool));
+    return new PoolPlan(isTight, exceeded, target, reservations, bytes);
   }
 
   /** The dimensions whose use, with {@code extra}, is beyond their capacity. */

@@ -1,13 +1,10 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Allocation;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.StoredValues;
-import dev.ordinal.client.Value;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
@@ -23,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back the differences of pools and allocations, and writes them in the order of their
- * dependencies. First rows free what they hold, then the pools change, and then rows allocate. So a
- * transaction can end after any write.
+ * dependencies. First rows free what they hold, then the pools change, then rows allocate, and last
+ * they reserve, because a reservation blocks allocations. So a transaction can end after any write.
  */
 public final class PoolChanges implements AutoCloseable {
   private static final int POOLS_A_READ = 256;
@@ -34,7 +33,10 @@ public final class PoolChanges implements AutoCloseable {
   private final Predicate<Key> isIncluded;
   private final Map<Key, PoolPlan> plans = new HashMap<>();
 
-  /** The use of each pool that is overcommitted in the state that is restored. */
+  /**
+   * The use, without reservations, of each pool that is overcommitted in the state that is
+   * restored.
+   */
   private final Map<Key, Amounts> sourceUse = new HashMap<>();
 
   /** Null until a difference is held back. */
@@ -42,7 +44,7 @@ public final class PoolChanges implements AutoCloseable {
 
   /**
    * {@code isIncluded} tells the pools that are reverted or imported. Only they get rows while
-   * closed.
+   * closed or reserved.
    */
   public PoolChanges(OrdinalClient client, Predicate<Key> isIncluded) {
     this.client = client;
@@ -80,7 +82,9 @@ public final class PoolChanges implements AutoCloseable {
   public void noteSource(Key key, @Nullable KeyContent source) {
     Pool pool = KeyContent.pool(source);
     if (pool != null && pool.isOvercommitted()) {
-      sourceUse.put(key, pool.used());
+      Map<String, Long> use = pool.used().toMap();
+      use.replaceAll((name, amount) -> amount - pool.reserved().get(name));
+      sourceUse.put(key, Amounts.of(use));
     } else {
       sourceUse.remove(key);
     }
@@ -107,7 +111,9 @@ public final class PoolChanges implements AutoCloseable {
         balances.computeIfAbsent(pool, PoolBalance::new).add(difference);
       }
       if (difference.isOfPool()) {
-        balances.computeIfAbsent(difference.key(), PoolBalance::new).become(difference.after());
+        balances
+            .computeIfAbsent(difference.key(), PoolBalance::new)
+            .become(KeyContent.unlessName(difference.after()));
       }
     });
     balances.values().removeIf(PoolBalance::isOnlyFreed);
@@ -151,17 +157,44 @@ public final class PoolChanges implements AutoCloseable {
     check();
     forEach(each -> write(each, each.before(), afterFreeing(each), writer));
     forEach(each -> write(each, afterFreeing(each), beforeAllocating(each), writer));
-    forEach(each -> write(each, beforeAllocating(each), each.after(), writer));
+    forEach(each -> write(each, beforeAllocating(each), beforeReserving(each), writer));
+    AtomicReference<GuardedWriter.Size> shared =
+        new AtomicReference<>(new GuardedWriter.Size(0, 0));
+    forEachReserving(
+        true,
+        (write, _) -> shared.accumulateAndGet(writer.sizeOf(write), GuardedWriter.Size::plus));
+    writer.keepTogether(shared.get());
+    forEachReserving(true, writer::addLast);
+    forEachReserving(false, writer::addLast);
+  }
+
+  /** The last writes of the rows that reserve a pool together with other rows, or else alone. */
+  private void forEachReserving(boolean isShared, BiConsumer<KeyWrite, KeyDifference> each)
+      throws IOException {
+    forEach(whole -> {
+      if (KeyContent.reserves(whole.after())) {
+        var last = new KeyDifference(whole.key(), beforeReserving(whole), whole.after());
+        KeyWrite write = new KeyWrite(last, plans);
+        if (write.sharesReservation() == isShared) {
+          each.accept(write, whole);
+        }
+      }
+    });
   }
 
   /** A moving row keeps its allocations until it gets the new ones, unless they are in the way. */
   private @Nullable KeyContent afterFreeing(KeyDifference difference) {
-    List<Allocation> old = KeyContent.allocations(difference.before());
-    if (old.isEmpty()
-        || (difference.isMove() && old.stream().map(Allocation::pool).noneMatch(this::isTight))) {
-      return difference.before();
+    KeyContent before = difference.before();
+    List<Key> old = KeyContent.heldPools(before);
+    if (old.isEmpty()) {
+      return before;
     }
-    return withoutAllocations(difference.after());
+    if (!difference.isMove() || old.stream().anyMatch(this::isTight)) {
+      return KeyContent.holding(difference.after(), List.of());
+    }
+    return KeyContent.reserves(before)
+        ? KeyContent.holding(difference.after(), KeyContent.withoutReservations(before))
+        : before;
   }
 
   private @Nullable KeyContent beforeAllocating(KeyDifference difference) {
@@ -171,10 +204,9 @@ public final class PoolChanges implements AutoCloseable {
     return KeyContent.allocations(difference.after()).isEmpty() ? difference.after() : null;
   }
 
-  private static @Nullable KeyContent withoutAllocations(@Nullable KeyContent side) {
-    return side != null && side.content() instanceof Value value && value.pool().isEmpty()
-        ? KeyContent.permanent(StoredValues.holding(value, List.of()))
-        : side;
+  private static @Nullable KeyContent beforeReserving(KeyDifference difference) {
+    KeyContent after = difference.after();
+    return KeyContent.holding(after, KeyContent.withoutReservations(after));
   }
 
   private void write(
@@ -182,10 +214,12 @@ public final class PoolChanges implements AutoCloseable {
       @Nullable KeyContent from,
       @Nullable KeyContent to,
       GuardedWriter writer) {
-    if (isSame(from, to)) {
+    KeyContent present = KeyContent.unlessName(from);
+    KeyContent wanted = KeyContent.unlessName(to);
+    if (isSame(present, wanted)) {
       return;
     }
-    KeyWrite write = new KeyWrite(new KeyDifference(whole.key(), from, to), plans);
+    KeyWrite write = new KeyWrite(new KeyDifference(whole.key(), present, wanted), plans);
     if (isSame(to, whole.after())) {
       writer.addLast(write, whole);
     } else {

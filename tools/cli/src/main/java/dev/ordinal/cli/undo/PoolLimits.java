@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 public enum PoolLimits {
   BELOW_0_7(0, 0, 0),
   LEVEL_0_7(4, 16, 480),
+  LEVEL_0_8(Demand.PER_ROW_MAX, Amounts.DIMENSIONS_MAX, 2048),
   NEWEST(Demand.PER_ROW_MAX, Amounts.DIMENSIONS_MAX, 2048);
 
   private final int allocationsMax;
@@ -43,7 +44,12 @@ public enum PoolLimits {
       if (level.matches("0\\.[1-6]")) {
         return Optional.of(BELOW_0_7);
       }
-      return Optional.of(level.equals("0.7") ? LEVEL_0_7 : NEWEST);
+      return Optional.of(
+          switch (level) {
+            case "0.7" -> LEVEL_0_7;
+            case "0.8" -> LEVEL_0_8;
+            default -> NEWEST;
+          });
     } catch (OrdinalException unanswered) {
       return Optional.empty();
     }
@@ -58,12 +64,17 @@ public enum PoolLimits {
     if (this == BELOW_0_7) {
       throw new IllegalArgumentException(key + " needs pools; upgrade the store to 0.7 or newer");
     }
+    if (this != NEWEST
+        && value.demands().stream().anyMatch(each -> each.isReserving() || each.isExclusive())) {
+      throw new IllegalArgumentException(
+          key + " holds a reservation or a name; upgrade the store to 0.9 or newer");
+    }
     require(key, "allocations", value.allocations().size(), allocationsMax);
     value.pool().ifPresent(pool -> checkPool(key, pool));
   }
 
   private void checkPool(Key key, Pool pool) {
-    if (pool.isOvercommitted() && this != NEWEST) {
+    if (pool.isOvercommitted() && this == LEVEL_0_7) {
       throw new IllegalArgumentException(
           key + " is overcommitted; upgrade the store to 0.8 or newer");
     }

@@ -5,6 +5,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.Snapshot;
 import java.util.Iterator;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** Compares two states by merging their rows in key order, in constant memory. */
 public final class RowComparison {
   private final Iterator<LeasedRow> rows;
-  private final Runnable onKey;
+  private final BiConsumer<Key, @Nullable KeyContent> onKey;
   private final Consumer<KeyDifference> each;
   private @Nullable LeasedRow next;
 
-  private RowComparison(Iterator<LeasedRow> rows, Runnable onKey, Consumer<KeyDifference> each) {
+  private RowComparison(
+      Iterator<LeasedRow> rows,
+      BiConsumer<Key, @Nullable KeyContent> onKey,
+      Consumer<KeyDifference> each) {
     this.rows = rows;
     this.onKey = onKey;
     this.each = each;
@@ -26,13 +30,13 @@ public final class RowComparison {
    * Passes the differences under {@code prefix} to {@code each}, ascending. A key that was written
    * again with the same content and lease does not differ.
    *
-   * @param onKey runs for each key of either state
+   * @param onKey gets each key of either state, with its earlier content
    */
   public static void compare(
       PastRows before,
       Snapshot after,
       String prefix,
-      Runnable onKey,
+      BiConsumer<Key, @Nullable KeyContent> onKey,
       Consumer<KeyDifference> each) {
     try (Stream<LeasedRow> rows = after.scanWithLeases(under(prefix))) {
       RowComparison comparison = new RowComparison(rows.iterator(), onKey, each);
@@ -56,7 +60,7 @@ public final class RowComparison {
       after = KeyContent.of(next);
       advance();
     }
-    onKey.run();
+    onKey.accept(key, before);
     if (!before.isSameAs(after)) {
       each.accept(new KeyDifference(key, before, after));
     }
@@ -66,7 +70,7 @@ public final class RowComparison {
   private void addUntil(@Nullable Key end) {
     while (next != null && (end == null || next.row().key().compareTo(end) < 0)) {
       LeasedRow added = next;
-      onKey.run();
+      onKey.accept(added.row().key(), null);
       each.accept(new KeyDifference(added.row().key(), null, KeyContent.of(added)));
       advance();
     }

@@ -1,6 +1,5 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Content;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
@@ -19,7 +18,7 @@ public final class RowImport {
   private final GuardedWriter writer;
   private final PoolChanges pools;
   private final Consumer<KeyDifference> each;
-  private final Map<Key, Content> wanted = new LinkedHashMap<>();
+  private final Map<Key, KeyContent> wanted = new LinkedHashMap<>();
   private long bytes;
 
   /**
@@ -37,7 +36,11 @@ public final class RowImport {
   }
 
   public void add(RowLines.Line line) {
-    wanted.put(line.key(), line.content());
+    wanted.put(
+        line.key(),
+        line.expires()
+            ? KeyContent.withTimeToLive(line.content())
+            : KeyContent.permanent(line.content()));
     bytes += KeyWrite.size(line.content());
     if (wanted.size() == KEYS_MAX || bytes >= BYTES_MAX) {
       flush();
@@ -50,13 +53,13 @@ public final class RowImport {
       writer.flush();
     }
     Map<Key, LeasedRow> present = client.snapshot().getAllWithLeases(wanted.keySet());
-    wanted.forEach((key, content) -> {
+    wanted.forEach((key, after) -> {
       KeyContent before = KeyContent.of(present.get(key));
-      KeyContent after = KeyContent.permanent(content);
       pools.forget(key);
       pools.noteSource(key, after);
-      if (!after.isWrittenAs(before)) {
-        each.accept(new KeyDifference(key, before, after));
+      KeyDifference difference = new KeyDifference(key, before, after);
+      if (!KeyContent.isName(after) && !difference.isOnlyUse() && !difference.isOnlyOtherEnd()) {
+        each.accept(difference);
       }
     });
     wanted.clear();

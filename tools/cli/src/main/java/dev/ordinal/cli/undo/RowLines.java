@@ -1,6 +1,7 @@
 package dev.ordinal.cli.undo;
 
-import dev.ordinal.client.Allocation;
+import dev.ordinal.cli.print.AllocationKind;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Content;
 import dev.ordinal.client.Counter;
@@ -9,6 +10,7 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.StoredValues;
 import dev.ordinal.client.Value;
 import dev.ordinal.common.Printable;
+import dev.ordinal.terminal.JsonInput;
 import dev.ordinal.terminal.TextLines;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,10 +28,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.StreamReadFeature;
-import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the JSON lines that {@code export} writes. */
 public final class RowLines {
@@ -41,16 +40,10 @@ public final class RowLines {
 
   private static final String EXAMPLE = "{\"key\": \"a\", \"value\": \"1\"}";
 
-  private static final JsonMapper JSON =
-      JsonMapper.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-          .build();
-
   private RowLines() {}
 
-  /** What one line says. */
-  public record Line(Key key, Content content) {
+  /** What one line says. A key that {@code expires} had a lease or a time to live. */
+  public record Line(Key key, Content content, boolean expires) {
     /** Whether it is a pool, or has allocations. */
     public boolean usesPools() {
       return content instanceof Value value
@@ -62,11 +55,13 @@ public final class RowLines {
       if (!(content instanceof Value value) || value.allocations().isEmpty()) {
         return this;
       }
-      List<Allocation> renamed =
-          value.allocations().stream()
-              .map(each -> new Allocation(rename.apply(each.pool()), each.amounts()))
+      List<AllocationRequest> renamed =
+          value.demands().stream()
+              .map(each ->
+                  AllocationKind.of(each)
+                      .demand(each.amounts(), rename.apply(each.pools().getFirst())))
               .toList();
-      return new Line(key, StoredValues.holding(value, renamed));
+      return new Line(key, StoredValues.holding(value, renamed), expires);
     }
   }
 
@@ -136,7 +131,7 @@ public final class RowLines {
 
   private static JsonNode parse(String text) {
     try {
-      return JSON.readTree(text);
+      return JsonInput.tree(text);
     } catch (JacksonException e) {
       String where = e.getLocation() == null ? "" : " at column " + e.getLocation().getColumnNr();
       throw new IllegalArgumentException(
@@ -148,7 +143,12 @@ public final class RowLines {
 
   private static Line line(JsonNode line, UnaryOperator<byte[]> rename) {
     requireOnly(
-        line, "a line", List.of("key", "value", "counter", "pool", "allocations", "modifiedAt"));
+        line,
+        "a line",
+        List.of("key", "value", "counter", "pool", "allocations", "expires", "modifiedAt"));
+    if (line.has("modifiedAt")) {
+      long _ = number(line, "a line", "modifiedAt");
+    }
     if (!line.has("key") || Stream.of("value", "counter", "pool").filter(line::has).count() != 1) {
       throw new IllegalArgumentException(
           "a line needs a key, and one of value, counter and pool, as in " + EXAMPLE);
@@ -164,7 +164,15 @@ public final class RowLines {
       throw new IllegalArgumentException(
           "%s is a held lock, which would never be released; remove this line".formatted(key));
     }
-    return new Line(key, content);
+    boolean expires = flag(line, "a line", "expires");
+    if (expires && !line.has("value")) {
+      throw new IllegalArgumentException("only a line with a value can have 'expires'");
+    }
+    if (!expires && KeyContent.reserves(KeyContent.permanent(content))) {
+      throw new IllegalArgumentException(
+          "%s holds a reservation, which must end; add \"expires\": true".formatted(key));
+    }
+    return new Line(key, content, expires);
   }
 
   private static Content content(JsonNode line) {
@@ -180,44 +188,92 @@ public final class RowLines {
     return line.has("pool") ? pool(line.get("pool")) : counter(line.get("counter"));
   }
 
-  private static List<Allocation> allocations(JsonNode list) {
+  private static List<AllocationRequest> allocations(JsonNode list) {
     if (!list.isArray() || list.size() > Demand.PER_ROW_MAX) {
       throw new IllegalArgumentException(
-          "allocations must be a list of at most %d objects".formatted(Demand.PER_ROW_MAX));
+          "allocations must be a list of at most %d objects, but is %s"
+              .formatted(Demand.PER_ROW_MAX, JsonInput.shown(list)));
     }
     return list.valueStream().map(RowLines::allocation).toList();
   }
 
-  private static Allocation allocation(JsonNode node) {
-    requireOnly(node, "an allocation", List.of("pool", "amounts"));
-    return new Allocation(Key.of(bytes(node.path("pool"), "the pool")), amounts(node, "amounts"));
+  private static AllocationRequest allocation(JsonNode node) {
+    requireOnly(node, "an allocation", List.of("pool", "amounts", "kind"));
+    Key pool = Key.of(bytes(node.path("pool"), "the pool"));
+    AllocationKind kind = node.has("kind") ? kind(node.get("kind")) : AllocationKind.ORDINARY;
+    boolean isName = kind == AllocationKind.NAME;
+    Amounts amounts = isName ? amountsIfAny(node, "amounts") : amounts(node, "amounts");
+    if (isName && !amounts.equals(Amounts.NONE)) {
+      throw new IllegalArgumentException(
+          "the name %s cannot have amounts, but has %s".formatted(pool, amounts));
+    }
+    return kind.demand(amounts, pool);
+  }
+
+  private static AllocationKind kind(JsonNode kind) {
+    return Stream.of(AllocationKind.values())
+        .filter(each -> kind.isString() && kind.stringValue().equals(each.field()))
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'kind' must be \"reservation\" or \"name\", but is " + JsonInput.shown(kind)));
   }
 
   /** The store computes the use from the rows. The stated use only bounds an overcommitment. */
   private static Value pool(JsonNode pool) {
     requireOnly(
-        pool, "a pool", List.of("capacity", "used", "allocations", "closed", "overcommitted"));
+        pool,
+        "a pool",
+        List.of(
+            "capacity", "used", "reserved", "allocations", "closed", "overcommitted", "exclusive"));
     Amounts capacity = amounts(pool, "capacity");
-    Map<String, Long> used = (pool.has("used") ? amounts(pool, "used") : Amounts.NONE).toMap();
-    if (!flag(pool, "overcommitted")) {
-      used.replaceAll((dimension, amount) -> Math.min(amount, capacity.get(dimension)));
+    Amounts used = amountsIfAny(pool, "used");
+    Amounts reserved = amountsIfAny(pool, "reserved");
+    if (!used.covers(reserved)) {
+      throw new IllegalArgumentException(
+          "'used' must include 'reserved', which is %s, but is '%s'".formatted(reserved, used));
+    }
+    Map<String, Long> use = used.toMap();
+    if (!flag(pool, "a pool", "overcommitted")) {
+      use.replaceAll((name, amount) ->
+          Math.min(amount - reserved.get(name), capacity.get(name)) + reserved.get(name));
     }
     long allocations = pool.has("allocations") ? number(pool, "a pool", "allocations") : 0;
-    return StoredValues.pool(capacity, Amounts.of(used), allocations, flag(pool, "closed"));
+    if (allocations < 0) {
+      throw new IllegalArgumentException(
+          "a pool needs 'allocations' as 0 or more, but it is " + allocations);
+    }
+    boolean isClosed = flag(pool, "a pool", "closed");
+    if (!flag(pool, "a pool", "exclusive")) {
+      return StoredValues.pool(capacity, Amounts.of(use), reserved, allocations, isClosed);
+    }
+    if (!capacity.equals(Amounts.NONE) || !used.equals(Amounts.NONE)) {
+      throw new IllegalArgumentException(
+          "a pool with 'exclusive' is a name, so its 'capacity' and 'used' must be {}");
+    }
+    return StoredValues.name();
   }
 
-  private static boolean flag(JsonNode pool, String field) {
-    if (pool.has(field) && !pool.get(field).isBoolean()) {
-      throw new IllegalArgumentException("a pool needs '%s' as true or false".formatted(field));
+  private static boolean flag(JsonNode parent, String what, String field) {
+    JsonNode flag = parent.path(field);
+    if (parent.has(field) && !flag.isBoolean()) {
+      throw new IllegalArgumentException(
+          "%s needs '%s' as true or false, but it is %s"
+              .formatted(what, field, JsonInput.shown(flag)));
     }
-    return pool.has(field) && pool.get(field).booleanValue();
+    return flag.isBoolean() && flag.booleanValue();
+  }
+
+  private static Amounts amountsIfAny(JsonNode parent, String field) {
+    return parent.has(field) ? amounts(parent, field) : Amounts.NONE;
   }
 
   private static Amounts amounts(JsonNode parent, String field) {
     JsonNode node = parent.path(field);
     if (!node.isObject()) {
       throw new IllegalArgumentException(
-          "'%s' must be a JSON object, such as {\"cpu\": 500}".formatted(field));
+          "'%s' must be a JSON object, such as {\"cpu\": 500}, but is %s"
+              .formatted(field, JsonInput.shown(node)));
     }
     Map<String, Long> amounts = new HashMap<>();
     node.propertyNames().forEach(name -> amounts.put(name, number(node, "'" + field + "'", name)));
@@ -243,7 +299,9 @@ public final class RowLines {
       throw new IllegalArgumentException(what + " is not valid Base64: " + e.getMessage(), e);
     }
     throw new IllegalArgumentException(
-        what + " must be a string, {\"text\": \"...\"} or {\"base64\": \"...\"}");
+        what
+            + " must be a string, {\"text\": \"...\"} or {\"base64\": \"...\"}, but is "
+            + JsonInput.shown(node));
   }
 
   private static Counter counter(JsonNode counter) {
@@ -258,7 +316,8 @@ public final class RowLines {
     JsonNode number = parent.path(field);
     if (!number.isIntegralNumber() || !number.canConvertToLong()) {
       throw new IllegalArgumentException(
-          "%s needs '%.63s' as a whole number of 64 bits".formatted(what, field));
+          "%s needs '%.63s' as a whole number of 64 bits, but it is %s"
+              .formatted(what, field, JsonInput.shown(number)));
     }
     return number.longValue();
   }
@@ -267,7 +326,8 @@ public final class RowLines {
     String known = String.join(", ", fields);
     if (!node.isObject()) {
       throw new IllegalArgumentException(
-          "%s must be a JSON object; its fields are %s".formatted(what, known));
+          "%s must be a JSON object, but is %s; its fields are %s"
+              .formatted(what, JsonInput.shown(node), known));
     }
     for (String field : node.propertyNames()) {
       if (!fields.contains(field)) {

@@ -65,15 +65,24 @@ final class Committing {
 
   /** See {@link UnmetDemand}. */
   private record ShownDemand(
-      Bytes row, int demand, int alternative, int exhausted, int closed, int missing) {
-    static ShownDemand of(UnmetDemand unmet) {
+      Bytes row,
+      int demand,
+      int alternative,
+      int exhausted,
+      int closed,
+      int missing,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int tooSmall,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) int reserved) {
+    static ShownDemand of(UnmetDemand unmet, PoolDiagnosis why) {
       return new ShownDemand(
           bytes(unmet.row()),
           unmet.demand(),
           unmet.alternative(),
           unmet.exhausted(),
           unmet.closed(),
-          unmet.missing());
+          unmet.missing(),
+          why.tooSmallCandidates(),
+          why.reservedCandidates());
     }
   }
 
@@ -150,7 +159,9 @@ final class Committing {
         why.shortfall(),
         why.present(),
         ofPool.map(pool -> pool.refusal().dimension()).filter(name -> !name.isEmpty()).orElse(null),
-        ofPool.flatMap(PoolDiagnosis::unmetDemand).map(ShownDemand::of).orElse(null),
+        ofPool
+            .flatMap(pool -> pool.unmetDemand().map(unmet -> ShownDemand.of(unmet, pool)))
+            .orElse(null),
         ofPool.stream().flatMap(pool -> pool.holders().stream()).map(Committing::bytes).toList());
   }
 

@@ -58,8 +58,8 @@ public final class DiffVerb extends StoreVerb {
       try (HistoryHold _ = new HistoryHold(client, "diff", oldest)) {
         Snapshot rows = client.snapshot(Consistency.at(after.order()));
         var _ = PastOptions.isSameHistory(before, rows, store);
-        RowComparison.compare(
-            before, rows, prefix, new RowProgress("keys compared", store::say), lines);
+        RowProgress compared = new RowProgress("keys compared", store::say);
+        RowComparison.compare(before, rows, prefix, (_, _) -> compared.run(), lines);
       }
       store.say(lines.finish().toString());
     }

@@ -1,5 +1,7 @@
 package dev.ordinal.cli.verb;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
@@ -10,7 +12,6 @@ import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
-import dev.ordinal.client.Allocation;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.LeasedRow;
 import dev.ordinal.client.OrdinalClient;
@@ -43,6 +44,10 @@ public final class ExportVerb extends StoreVerb {
       description = "Only keys that start with this. Default: all keys but the access rules.")
   private String prefix = "";
 
+  private record Line(
+      @JsonUnwrapped Shown.Entry row,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean expires) {}
+
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
     RowProgress exported = new RowProgress("keys exported", store::say);
@@ -68,18 +73,20 @@ public final class ExportVerb extends StoreVerb {
               leftOut.add(row.key());
               return;
             }
-            if (leased.lease() != LeasedRow.NO_LEASE) {
+            boolean expires = leased.lease() != LeasedRow.NO_LEASE;
+            if (expires) {
               expiring.add(row.key());
             }
-            if (!row.allocations().stream().map(Allocation::pool).allMatch(range::contains)) {
+            if (!row.demands().stream()
+                .allMatch(each -> each.isExclusive() || range.contains(each.pools().getFirst()))) {
               dependent.add(row.key());
             }
-            out.writeLine(Printer.json(Shown.Entry.of(row)));
+            out.writeLine(Printer.json(new Line(Shown.Entry.of(row), expires)));
             exported.run();
           });
       out.flush();
       leftOut.report(store::say, "left out, because they are locks or elections: ", "");
-      expiring.report(store::say, "an import makes these expiring keys permanent: ", "");
+      expiring.report(store::say, "an import gives these expiring keys a new time to live: ", "");
       dependent.report(store::say, "an import of these keys needs pools outside the prefix: ", "");
       store.say(
           "exported %,d %s at %s, without leases, times to live and claims"

@@ -3,6 +3,8 @@ package dev.ordinal.cli.verb;
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.GuardedWriter;
+import dev.ordinal.cli.undo.KeyDifference;
+import dev.ordinal.cli.undo.NamedKeys;
 import dev.ordinal.cli.undo.PoolChanges;
 import dev.ordinal.cli.undo.PoolLimits;
 import dev.ordinal.cli.undo.RowImport;
@@ -24,6 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,15 +53,19 @@ public final class ImportVerb extends StoreVerb {
       description = "Put this before each key, after --strip-prefix.")
   private String added = "";
 
+  @Mixin private TimeToLiveOption timeToLive = new TimeToLiveOption();
+
   @Parameters(paramLabel = "FILE", description = "The file, or - for standard input.")
   private String file = "";
 
-  /** The new keys of the file's pools. */
+  /** The new keys of the file's pools and names. */
   private final Set<Key> poolsOfFile = new HashSet<>();
 
   /** Null until a line uses pools. */
   private @Nullable PoolLimits limits;
 
+  private final NamedKeys expiring = new NamedKeys();
+  private final NamedKeys freed = new NamedKeys();
   private long keys;
 
   @Override
@@ -66,15 +73,23 @@ public final class ImportVerb extends StoreVerb {
     try (RereadInput input = RereadInput.open(file);
         PoolChanges pools = new PoolChanges(client, poolsOfFile::contains)) {
       checkLines(client, input);
-      GuardedWriter writer = new GuardedWriter(client, Map.of("cause", "import"));
+      GuardedWriter writer =
+          new GuardedWriter(client, Map.of("cause", "import"), timeToLive.tenure());
       Applying.Differences differences =
           each -> {
             if (limits != null && !dryRun) {
               checkPools(client, input, writer);
             }
             SparedRows spared = new SparedRows(added);
-            compare(input, new RowImport(client, writer, pools, spared.skipping(each)));
+            compare(
+                input,
+                new RowImport(client, writer, pools, spared.skipping(each.andThen(this::note))));
             spared.report(store::say);
+            timeToLive.report(expiring, store::say);
+            freed.report(
+                store::say,
+                "these keys lose their allocations, because their lines have none: ",
+                "");
           };
       Applying applying = new Applying(store, out, writer, pools);
       return dryRun
@@ -84,6 +99,15 @@ public final class ImportVerb extends StoreVerb {
     } catch (RowLines.InvalidLines invalid) {
       invalid.problems().forEach(store::say);
       return ExitCode.USAGE;
+    }
+  }
+
+  private void note(KeyDifference write) {
+    if (write.givesTimeToLive()) {
+      expiring.add(write.key());
+    }
+    if (write.freesAll()) {
+      freed.add(write.key());
     }
   }
 

@@ -1,10 +1,12 @@
 package dev.ordinal.cli.verb;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordinal.cli.ExitCode;
+import dev.ordinal.cli.print.AllocationKind;
 import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.print.Shown;
 import dev.ordinal.cli.undo.RowComparison;
-import dev.ordinal.client.Allocation;
+import dev.ordinal.client.AllocationRequest;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -42,7 +44,9 @@ public final class PoolsVerb extends StoreVerb {
   private long found;
 
   /** The JSON form of an allocation. */
-  private record Held(Shown.Bytes pool, Shown.Bytes row, Map<String, Long> amounts) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  private record Held(
+      Shown.Bytes pool, Shown.Bytes row, Map<String, Long> amounts, @Nullable String kind) {}
 
   @Override
   ExitCode run(OrdinalClient client, Printer out) {
@@ -80,14 +84,14 @@ public final class PoolsVerb extends StoreVerb {
       return;
     }
     Pool pool = row.pool();
-    String state = state(pool);
     if (pool.dimensions().isEmpty()) {
-      table.row(row.key(), state, pool.allocations(), "-", "-", "-");
+      table.row(row.key(), state(pool), pool.allocations(), "-", "-", "-");
     }
     for (String name : pool.dimensions()) {
+      long reserved = pool.reserved().get(name);
       table.row(
           row.key(),
-          state,
+          state(pool) + (reserved == 0 ? "" : ",reserved=" + reserved),
           pool.allocations(),
           name,
           pool.used().get(name),
@@ -97,6 +101,9 @@ public final class PoolsVerb extends StoreVerb {
   }
 
   private static String state(Pool pool) {
+    if (pool.isName()) {
+      return "name";
+    }
     return (pool.isClosed() ? "closed" : "open") + (pool.isOvercommitted() ? ",overcommitted" : "");
   }
 
@@ -104,20 +111,23 @@ public final class PoolsVerb extends StoreVerb {
     KeyRange range = rows == null ? KeyRange.all() : RowComparison.under(rows);
     try (Stream<Row> holders = client.holders(pool, range)) {
       holders.forEach(row ->
-          row.allocations().stream()
-              .filter(each -> each.pool().equals(pool))
+          row.demands().stream()
+              .filter(each -> each.pools().contains(pool))
               .forEach(each -> printAllocation(row.key(), each, table, out)));
     }
   }
 
-  private void printAllocation(Key row, Allocation allocation, Table table, Printer out) {
+  private void printAllocation(Key row, AllocationRequest held, Table table, Printer out) {
     found++;
+    Key pool = held.pools().getFirst();
+    String kind = AllocationKind.of(held).field();
     if (out.isJson()) {
-      Shown.Bytes pool = Shown.Bytes.of(allocation.pool().toBytes());
-      Held held = new Held(pool, Shown.Bytes.of(row.toBytes()), allocation.amounts().toMap());
-      out.writeLine(Printer.json(held));
+      Shown.Bytes key = Shown.Bytes.of(pool.toBytes());
+      out.writeLine(
+          Printer.json(new Held(key, Shown.Bytes.of(row.toBytes()), held.amounts().toMap(), kind)));
     } else {
-      printIfFull(table.row(allocation.pool(), row, allocation.amounts()), out);
+      String amounts = held.amounts() + (kind == null ? "" : " (" + kind + ")");
+      printIfFull(table.row(pool, row, amounts.strip()), out);
     }
   }
 

@@ -5,10 +5,10 @@ import dev.ordinal.cli.print.Printer;
 import dev.ordinal.cli.undo.ExpiringKeys;
 import dev.ordinal.cli.undo.GuardedWriter;
 import dev.ordinal.cli.undo.HistoryHold;
-import dev.ordinal.cli.undo.KeyDifference;
-import dev.ordinal.cli.undo.NamedKeys;
+import dev.ordinal.cli.undo.Lifetimes;
 import dev.ordinal.cli.undo.PastRows;
 import dev.ordinal.cli.undo.PoolChanges;
+import dev.ordinal.cli.undo.RevertedKeys;
 import dev.ordinal.cli.undo.RowComparison;
 import dev.ordinal.cli.undo.RowProgress;
 import dev.ordinal.cli.undo.SparedRows;
@@ -25,7 +25,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,9 +56,11 @@ public final class RevertVerb extends StoreVerb {
   @Option(
       names = "--expiring",
       description =
-          "Also revert the keys that are known to depend on a lease, such as locks. Any key that"
-              + " is written back is permanent, with or without this option.")
+          "Also revert the keys that are known to depend on a lease, such as locks. They return to"
+              + " their lease if it is alive, and otherwise get a time to live.")
   private boolean withExpiring;
+
+  @Mixin private TimeToLiveOption timeToLive = new TimeToLiveOption();
 
   @Option(
       names = "--other-history",
@@ -128,6 +129,9 @@ public final class RevertVerb extends StoreVerb {
       throw usage(
           all ? "give PREFIX or --all, not both" : "give a PREFIX that is not empty, or --all");
     }
+    if (timeToLive.isGiven() && !withExpiring) {
+      throw usage("--ttl needs --expiring");
+    }
     if (otherHistory && !past.isBackup()) {
       throw usage("--other-history needs a backup; name it with --from");
     }
@@ -152,15 +156,23 @@ public final class RevertVerb extends StoreVerb {
       findExpiring(expiring, client, target, present.order());
     }
     store.say(
-        "keys are written back without a lease or a time to live, and counters without claims;"
-            + " --exclude leaves out prefixes that use them");
+        "counters are written back without claims; --exclude leaves out prefixes that use them");
     GuardedWriter writer =
-        new GuardedWriter(client, Map.of("cause", "revert", "to", to.toString()));
+        new GuardedWriter(
+            client, Map.of("cause", "revert", "to", to.toString()), timeToLive.tenure());
+    Lifetimes lifetimes = new Lifetimes(client, target.history().equals(present.history()));
     try (PoolChanges pools = new PoolChanges(client, included())) {
       Applying.Differences differences =
           each -> {
             SparedRows spared = new SparedRows(prefix);
-            findWrites(target, present, expiring, pools, spared.skipping(each));
+            RevertedKeys keys =
+                new RevertedKeys(
+                    withExpiring ? _ -> false : expiring::affects,
+                    lifetimes,
+                    spared.skipping(each));
+            findChanges(target, present, pools, keys);
+            keys.report(store::say);
+            timeToLive.report(keys.withTimeToLive(), store::say);
             spared.report(store::say);
           };
       Applying applying = new Applying(store, out, writer, pools);
@@ -182,44 +194,25 @@ public final class RevertVerb extends StoreVerb {
             && left.stream().noneMatch(key::startsWith);
   }
 
-  private void findWrites(
-      PastRows target,
-      Snapshot present,
-      ExpiringKeys expiring,
-      PoolChanges pools,
-      Consumer<KeyDifference> each) {
+  private void findChanges(
+      PastRows target, Snapshot present, PoolChanges pools, RevertedKeys keys) {
     Predicate<Key> included = included();
-    NamedKeys leased = new NamedKeys();
-    NamedKeys irreversible = new NamedKeys();
     RowProgress compared = new RowProgress("keys compared", store::say);
     RowComparison.compare(
         target,
         present,
         prefix,
-        compared,
+        (key, then) -> {
+          compared.run();
+          if (included.test(key)) {
+            pools.noteSource(key, then);
+          }
+        },
         change -> {
-          Key key = change.key();
-          if (!included.test(key)) {
-            return;
-          }
-          pools.noteSource(key, change.before());
-          if (change.isOnlyUse()) {
-            return;
-          }
-          if (change.needsOldLease()) {
-            irreversible.add(key);
-          } else if (!withExpiring && expiring.affects(change)) {
-            leased.add(key);
-          } else {
-            each.accept(change.undone());
+          if (included.test(change.key())) {
+            keys.undo(change);
           }
         });
-    leased.report(
-        store::say,
-        "left alone, because they depend on a lease: ",
-        "; --expiring reverts them too");
-    irreversible.report(
-        store::say, "left alone, because their old lease or time to live cannot return: ", "");
     if (compared.count() == 0 && !all) {
       store.say("no key starts with '%s' at either moment".formatted(Printable.of(prefix)));
     }

@@ -3,6 +3,7 @@ package dev.ordinal.cli.undo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordinal.cli.WrongTypes;
 import dev.ordinal.client.Counter;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.Value;
@@ -36,8 +37,8 @@ class RowLinesTest {
     for (String mark : List.of("", "\ufeff")) {
       assertThat(read((mark + TEXT).getBytes(charset)))
           .containsExactly(
-              new RowLines.Line(Key.of("\u010a\u0a01"), Value.of(new byte[] {-1, 0})),
-              new RowLines.Line(Key.of("c"), new Counter(1, 0, 2)));
+              new RowLines.Line(Key.of("\u010a\u0a01"), Value.of(new byte[] {-1, 0}), false),
+              new RowLines.Line(Key.of("c"), new Counter(1, 0, 2), false));
       assertThat(read(mark.getBytes(charset))).isEmpty();
     }
   }
@@ -61,6 +62,12 @@ class RowLinesTest {
         "{'key':'a','value':'','allocations':{}}|a list of at most 32",
         "{'key':'a','value':'','allocations':[{'amounts':{}}]}|the pool must be a string",
         "{'key':'a','value':'1','ttl':5}|no field 'ttl'",
+        "{'key':'a','value':'','allocations':[{'pool':'n','amounts':{'c':1},'kind':'reservation'}]}|must end",
+        "{'key':'a','value':'','allocations':[{'pool':'n','amounts':{'c':1},'kind':'name'}]}|have amounts",
+        "{'key':'a','value':'','allocations':[{'pool':'n','amounts':{},'kind':'forced'}]}|'kind' must be",
+        "{'key':'a','pool':{'capacity':{}},'expires':true}|only a line with a value",
+        "{'key':'a','pool':{'capacity':{},'reserved':{'c':1}}}|must include 'reserved'",
+        "{'key':'a','pool':{'capacity':{'c':1},'exclusive':true}}|is a name",
         "{'key':'a','value':1}|the value must be a string",
         "{'key':'','value':'1'}|key",
         "{'key':'a','value':'\\ud800'}|half of a surrogate pair",
@@ -101,6 +108,33 @@ class RowLinesTest {
     PoolLimits.NEWEST.check(line);
     assertThatThrownBy(() -> PoolLimits.LEVEL_0_7.check(line)).hasMessageContaining("0.8");
     assertThatThrownBy(() -> PoolLimits.BELOW_0_7.check(line)).hasMessageContaining("0.7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'amounts':{'cpu':1},'kind':'reservation'", "'kind':'name'"})
+  void anOlderStoreTakesNoReservationOrName(String fields) throws IOException {
+    String text =
+        "{'key':'a','value':'','expires':true,'allocations':[{'pool':'n'," + fields + "}]}";
+    RowLines.Line line = read(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).getFirst();
+
+    PoolLimits.NEWEST.check(line);
+    assertThatThrownBy(() -> PoolLimits.LEVEL_0_8.check(line)).hasMessageContaining("0.9");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'key':'a','counter':{'value':1,'low':0,'high':2},'modifiedAt':1}",
+        "{'key':'a','value':'','expires':true,'allocations':[{'pool':'n','amounts':{'c':1},'kind':'reservation'}]}",
+        "{'key':'a','pool':{'capacity':{'c':1},'used':{'c':1},'reserved':{'c':1},'allocations':1,"
+            + "'closed':true,'overcommitted':false,'exclusive':false}}"
+      })
+  void everyWrongTypeInEveryFieldIsRefused(String line) throws IOException {
+    assertThat(read(line.replace('\'', '"').getBytes(StandardCharsets.UTF_8))).hasSize(1);
+    for (WrongTypes.Variant wrong : WrongTypes.of(line)) {
+      assertThatThrownBy(() -> read(wrong.json().getBytes(StandardCharsets.UTF_8)), "%s", wrong)
+          .hasMessageContaining("is " + wrong.value());
+    }
   }
 
   @Test
