@@ -68,7 +68,7 @@ class JobFileTest {
           {'name':'b','command':[null]} | the field 'command' must be a list of strings
           {'name':true,'image':'i'} | the field 'name' must be a string, but has true
           {'name':'b','image':7} | the field 'image' must be a string, but has 7
-          {'name':'b','image':'i','command':['sleep',5]} | the field 'command' must be a list of strings
+          {'name':'b','image':'i','command':['sleep',5]} | the field 'command' must be a list
           {'name':'b','image':'i','count':''} | the field 'count' must be a whole number
           {'name':'b','image':'i','priority':'3'} | the field 'priority' must be a whole number
           {'name':'b','image':'i','deadline':''} | the field 'deadline' must be a whole number

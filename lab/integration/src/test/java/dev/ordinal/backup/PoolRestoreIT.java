@@ -10,6 +10,7 @@ import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Row;
+import dev.ordinal.client.Snapshot;
 import dev.ordinal.client.Tenure;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
@@ -18,8 +19,6 @@ import dev.ordinal.server.testing.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,12 +67,13 @@ class PoolRestoreIT {
 
     try (TestCluster store = Restored.start(backup, order, order, order, folder.resolve("new"));
         OrdinalClient client = OrdinalClient.connect(store.addresses())) {
-      Map<Key, Row> rows = client.snapshot().getAll(List.of(NODE, TASK, large, port));
-      assertThat(rows.get(NODE).pool()).hasToString("gpu=8/8 allocations=1 reserved:gpu:8");
-      assertThat(rows.get(large).demands()).containsExactly(machine.reserving());
-      assertThat(rows.get(TASK).demands())
+      Snapshot rows = client.snapshot();
+      assertThat(rows.get(NODE).orElseThrow().pool())
+          .hasToString("gpu=8/8 allocations=1 reserved:gpu:8");
+      assertThat(rows.get(large).orElseThrow().demands()).containsExactly(machine.reserving());
+      assertThat(rows.get(TASK).orElseThrow().demands())
           .containsExactly(Demand.of(gpus, spare), Demand.exclusive(port));
-      assertThat(rows.get(port).pool().isName()).isTrue();
+      assertThat(rows.get(port).orElseThrow().pool().isName()).isTrue();
       assertThat(client.snapshot().leaseOf(large)).isPresent();
       client.commit(Transaction.blind().delete(TASK).delete(large).build()).orThrow();
       assertThat(client.snapshot().get(port)).isEmpty();

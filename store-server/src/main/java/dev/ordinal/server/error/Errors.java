@@ -352,7 +352,7 @@ public final class Errors {
   public static RequestFailure indexingHolders() {
     return again(
         ErrorReason.OVERLOADED,
-        "the store is indexing the holders of its pools, which this deletion may need; send it again");
+        "this deletion must wait until the store has indexed its pools; send it again");
   }
 
   public static RequestFailure storeFull(String advice) {

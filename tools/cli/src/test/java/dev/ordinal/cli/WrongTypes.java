@@ -63,8 +63,10 @@ public final class WrongTypes {
 
   private void vary(JsonNode right, String path, Consumer<JsonNode> set) {
     int number = random.nextInt(100);
-    String values = "[null,true,false,0,1,%d,%<d.0,%<d.5,'',' ','%<d','true','null',[],[%<d],{}]";
-    for (JsonNode wrong : parse(values.formatted(number))) {
+    String values =
+        "[null,true,false,0,1,%d,%<d.0,%<d.5,'',' ','%<d','true','null',[],[%<d],{}]"
+            .formatted(number);
+    for (JsonNode wrong : parse(values)) {
       if (wrong.getNodeType() != right.getNodeType() || wrong.isFloatingPointNumber()) {
         set.accept(wrong);
         variants.add(new Variant(path, wrong, document.toString(), seed));

@@ -311,7 +311,8 @@ class OnePrefixIT {
       assertThat(event.join()).isNotNull();
     }
     try (PoolWatch watch = client.watchPools(PREFIXES);
-        PoolWatch delayed = client.watchPools(PREFIXES, Duration.ofSeconds(1))) {
+        PoolWatch delayed = client.watchPools(PREFIXES, Duration.ofSeconds(1));
+        var _ = client.placer(PREFIXES)) {
       assertThat(watch.awaitOrder(written).join().order().isBefore(written)).isFalse();
       assertThat(delayed.awaitCurrent().join().pools()).isEqualTo(watch.view().pools());
     }

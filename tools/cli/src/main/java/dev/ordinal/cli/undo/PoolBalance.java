@@ -212,7 +212,7 @@ final class PoolBalance {
         .filter(name -> !isIncluded && gained.contains(name) && standing.containsKey(name))
         .findFirst()
         .map(name ->
-            "%s needs %s that is reserved in the pool %s; wait for the reservation to end, or include the pool"
+            "%s needs %s that is reserved in the pool %s; try later, or include the pool"
                 .formatted(gainer, name, key));
   }
 

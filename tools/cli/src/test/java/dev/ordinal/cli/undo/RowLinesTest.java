@@ -62,9 +62,11 @@ class RowLinesTest {
         "{'key':'a','value':'','allocations':{}}|a list of at most 32",
         "{'key':'a','value':'','allocations':[{'amounts':{}}]}|the pool must be a string",
         "{'key':'a','value':'1','ttl':5}|no field 'ttl'",
-        "{'key':'a','value':'','allocations':[{'pool':'n','amounts':{'c':1},'kind':'reservation'}]}|must end",
-        "{'key':'a','value':'','allocations':[{'pool':'n','amounts':{'c':1},'kind':'name'}]}|have amounts",
-        "{'key':'a','value':'','allocations':[{'pool':'n','amounts':{},'kind':'forced'}]}|'kind' must be",
+        "{'key':'a','value':'',"
+            + "'allocations':[{'pool':'n','amounts':{'c':1},'kind':'reservation'}]}|must end",
+        "{'key':'a','value':'',"
+            + "'allocations':[{'pool':'n','amounts':{'c':1},'kind':'name'}]}|have amounts",
+        "{'key':'a','value':'','allocations':[{'pool':'n','kind':'forced'}]}|'kind' must be",
         "{'key':'a','pool':{'capacity':{}},'expires':true}|only a line with a value",
         "{'key':'a','pool':{'capacity':{},'reserved':{'c':1}}}|must include 'reserved'",
         "{'key':'a','pool':{'capacity':{'c':1},'exclusive':true}}|is a name",
@@ -125,7 +127,8 @@ class RowLinesTest {
   @ValueSource(
       strings = {
         "{'key':'a','counter':{'value':1,'low':0,'high':2},'modifiedAt':1}",
-        "{'key':'a','value':'','expires':true,'allocations':[{'pool':'n','amounts':{'c':1},'kind':'reservation'}]}",
+        "{'key':'a','value':'','expires':true,"
+            + "'allocations':[{'pool':'n','amounts':{'c':1},'kind':'reservation'}]}",
         "{'key':'a','pool':{'capacity':{'c':1},'used':{'c':1},'reserved':{'c':1},'allocations':1,"
             + "'closed':true,'overcommitted':false,'exclusive':false}}"
       })
