@@ -74,7 +74,7 @@ public final class StateHasher {
       content.update(each.pool().bytes());
       content.update(each.amounts().text());
       if (each.kind() != Allocation.Kind.ORDINARY) {
-        add(content, ALLOCATION_KIND, each.kind().ordinal());
+        add(content, ALLOCATION_KIND, each.kind().number());
       }
     }
     long kind =

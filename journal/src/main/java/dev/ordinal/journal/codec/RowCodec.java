@@ -36,7 +36,7 @@ public final class RowCodec {
       var held = message.addAllocationsBuilder().setPool(wrap(each.pool().bytes()));
       held.setAmountsBytes(wrap(each.amounts().text()));
       if (each.kind() != Allocation.Kind.ORDINARY) {
-        held.setKindValue(each.kind().ordinal());
+        held.setKindValue(each.kind().number());
       }
     }
     switch (version.state()) {

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 
 /**
  * An amount for each of some named dimensions. All others have 0. The text is canonical: ascending
@@ -172,11 +171,40 @@ public final class Amounts {
     return 0;
   }
 
-  /** Only the dimensions whose amount exceeds their {@code limit}. */
-  public Amounts above(ToLongFunction<String> limit) {
-    SortedMap<String, Long> exceeding = byName();
-    exceeding.entrySet().removeIf(each -> each.getValue() <= limit.applyAsLong(each.getKey()));
-    return of(exceeding);
+  /** For each dimension of {@code wanted}, the amount that it has here. */
+  public long[] inDimensionsOf(Amounts wanted) {
+    return inDimensionsOf(wanted, amounts);
+  }
+
+  /** The same of {@code numbers}, which has one for each dimension here. It merges the names. */
+  long[] inDimensionsOf(Amounts wanted, long[] numbers) {
+    long[] found = new long[wanted.dimensions];
+    int own = 0;
+    for (int i = 0; i < found.length && own < dimensions; ) {
+      int order =
+          Arrays.compare(
+              text,
+              offsets[2 * own],
+              amountAt(own) - 1,
+              wanted.text,
+              wanted.offsets[2 * i],
+              wanted.amountAt(i) - 1);
+      found[i] = order == 0 ? numbers[own] : 0;
+      own += order <= 0 ? 1 : 0;
+      i += order >= 0 ? 1 : 0;
+    }
+    return found;
+  }
+
+  /** Only the dimensions whose amount exceeds its entry in {@code limits}. */
+  public Amounts above(long[] limits) {
+    SortedMap<String, Long> exceeding = new TreeMap<>();
+    for (int i = 0; i < dimensions; i++) {
+      if (amounts[i] > limits[i]) {
+        exceeding.put(name(i), amounts[i]);
+      }
+    }
+    return exceeding.size() == dimensions ? this : of(exceeding);
   }
 
   /** These amounts plus {@code other}, or minus it if {@code sign} is -1. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,15 +154,19 @@ public final class ResourcePool {
     return status;
   }
 
-  /** The use of the dimension {@code name} without the reservation. */
-  public long unreservedUse(String name) {
-    return used(name) - status.reserved().get(name);
+  /** For each dimension of {@code wanted}, the use without the reservation. */
+  public long[] unreservedUse(Amounts wanted) {
+    long[] use = capacity.inDimensionsOf(wanted, used);
+    long[] reserved = status.reserved().inDimensionsOf(wanted);
+    Arrays.setAll(use, i -> use[i] - reserved[i]);
+    return use;
   }
 
   /** Whether its capacity would hold {@code amounts} beside what is reserved. */
   public boolean couldReserve(Amounts amounts) {
-    return amounts.above(name -> capacity.get(name) - status.reserved().get(name)).dimensions()
-        == 0;
+    long[] all = capacity.inDimensionsOf(amounts);
+    long[] reserved = status.reserved().inDimensionsOf(amounts);
+    return IntStream.range(0, all.length).allMatch(i -> amounts.amount(i) <= all[i] - reserved[i]);
   }
 
   /** Whether both have the same dimensions and capacities. */

@@ -7,13 +7,23 @@ import java.util.List;
 
 /** What a row holds of a pool. The use of a pool is the sum of all its allocations. */
 public record Allocation(Key pool, Amounts amounts, Kind kind) {
-  /** Their numbers enter digests and files, so their order must not change. */
   public enum Kind {
-    ORDINARY,
+    ORDINARY(0),
     /** It counts as used, but the row must wait until that much is free. */
-    RESERVATION,
+    RESERVATION(1),
     /** Its pool exists only as long as it does. */
-    NAME
+    NAME(2);
+
+    private final int number;
+
+    Kind(int number) {
+      this.number = number;
+    }
+
+    /** Identifies the kind in digests, in files and in record.proto. It is its position here. */
+    public int number() {
+      return number;
+    }
   }
 
   /** An ordinary allocation. */

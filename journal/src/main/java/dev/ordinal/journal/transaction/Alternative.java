@@ -30,6 +30,18 @@ public record Alternative(List<Guard> guards, List<Operation> operations) {
     return false;
   }
 
+  public boolean hasForcedDemand() {
+    for (int i = 0; i < operations.size(); i++) {
+      List<Demand> demands = operations.get(i).demands();
+      for (int at = 0; demands != null && at < demands.size(); at++) {
+        if (demands.get(at).kind() == Demand.Kind.FORCED) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   int namedPools() {
     int pools = 0;
     for (Operation operation : operations) {

@@ -7,7 +7,11 @@ import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Key;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,28 +22,33 @@ import org.jspecify.annotations.Nullable;
  * neither, because its capacity may never have been free.
  */
 final class Credit {
-  private final FeatureLevel level;
+  private final Rules rules;
   private final WriteSet writes;
   private final PoolWrites pools;
   private final List<Allocation> freed;
 
-  /** Whether other rows may have allocated since this one was freed. */
-  private final boolean isPostponed;
-
   /** Below feature level 0.8, each freed allocation can renew one in a closed pool. */
   private @Nullable List<Allocation> renewable;
 
-  Credit(
-      FeatureLevel level,
-      WriteSet writes,
-      PoolWrites pools,
-      List<Allocation> freed,
-      boolean isPostponed) {
-    this.level = level;
+  /** By pool, the answers of {@link #beyond} since the row's last allocation. */
+  private Map<Key, Amounts> known = Collections.emptyMap();
+
+  private int madeWhenKnown = -1;
+
+  /**
+   * What holds for all rows of an alternative.
+   *
+   * @param isPostponed whether other rows may allocate after one has been freed, and before it does
+   * @param forces whether it has a forced demand. That would take what is freed a second time, as
+   *     when a preempted task is charged again until it has stopped
+   */
+  record Rules(FeatureLevel level, boolean isPostponed, boolean forces) {}
+
+  Credit(Rules rules, WriteSet writes, PoolWrites pools, List<Allocation> freed) {
+    this.rules = rules;
     this.writes = writes;
     this.pools = pools;
     this.freed = freed;
-    this.isPostponed = isPostponed;
   }
 
   /**
@@ -49,7 +58,7 @@ final class Credit {
    * @param made the row's new allocations so far
    */
   boolean admits(Key key, ResourcePool pool, Amounts amounts, List<Allocation> made) {
-    if (!level.isAtLeast(FeatureLevel.V0_8)) {
+    if (!rules.level.isAtLeast(FeatureLevel.V0_8)) {
       return pool.shortageOf(amounts) == null && renewOne(key, amounts);
     }
     if (amounts.dimensions() == 0) {
@@ -72,7 +81,7 @@ final class Credit {
 
   private boolean hasLostHolder(Key key, ResourcePool pool) {
     ResourcePool earlier = PoolWrites.poolIn(writes.replacedState(key));
-    return earlier != null && isShared(pool) && pool.allocations() < earlier.allocations();
+    return earlier != null && isShared(key, pool) && pool.allocations() < earlier.allocations();
   }
 
   /** Those dimensions of {@code amounts} that the credit does not cover. */
@@ -81,38 +90,67 @@ final class Credit {
     if (replaced == null) {
       return amounts;
     }
-    ResourcePool earlier = PoolWrites.poolIn(replaced);
-    return amounts.above(dimension -> {
-      long own = held(freed, key, dimension) - held(made, key, dimension);
-      long shared = earlier == null ? 0 : relief(earlier, pool, dimension);
-      if (isPostponed) {
-        return isShared(pool) ? shared : Math.min(own, shared);
-      }
-      return isShared(pool) ? Math.max(own, shared) : own;
-    });
+    if (made.size() != madeWhenKnown) {
+      known = new TreeMap<>();
+      madeWhenKnown = made.size();
+    }
+    // A demand may name one pool thousands of times.
+    return known.computeIfAbsent(
+        key,
+        _ -> {
+          long[] own = held(freed, key, amounts);
+          long[] taken = held(made, key, amounts);
+          long[] shared = relief(PoolWrites.poolIn(replaced), pool, amounts);
+          boolean isShared = isShared(key, pool);
+          long[] credit = new long[own.length];
+          Arrays.setAll(credit, i -> combined(own[i] - taken[i], shared[i], isShared));
+          return amounts.above(credit);
+        });
+  }
+
+  private long combined(long own, long shared, boolean isShared) {
+    if (rules.isPostponed) {
+      return isShared ? shared : Math.min(own, shared);
+    }
+    return isShared ? Math.max(own, shared) : own;
   }
 
   /**
    * In a pool with a reservation, freed capacity goes to that reservation. Otherwise a scheduler
-   * that replaces one task with another would overtake it for ever. An alternative that ends a
-   * reservation is exempt: the other one may be waiting for its tasks, so it must not wait in turn.
+   * that replaces one task with another would overtake it for ever. A waiting row may still pass
+   * its share to its task: the reservation may be waiting for that task, which must not wait in
+   * turn.
    */
-  private boolean isShared(ResourcePool pool) {
-    return level.isAtLeast(FeatureLevel.V0_9)
-        && (!pool.status().isReserved() || pools.hasEndedReservation());
+  private boolean isShared(Key key, ResourcePool pool) {
+    return rules.level.isAtLeast(FeatureLevel.V0_9)
+        && !rules.forces
+        && (!pool.status().isReserved() || pools.isLeftByWaitingRow(key));
   }
 
   /** By how much the use has fallen. A pool that has also lost capacity may be fuller anyway. */
-  private static long relief(ResourcePool earlier, ResourcePool now, String dimension) {
-    return now.capacity().get(dimension) < earlier.capacity().get(dimension)
-        ? 0
-        : earlier.unreservedUse(dimension) - now.unreservedUse(dimension);
+  private static long[] relief(@Nullable ResourcePool earlier, ResourcePool now, Amounts wanted) {
+    long[] relief = new long[wanted.dimensions()];
+    if (earlier != null) {
+      long[] capacityBefore = earlier.capacity().inDimensionsOf(wanted);
+      long[] capacity = now.capacity().inDimensionsOf(wanted);
+      long[] useBefore = earlier.unreservedUse(wanted);
+      long[] use = now.unreservedUse(wanted);
+      Arrays.setAll(relief, i -> capacity[i] < capacityBefore[i] ? 0 : useBefore[i] - use[i]);
+    }
+    return relief;
   }
 
-  private static long held(List<Allocation> allocations, Key pool, String dimension) {
-    return allocations.stream()
-        .filter(each -> each.pool().equals(pool) && each.kind() == Allocation.Kind.ORDINARY)
-        .mapToLong(each -> each.amounts().get(dimension))
-        .sum();
+  /**
+   * For each dimension of {@code wanted}, the sum of the ordinary allocations from {@code pool}.
+   */
+  private static long[] held(List<Allocation> allocations, Key pool, Amounts wanted) {
+    long[] sum = new long[wanted.dimensions()];
+    for (Allocation each : allocations) {
+      if (each.pool().equals(pool) && each.kind() == Allocation.Kind.ORDINARY) {
+        long[] part = each.amounts().inDimensionsOf(wanted);
+        Arrays.setAll(sum, i -> sum[i] + part[i]);
+      }
+    }
+    return sum;
   }
 }

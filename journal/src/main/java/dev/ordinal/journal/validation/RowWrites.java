@@ -5,6 +5,7 @@ import dev.ordinal.journal.outcome.PoolProblem;
 import dev.ordinal.journal.outcome.Refusal;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.KeyRange;
@@ -19,8 +20,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes rows, and gives them their allocations. It meets demands at once, or {@linkplain #postpone
- * at the end} of an alternative. A method returns null unless it refuses.
+ * Writes rows, and gives them their allocations. It meets demands at once, or at the end of an
+ * alternative. A method returns null unless it refuses.
  */
 final class RowWrites {
   private final CurrentState present;
@@ -35,6 +36,9 @@ final class RowWrites {
 
   /** By row, the demands that wait, oldest first. Null while demands are met at once. */
   private @Nullable Map<Key, Postponed> postponed;
+
+  /** Whether the present alternative has a forced demand. */
+  private boolean forces;
 
   /** Made when it is first needed. */
   private @Nullable Holders holders;
@@ -96,7 +100,8 @@ final class RowWrites {
       freed = freed.stream().filter(each -> replaced.contains(each.pool())).toList();
     }
     pools.free(freed);
-    Credit credit = new Credit(present.level(), writes, pools, freed, postponed != null);
+    Credit.Rules rules = new Credit.Rules(present.level(), postponed != null, forces);
+    Credit credit = new Credit(rules, writes, pools, freed);
     return new Allocator(
         present, writes, pools, credit, new Allocator.Request(last.key(), demands, kept));
   }
@@ -118,9 +123,10 @@ final class RowWrites {
     return refusal;
   }
 
-  /** Makes the demands of the next alternative wait for {@link #meetPostponed}. */
-  void postpone() {
-    postponed = new LinkedHashMap<>();
+  /** If it {@code postpones}, the demands of {@code next} wait for {@link #meetPostponed}. */
+  void begin(Alternative next, boolean postpones) {
+    forces = next.hasForcedDemand();
+    postponed = postpones ? new LinkedHashMap<>() : null;
   }
 
   /** Meets the postponed demands of the rows in {@code rows}. */
@@ -168,6 +174,5 @@ final class RowWrites {
   /** The caller has kept or undone its writes. */
   void endAlternative() {
     placementsFrom = placements.size();
-    postponed = null;
   }
 }

@@ -1,7 +1,9 @@
 package dev.ordinal.journal.validation;
 
+import dev.ordinal.journal.pool.ResourcePool;
 import dev.ordinal.journal.record.KeyAge;
 import dev.ordinal.journal.record.KeyState;
+import dev.ordinal.journal.record.RecordSize;
 import dev.ordinal.journal.transaction.Key;
 import dev.ordinal.journal.transaction.Tenure;
 import org.jspecify.annotations.Nullable;
@@ -15,11 +17,21 @@ import org.jspecify.annotations.Nullable;
 public record Write(
     Key key, @Nullable Prior prior, KeyState state, @Nullable Tenure tenure, Claims claims) {
   /** What a commit must know of the version that it replaces, so that it needs no second lookup. */
-  public record Prior(long order, KeyAge age, long lease, int allocations) {}
+  public record Prior(long order, KeyAge age, long lease, int allocations, boolean isName) {}
 
   /** Whether it does more than delete a missing key. */
   public boolean changesKey() {
     return prior != null || state.exists();
+  }
+
+  /**
+   * The part of its effect that no command pays for with its own size: see {@link
+   * RecordSize#ofPools}. The deletion of a name is such a part too.
+   */
+  public long poolBytes() {
+    return prior != null && prior.isName && !state.exists()
+        ? (long) key.length() + ResourcePool.NAME.textBytes()
+        : RecordSize.ofPools(key, state);
   }
 
   /** Whether it attaches its key to no lease, and makes no claim. */

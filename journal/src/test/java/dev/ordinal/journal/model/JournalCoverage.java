@@ -85,7 +85,7 @@ public final class JournalCoverage {
     for (Effect effect : record.effects()) {
       for (Allocation had : before.getOrDefault(effect.key(), KeyState.DELETED).allocations()) {
         if (had.kind() != Allocation.Kind.ORDINARY && !effect.state().exists()) {
-          seen.add(had.kind() + (isExpiry ? " expired" : " deleted"));
+          seen.add(had.kind() + " ended");
         } else if (isExpiry) {
           seen.add(
               model.lease(effect.key(), effect.priorOrder()) < 0
@@ -124,10 +124,8 @@ public final class JournalCoverage {
                 "a resource pool needs feature level 0.7",
                 "an operation of this transaction needs feature level 0.8",
                 "a reservation, an exclusive name or a partial move needs feature level 0.9",
-                "RESERVATION expired",
-                "RESERVATION deleted",
-                "NAME expired",
-                "NAME deleted",
+                "RESERVATION ended",
+                "NAME ended",
                 "renewed in an overcommitted pool",
                 "freed by a time to live",
                 "freed by a lease",

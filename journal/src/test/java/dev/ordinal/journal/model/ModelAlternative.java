@@ -13,8 +13,9 @@ final class ModelAlternative {
   final Map<Key, KeyState> atStart;
   final boolean isAtLevel09;
   final Set<Key> reservedPools = new TreeSet<>();
+  final Set<Key> leftByWaitingRows = new TreeSet<>();
   boolean postpones;
-  boolean hasEndedReservation;
+  boolean forces;
 
   ModelAlternative(
       Map<Key, KeyState> beforeTransaction, Map<Key, KeyState> atStart, FeatureLevel level) {

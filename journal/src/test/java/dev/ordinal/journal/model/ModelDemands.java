@@ -209,7 +209,9 @@ final class ModelDemands {
   }
 
   private boolean mayTakeFromOthers(Key pool) {
-    return alternative.isAtLevel09 && (reserved(pool).isEmpty() || alternative.hasEndedReservation);
+    return alternative.isAtLevel09
+        && !alternative.forces
+        && (reserved(pool).isEmpty() || alternative.leftByWaitingRows.contains(pool));
   }
 
   private boolean hasLostHolder(Key pool) {

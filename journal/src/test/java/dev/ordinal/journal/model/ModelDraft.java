@@ -7,6 +7,7 @@ import dev.ordinal.journal.pool.Amounts;
 import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.settings.FeatureLevel;
+import dev.ordinal.journal.transaction.Alternative;
 import dev.ordinal.journal.transaction.Bounds;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Guard;
@@ -69,11 +70,15 @@ final class ModelDraft {
   /**
    * A draft for one alternative. If it {@code postpones}, demands wait for {@link #meetPostponed}.
    */
-  ModelDraft copy(boolean postpones) {
+  ModelDraft copy(Alternative next, boolean postpones) {
     ModelDraft copy = new ModelDraft(before, deletedKeysMax, leases, level);
     copy.become(this);
     copy.alternative = new ModelAlternative(before, now, level);
     copy.alternative.postpones = postpones;
+    copy.alternative.forces =
+        next.operations().stream()
+            .flatMap(each -> Objects.requireNonNullElse(each.demands(), List.<Demand>of()).stream())
+            .anyMatch(each -> each.kind() == Demand.Kind.FORCED);
     return copy;
   }
 
@@ -307,7 +312,9 @@ final class ModelDraft {
   }
 
   private void free(List<Allocation> freed) {
-    alternative.hasEndedReservation |= reserves(freed);
+    freed.stream()
+        .filter(each -> each.kind() == Allocation.Kind.ORDINARY && reserves(freed))
+        .forEach(each -> alternative.leftByWaitingRows.add(each.pool()));
     pools().recount(freed);
   }
 

@@ -449,13 +449,13 @@ public final class ModelJournal {
     List<Refusal> refusals = new ArrayList<>();
     for (int i = 0; i < group.alternatives().size(); i++) {
       Alternative alternative = group.alternatives().get(i);
-      ModelDraft attempt = draft.copy(false);
+      ModelDraft attempt = draft.copy(alternative, false);
       refusal = first(alternative.operations(), write -> changedWrite(write, group, snapshot));
       refusal = refusal != null ? refusal : perform(alternative, attempt);
       if (refusal instanceof Refusal.OnPool first
           && first.unmet() != null
           && mayPostpone(alternative)) {
-        attempt = draft.copy(true);
+        attempt = draft.copy(alternative, true);
         Refusal second = perform(alternative, attempt);
         refusal = second == null || isExhaustion(second) ? second : refusal;
       }

@@ -78,7 +78,7 @@ public final class RandomCommands {
     this.upgradeTo = usesPools ? FeatureLevel.V0_7 : FeatureLevel.V0_3;
     this.upgradeAt = usesPools || random.nextBoolean() ? random.nextInt(30) : Integer.MAX_VALUE;
     this.level08At = upgradeAt % 3 == 0 ? Integer.MAX_VALUE : 2 * upgradeAt + 5;
-    this.level09At = upgradeAt % 3 == 2 ? level08At + 5 : Integer.MAX_VALUE;
+    this.level09At = upgradeAt % 3 != 0 && upgradeAt < 15 ? level08At + 5 : Integer.MAX_VALUE;
     this.stalenessMax = 1 + random.nextInt(12);
     this.sessionRate = random.nextDouble();
     this.repeatRate = random.nextDouble() * 0.3;

@@ -67,6 +67,14 @@ final class RandomPools {
       List<Group> groups = KEYS.stream().map(key -> Group.of(create(key, true))).toList();
       return new Transaction(Origin.NONE, null, Mode.KEYS, Policy.INCREMENTAL, groups, List.of());
     }
+    if (picksLevel08(12)) {
+      Key closed = pool();
+      Demand small = new Demand(Amounts.of("cpu=1"), List.of(closed));
+      return Transaction.blind(
+          List.of(
+              new Operation.ChangePool(closed, null, true, true),
+              new Operation.Reallocate(parts.likelyValue(), List.of(small), true)));
+    }
     if (picksLevel09(2)) {
       return Transaction.blind(
           Stream.generate(this::reshuffle).limit(1 + random.nextInt(3)).toList());
@@ -93,18 +101,22 @@ final class RandomPools {
     Key row = parts.likelyValue();
     Amounts size = Amounts.of("cpu=" + 4 * (1 + random.nextInt(2)));
     Demand plain = new Demand(size, List.of(pool()));
-    return switch (random.nextInt(9)) {
+    Tenure ending = random.nextBoolean() ? new Tenure.Limited(1) : new Tenure.Leased(parts.lease());
+    return switch (random.nextInt(12)) {
       case 0 -> new Operation.Delete(row, true);
       case 1 -> step(true);
+      case 7 -> new Operation.ChangePool(pool(), null, random.nextInt(3) == 0, true);
+      case 6 -> new Operation.SetCapacity(pool(), "cpu", 4L * random.nextInt(4));
       case 2, 3 -> new Operation.Reallocate(row, List.of(plain), replaced(), true);
       case 4, 5 -> {
         Demand reserving = new Demand(size, plain.pools(), Demand.Kind.RESERVING, 1);
-        Tenure ending = new Tenure.Limited(1 + random.nextInt(3_000));
         yield new Operation.Put(row, parts.value(), true, ending, List.of(reserving));
       }
       default -> {
-        List<Demand> demands = random.nextBoolean() ? List.of(plain) : List.of(plain, names());
-        yield new Operation.Put(row, parts.value(), true, parts.tenure(), demands);
+        Demand quota = new Demand(Amounts.of("cpu=1"), List.of(pool()));
+        List<Demand> demands = List.of(plain, random.nextBoolean() ? quota : names());
+        Tenure tenure = random.nextBoolean() ? Tenure.FOREVER : ending;
+        yield new Operation.Put(row, parts.value(), true, tenure, demands);
       }
     };
   }

@@ -20,6 +20,7 @@ import dev.ordinal.journal.transaction.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -100,6 +101,11 @@ final class JournalChecks {
   /** The use of each pool is the sum of its allocations (I30). */
   void pools() {
     long order = model.lastOrder();
+    assertThat(store.existingIn(KeyRange.EVERYTHING, Integer.MAX_VALUE))
+        .as("%s: pools and names at %d", Check.POOLS, order)
+        .filteredOn(
+            key -> Objects.requireNonNull(store.latest(key)).state() instanceof KeyState.Pool)
+        .allMatch(model.state(order)::containsKey);
     model
         .state(order)
         .forEach((key, state) -> {

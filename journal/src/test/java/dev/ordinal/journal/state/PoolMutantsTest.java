@@ -32,7 +32,7 @@ final class PoolMutantsTest {
 
   @Test
   void anAllocationThatIsNeverFreedIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 5, runs(_ -> List.of(), _ -> List.of()));
+    SEARCH.assertBreaks(Check.POOLS, 8, runs(_ -> List.of(), _ -> List.of()));
   }
 
   @Test
@@ -42,14 +42,14 @@ final class PoolMutantsTest {
 
   @Test
   void aReservationThatIsReadAsAnOrdinaryAllocationIsCaught() {
-    SEARCH.assertBreaks(Check.POOLS, 1, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
+    SEARCH.assertBreaks(Check.POOLS, 56, runs(asOrdinary(Allocation.Kind.RESERVATION), RIGHT));
   }
 
   @Test
   void aNameThatOutlivesItsHolderIsCaught() {
     UnaryOperator<List<Allocation>> unnamed = asOrdinary(Allocation.Kind.NAME);
 
-    SEARCH.assertBreaks(Check.POOLS, 1, runs(unnamed, unnamed));
+    SEARCH.assertBreaks(Check.POOLS, 3, runs(unnamed, unnamed));
   }
 
   @Test
@@ -63,7 +63,7 @@ final class PoolMutantsTest {
                 ? new Operation.Reallocate(key, demands, KeyRange.EVERYTHING, blind)
                 : each;
 
-    SEARCH.assertBreaks(Check.POOLS, 1, hearing(all -> all.stream().map(whole).toList()));
+    SEARCH.assertBreaks(Check.POOLS, 149, hearing(all -> all.stream().map(whole).toList()));
   }
 
   @Test
@@ -72,7 +72,7 @@ final class PoolMutantsTest {
         Comparator.comparing(each -> !(each instanceof Operation.Delete));
 
     SEARCH.assertBreaks(
-        Check.POOLS, 1, hearing(all -> all.stream().sorted(deletionsFirst).toList()));
+        Check.POOLS, 44, hearing(all -> all.stream().sorted(deletionsFirst).toList()));
   }
 
   private static UnaryOperator<List<Allocation>> asOrdinary(Allocation.Kind kind) {

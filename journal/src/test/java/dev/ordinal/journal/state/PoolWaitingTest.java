@@ -19,6 +19,7 @@ import dev.ordinal.journal.transaction.Tenure;
 import dev.ordinal.journal.transaction.Value;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,36 @@ final class PoolWaitingTest {
   }
 
   @Test
+  void endingAReservationElsewhereDoesNotHelpToOvertakeOne() {
+    commit(place("old", cpu(8, "node/a")), reserve("wait", 8, "node/a"));
+    commit(reserve("own", 1, "node/b"));
+
+    assertThat(refusal(delete("own"), delete("old"), place("new", cpu(8, "node/a"))))
+        .contains("has a reservation");
+  }
+
+  @Test
+  void aSuccessorMustFitWithoutTheVictimThatIsChargedAgain() {
+    commit(place("victim", cpu(4, "node/a")), close("node/a"));
+    Demand stopping = new Demand(Amounts.of("cpu=4"), keys("node/a"), Demand.Kind.FORCED, 1);
+
+    assertThat(refusal(place("victim"), place("next", cpu(4, "node/a")), place("victim", stopping)))
+        .contains("is closed");
+  }
+
+  @Test
+  void theNamesThatADeletionFreesCountTowardsItsSize() {
+    for (int row = 0; row < 70; row++) {
+      String prefix = "n".repeat(2_000) + row + "/";
+      List<Key> names = IntStream.range(0, 32).mapToObj(i -> Key.of(prefix + i)).toList();
+      commit(place("task/" + row, new Demand(Amounts.NONE, names, Demand.Kind.EXCLUSIVE, 32)));
+    }
+
+    assertThat(refusal(new Operation.DeleteRange(KeyRange.under(Key.of("task/")), true)))
+        .contains("split it");
+  }
+
+  @Test
   void aReservationAlwaysEnds() {
     commit(reserve("wait", 8, "node/a"));
 
@@ -102,6 +133,9 @@ final class PoolWaitingTest {
     commit(delete("web"));
     assertThat(store.view().existingIn(KeyRange.under(Key.of("port/")), 9))
         .containsExactly(Key.of("port/80"));
+    commit(put("api", LEASED, names("port/80")));
+    store.apply(new Command.RevokeLease(1));
+    assertThat(store.view().latest(Key.of("port/80"))).isNull();
   }
 
   @Test

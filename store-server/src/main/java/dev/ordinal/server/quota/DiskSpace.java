@@ -1,10 +1,16 @@
 package dev.ordinal.server.quota;
 
+import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.record.KeyState;
 import dev.ordinal.journal.record.VersionHeader;
+import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
+import dev.ordinal.journal.transaction.KeyRange;
 import dev.ordinal.journal.transaction.Operation;
 import dev.ordinal.journal.transaction.Transaction;
+import dev.ordinal.journal.transaction.Value;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -76,12 +82,13 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
     return switch (operation) {
       case Operation.Put put ->
           put.demands() == null
-              || !put.exclusiveNames().isEmpty()
-              || !(present.apply(put.key()) instanceof VersionHeader row
-                  && row.state() instanceof KeyState.Stored
-                  && put.value().length() <= row.valueBytes());
-      case Operation.Reallocate move -> !move.exclusiveNames().isEmpty();
-      case Operation.UpdateValue _, Operation.CreateCounter _, Operation.CreatePool _ -> true;
+              || lengthens(put.value(), present.apply(put.key()))
+              || takesMoreNames(put, KeyRange.EVERYTHING, present);
+      case Operation.UpdateValue update -> lengthens(update.value(), present.apply(update.key()));
+      case Operation.Reallocate move ->
+          takesMoreNames(
+              move, Objects.requireNonNullElse(move.replaced(), KeyRange.EVERYTHING), present);
+      case Operation.CreateCounter _, Operation.CreatePool _ -> true;
       case Operation.Delete _,
           Operation.DeleteRange _,
           Operation.DeleteHolders _,
@@ -92,6 +99,28 @@ public record DiskSpace(Level level, long usedBytes, long quotaBytes, int limiti
           Operation.SetBounds _ ->
           false;
     };
+  }
+
+  private static boolean lengthens(Value value, @Nullable VersionHeader row) {
+    return row == null
+        || !(row.state() instanceof KeyState.Stored)
+        || value.length() > row.valueBytes();
+  }
+
+  private static boolean takesMoreNames(
+      Operation operation, KeyRange replaced, Function<Key, @Nullable VersionHeader> present) {
+    int taken =
+        Objects.requireNonNull(operation.demands()).stream()
+            .filter(demand -> demand.kind() == Demand.Kind.EXCLUSIVE)
+            .mapToInt(Demand::distinct)
+            .sum();
+    VersionHeader row = taken == 0 ? null : present.apply(operation.key());
+    List<Allocation> held = row == null ? List.of() : row.state().allocations();
+    long freed =
+        held.stream()
+            .filter(each -> each.kind() == Allocation.Kind.NAME && replaced.contains(each.pool()))
+            .count();
+    return taken > freed;
   }
 
   /**

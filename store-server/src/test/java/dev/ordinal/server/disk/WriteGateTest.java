@@ -45,7 +45,8 @@ class WriteGateTest {
     long resizes = admitted(new Operation.ChangePool(KEY, null, true, true));
     long puts = admitted(new Operation.Put(KEY, Value.of(""), true));
 
-    assertThat(placements).isPositive().isLessThan(room >> 10).isEqualTo(resizes);
+    assertThat(placements).isPositive().isLessThan(room >> 10);
+    assertThat(resizes).isPositive().isLessThan(gate().space().room().forPoolChanges() >> 10);
     assertThat(puts).isGreaterThan(room >> 8);
   }
 

@@ -104,7 +104,8 @@ class PoolRightsTest {
     write("team", reservation.build(), name("quota/port"));
     write("team", on("team/waits").setDelete(Delete.getDefaultInstance()).build());
 
-    assertThatThrownBy(() -> write("team", name("port"))).hasMessageContaining("allocate port");
+    assertThatThrownBy(() -> write("team", name("port")))
+        .hasMessageContaining("allocate from port");
     assertThatThrownBy(() -> write("admin", name("ordinal.access/rule/name")))
         .hasMessageContaining("ordinal.access/");
   }

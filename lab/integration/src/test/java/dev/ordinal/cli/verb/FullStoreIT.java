@@ -5,6 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.cli.ExitCode;
 import dev.ordinal.cli.OrdinalMain;
+import dev.ordinal.client.Amounts;
+import dev.ordinal.client.Demand;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.OrdinalClient;
@@ -117,6 +119,25 @@ class FullStoreIT {
     assertThat(run("put", "k", "v")).as(printed).isZero();
     assertThat(run("journal", "quota", "--mib", "0")).isZero();
     assertThat(printed).contains("given by the disk of node");
+  }
+
+  @Test
+  void aFullStoreStillClosesAMachineAndFreesATask() {
+    Key node = Key.of("node");
+    Key task = Key.of("task");
+    Amounts cpus = Amounts.of("cpu", 8);
+    Transaction.Builder cluster = Transaction.blind().createPool(node, cpus);
+    client.commit(cluster.allocate(task, Value.of("x"), Demand.of(cpus, node)).build()).orThrow();
+    WAIT.until(() -> run("journal", "quota", "--mib", "16") == 0);
+    WAIT.until(() -> fill(_ -> "report") == 0);
+
+    client.commit(Transaction.blind().closePool(node).build()).orThrow();
+    client
+        .commit(Transaction.blind().allocate(task, Value.of("x"), new Demand[0]).build())
+        .orThrow();
+
+    assertThat(client.snapshot().get(node).orElseThrow().pool())
+        .hasToString("cpu=0/8 allocations=0 closed");
   }
 
   @Test
