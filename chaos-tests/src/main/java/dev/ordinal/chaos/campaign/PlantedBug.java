@@ -83,6 +83,10 @@ record PlantedBug(
         ofPools("M36 an overcommitted pool admits ordinary allocations", Kind.MISFIT),
         ofPools("M37 a move takes a row off its lease", Kind.WRONG_END),
         ofPools("M38 clearing a pool leaves one of several holders", Kind.WRONG_EFFECT),
+        ofPools("M60 a pool takes a second reservation", Kind.MISFIT),
+        ofPools("M61 a name outlives its holder", Kind.LEAKED),
+        ofPools("M62 a partial move frees the quota", Kind.WRONG_EFFECT),
+        ofPools("M63 a swap is judged only in order", Kind.WRONG_REFUSAL),
         bug(
             "M49 subscribers stay on a replica that is cut off",
             List.of(),

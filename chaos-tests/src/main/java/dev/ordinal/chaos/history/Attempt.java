@@ -30,7 +30,7 @@ final class Attempt {
     this.draft = new TreeMap<>(before);
     this.rows = new DraftRows(state, draft);
     this.claims = claimed.copy();
-    this.demands = new DraftDemands(new DraftRows(state, before), rows, rules);
+    this.demands = new DraftDemands(new DraftRows(state, before), rows, rules, option);
     option.conditions().forEach(this::require);
     option.changes().forEach(this::perform);
     checkMet(demands.meetPostponed(PoolJudge.KEYS), "the postponed demands");

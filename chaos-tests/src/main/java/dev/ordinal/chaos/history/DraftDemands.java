@@ -15,6 +15,7 @@ final class DraftDemands {
   private final DraftRows start;
   private final DraftRows rows;
   private final PoolRules rules;
+  private final boolean forces;
   private final Map<String, Wanted> postponed = new LinkedHashMap<>();
   private final Map<String, List<String>> placements = new TreeMap<>();
   private final Set<String> reservedPools = new HashSet<>();
@@ -27,10 +28,14 @@ final class DraftDemands {
       List<SeenAllocation> made) {}
 
   /** {@code start} stays as it was before the alternative. */
-  DraftDemands(DraftRows start, DraftRows rows, PoolRules rules) {
+  DraftDemands(DraftRows start, DraftRows rows, PoolRules rules, Option option) {
     this.start = start;
     this.rows = rows;
     this.rules = rules;
+    this.forces =
+        option.changes().stream()
+            .flatMap(change -> change.demands().stream())
+            .anyMatch(demand -> demand.kind() == SeenDemand.Kind.FORCED);
   }
 
   Map<String, List<String>> placements() {
@@ -118,9 +123,9 @@ final class DraftDemands {
         DraftRows.reserves(wanted.row, key)
             ? SeenAmounts.NONE
             : sumOf(wanted.freed, key).minus(sumOf(wanted.made, key));
+    // No waiting row of the workloads has an ordinary allocation from a pool that can be reserved.
     boolean isShared =
-        rules != PoolRules.BELOW_0_9
-            && (rows.reservedOf(key).equals(SeenAmounts.NONE) || rows.hasEndedReservation());
+        rules != PoolRules.BELOW_0_9 && !forces && rows.reservedOf(key).equals(SeenAmounts.NONE);
     SeenAmounts all = relief(key);
     if (rules == PoolRules.POSTPONED) {
       return isShared ? all : own.min(all);

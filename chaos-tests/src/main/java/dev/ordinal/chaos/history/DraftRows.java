@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class DraftRows {
   private final HistoryReplay state;
   private final NavigableMap<String, @Nullable SeenContent> draft;
-  private boolean hasEndedReservation;
 
   /** It writes into {@code draft}, where null is a deletion. */
   DraftRows(HistoryReplay state, NavigableMap<String, @Nullable SeenContent> draft) {
@@ -96,11 +95,6 @@ final class DraftRows {
             .toList());
   }
 
-  /** Whether the writes so far have freed a reservation. */
-  boolean hasEndedReservation() {
-    return hasEndedReservation;
-  }
-
   private boolean holds(String row, String pool) {
     return heldBy(row).stream().anyMatch(each -> each.pool().equals(pool));
   }
@@ -115,7 +109,6 @@ final class DraftRows {
     draft.put(key, next);
     List<SeenAllocation> added = new ArrayList<>(heldBy(key));
     changed.removeIf(added::remove);
-    hasEndedReservation |= changed.stream().anyMatch(each -> reserves(key, each.pool()));
     changed.addAll(added);
     for (SeenAllocation each : changed) {
       if (each.pool().startsWith(PoolJudge.NAMES) && heldOf(each.pool()).isEmpty()) {

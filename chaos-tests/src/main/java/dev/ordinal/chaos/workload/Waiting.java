@@ -29,8 +29,8 @@ final class Waiting {
     String job = Allocations.job(chance);
     List<SeenDemand> demands = new ArrayList<>(Allocations.demands(chance));
     int which = chance.between(0, 99);
-    return switch (chance.between(1, 7)) {
-      case 1 -> reserve(chance, tenure, demands);
+    return switch (chance.between(1, 9)) {
+      case 1, 6, 7 -> reserve(chance, tenure, demands);
       case 2 -> replace(row -> row.key().startsWith(PoolJudge.WAITING), which, job, false);
       case 3 -> replace(Allocations::isPlacedJob, which, job, chance.oneIn(2));
       case 4 -> {

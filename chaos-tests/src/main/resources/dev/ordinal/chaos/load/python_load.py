@@ -75,8 +75,14 @@ def write(writes: store.Writes, option: Json) -> store.Writes:
 
 def demand_of(demand: Json) -> store.Demand:
     plain = store.Demand(demand["amounts"], demand["pools"])
-    counted = plain.distinct(demand["distinct"]) if demand["distinct"] > 1 else plain
-    return counted.forced() if demand["forced"] else counted
+    match demand["kind"]:
+        case "FORCED":
+            plain = plain.forced()
+        case "RESERVING":
+            plain = plain.reserving()
+        case "EXCLUSIVE":
+            plain = store.Demand.exclusive(demand["pools"])
+    return plain.distinct(demand["distinct"]) if demand["distinct"] > 1 else plain
 
 
 def write_on_pools(writes: store.Writes, key: bytes, change: Json) -> None:
@@ -86,8 +92,9 @@ def write_on_pools(writes: store.Writes, key: bytes, change: Json) -> None:
             ttl = tenure["time"] / 1e9 if "time" in tenure else None
             wanted = [demand_of(each) for each in demands]
             writes.allocate(key, raw(text), *wanted, lease=tenure.get("lease"), ttl=ttl)
-        case {"type": "Reallocate", "demands": demands}:
-            writes.reallocate(key, *(demand_of(each) for each in demands))
+        case {"type": "Reallocate", "demands": demands, "pools": pools}:
+            replacing = range_of(pools) if pools else None
+            writes.reallocate(key, *(demand_of(each) for each in demands), replacing=replacing)
         case {"type": "Update", "text": text}:
             writes.update(key, raw(text))
         case {"type": "SetCapacity", "dimension": dimension, "amount": amount}:
