@@ -128,11 +128,11 @@ final class LocalPlacer implements Placer {
     CompletableFuture<PoolWatch.View> later =
         watch.awaitOrder(OrderId.of(rounds.order().value() + 1));
     var unused = later.whenComplete((view, failure) -> wake());
-    var woken = wakeUps.poll(rounds.idleTime(IDLE_MAX));
+    var unusedWakeUp = wakeUps.poll(rounds.idleTime(IDLE_MAX));
     if (!later.cancel(false)) {
       rounds.failAllUnless(later);
     }
-    var spent = wakeUps.drain(); // The next round sees whatever they stood for.
+    var unusedWakeUps = wakeUps.drain(); // The next round sees whatever they stood for.
   }
 
   private synchronized void markClosed() {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.ToDoubleBiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Chooses the candidates of tasks, and plans on the first of each. It does no I/O. */
 final class MachineChoice {
@@ -26,24 +27,48 @@ final class MachineChoice {
     this.random = random;
   }
 
-  /** For each task, the machines on which it fits. Empty if there is none for one of them. */
-  List<List<Key>> toPlace(List<PlacementRequest> tasks, Obstacles known) {
-    return choose(tasks, known, false);
+  /** Which machines a task can use, and in which order. */
+  private enum Goal {
+    /** Those on which it fits, by its own ranking. */
+    PREFER,
+    /** Those on which it fits, the tightest first. */
+    PACK,
+    /** Those that it can reserve, the closest to fitting first. */
+    RESERVE
+  }
+
+  /**
+   * For each task, the machines on which it fits. Empty if there is none for one of them.
+   *
+   * @param reserved the machines whose reservations are these tasks' own, and end with the
+   *     placement
+   */
+  List<List<Key>> toPlace(List<PlacementRequest> tasks, Obstacles known, List<Key> reserved) {
+    int earlierPlans = machines.plans();
+    reserved.forEach(machines::planEndOfReservation);
+    List<List<Key>> chosen = choose(tasks, known, Goal.PREFER);
+    if (chosen.isEmpty() && tasks.size() > 1) {
+      chosen = choose(tasks, known, Goal.PACK);
+    }
+    if (chosen.isEmpty()) {
+      machines.forgetPlansAfter(earlierPlans);
+    }
+    return chosen;
   }
 
   /** For each task, a machine to reserve. Empty if there is none for one of them. */
   List<List<Key>> toReserve(List<PlacementRequest> tasks, Obstacles known) {
-    return choose(tasks, known, true);
+    return choose(tasks, known, Goal.RESERVE);
   }
 
-  private List<List<Key>> choose(List<PlacementRequest> tasks, Obstacles known, boolean reserves) {
+  private List<List<Key>> choose(List<PlacementRequest> tasks, Obstacles known, Goal goal) {
     // In a gang, a task's second choice could take the machine of a later task.
-    int wanted = tasks.size() > 1 || reserves ? 1 : CANDIDATES_MAX;
+    int wanted = tasks.size() > 1 || goal == Goal.RESERVE ? 1 : CANDIDATES_MAX;
     int earlierPlans = machines.plans();
     Set<Key> own = new HashSet<>();
     List<List<Key>> chosen = new ArrayList<>();
     for (PlacementRequest task : tasks) {
-      Search search = new Search(task, known, reserves, own);
+      Search search = new Search(task, known, goal, own);
       List<Ranked> best = search.best(wanted);
       if (best.isEmpty()) {
         machines.forgetPlansAfter(earlierPlans);
@@ -110,21 +135,21 @@ final class MachineChoice {
   private final class Search {
     private final PlacementRequest task;
     private final Obstacles known;
-    private final boolean reserves;
+    private final Goal goal;
 
     /** The machines that earlier tasks of the gang have chosen. */
     private final Set<Key> own;
 
-    Search(PlacementRequest task, Obstacles known, boolean reserves, Set<Key> own) {
+    Search(PlacementRequest task, Obstacles known, Goal goal, Set<Key> own) {
       this.task = task;
       this.known = known;
-      this.reserves = reserves;
+      this.goal = goal;
       this.own = own;
     }
 
     /** It starts at a random machine, so that competitors break ties differently. */
     List<Ranked> best(int wanted) {
-      ToDoubleBiFunction<Key, Pool> ranking = reserves ? missingShare() : task.ranking();
+      ToDoubleBiFunction<Key, Pool> ranking = ranking();
       List<Ranked> best = new ArrayList<>();
       int count = machines.size();
       int first = count == 0 ? 0 : random.nextInt(count);
@@ -146,20 +171,29 @@ final class MachineChoice {
     }
 
     private boolean hasCapacity(Key key, Pool pool) {
-      return reserves
+      return goal == Goal.RESERVE
           ? (!pool.isReserved() || own.contains(key)) && isReservable(pool, task.size())
           : pool.fits(task.size());
     }
 
-    /** Ranks a machine by the largest share of a dimension that its tasks would have to free. */
-    private ToDoubleBiFunction<Key, Pool> missingShare() {
+    private @Nullable ToDoubleBiFunction<Key, Pool> ranking() {
+      if (goal == Goal.PREFER) {
+        return task.ranking();
+      }
       Map<String, Long> size = task.size().toMap();
-      return (key, pool) ->
-          size.entrySet().stream()
-              .mapToDouble(each ->
-                  (double) (each.getValue() - pool.free(each.getKey()))
-                      / pool.capacity().get(each.getKey()))
-              .reduce(0, Math::max);
+      return goal == Goal.PACK
+          ? (key, pool) -> -missingShare(size, pool)
+          : (key, pool) -> Math.max(0, missingShare(size, pool));
+    }
+
+    /** The largest share of a dimension that is missing; negative if there is capacity to spare. */
+    private double missingShare(Map<String, Long> size, Pool pool) {
+      return size.entrySet().stream()
+          .mapToDouble(each ->
+              (double) (each.getValue() - pool.free(each.getKey()))
+                  / pool.capacity().get(each.getKey()))
+          .max()
+          .orElse(0);
     }
 
     private boolean isUnhindered(Key machine) {
@@ -182,7 +216,8 @@ final class MachineChoice {
 
     void planOn(int position) {
       Pool pool = machines.pool(position);
-      machines.plan(position, reserves ? pool.reserving(task.size()) : pool.plus(task.size()));
+      machines.plan(
+          position, goal == Goal.RESERVE ? pool.reserving(task.size()) : pool.plus(task.size()));
       own.add(machines.key(position));
       if (task.hasLocalDemands()) {
         names(machines.key(position)).forEach(each -> freeNames(each).forEach(machines::planName));

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ final class Machines {
     forgetPlansAfter(0);
     boolean hasOtherKeys = false;
     for (PoolWatch.Change change :
-        next == view ? List.<PoolWatch.Change>of() : next.changesSince(view)) {
+        next.equals(view) ? List.<PoolWatch.Change>of() : next.changesSince(view)) {
       hasOtherKeys |= isMachine(change.before()) != isMachine(change.after());
       apply(change.key(), change.after());
     }
@@ -112,6 +113,11 @@ final class Machines {
   void plan(int position, Pool next) {
     Pool before = pools.set(position, next);
     undo.add(() -> pools.set(position, before));
+  }
+
+  void planEndOfReservation(Key machine) {
+    int position = Objects.requireNonNull(positions.get(machine));
+    plan(position, pool(position).withoutReservation());
   }
 
   void planName(Key name) {

@@ -13,9 +13,11 @@ final class Obstacles {
   private final Set<Pair> refused = new HashSet<>();
   private final Set<Pair> hopeless = new HashSet<>();
   private final Set<Key> takenNames = new HashSet<>();
+  private int refusals;
 
   /** Notes that {@code task} was refused on all of {@code machines}. */
   void add(PlacementRequest task, List<Key> machines, PoolDiagnosis why) {
+    refusals++;
     Set<Pair> pairs = why.neverFits() ? hopeless : refused;
     machines.forEach(machine -> pairs.add(new Pair(task.key(), machine)));
     PoolRefusal refusal = why.refusal();
@@ -38,9 +40,15 @@ final class Obstacles {
     return takenNames.contains(name);
   }
 
+  /** How many refusals it has noted since {@link #forgetTemporary}. */
+  int refusals() {
+    return refusals;
+  }
+
   /** Forgets the obstacles that other tasks cause, because these may have ended. */
   void forgetTemporary() {
     refused.clear();
     takenNames.clear();
+    refusals = 0;
   }
 }

@@ -20,6 +20,9 @@ final class PendingPlacement {
   /** Revoking it ends the reservation, even one whose outcome is unknown. */
   private @Nullable Lease lease;
 
+  /** Whether the lease has had a reservation. */
+  private boolean isUsed;
+
   private @Nullable RuntimeException failure;
 
   PendingPlacement(PlacementCall call, CompletableFuture<PlacementResult> future, Runnable onEnd) {
@@ -48,11 +51,13 @@ final class PendingPlacement {
     return attempt.group(lease);
   }
 
-  /** Releases a reservation that the call has given up, or failed to make. */
+  /** Releases a reservation that the call has given up. An unused lease stays while it tries on. */
   void checkReservation(Machines machines) {
     if (lease != null) {
-      call.checkReservation(machines, lease.isHeld());
-      if (!call.hasReservation()) {
+      boolean isHeld = lease.isHeld();
+      isUsed |= call.hasReservation();
+      call.checkReservation(machines, isHeld);
+      if (!call.hasReservation() && (isUsed || !isHeld || !call.isReady())) {
         release();
       }
     }
@@ -62,6 +67,7 @@ final class PendingPlacement {
     if (lease != null) {
       lease.close();
       lease = null;
+      isUsed = false;
     }
   }
 
@@ -77,7 +83,9 @@ final class PendingPlacement {
           && refusal.outcome() instanceof Outcome.Unknown) {
         warn(refusal.outcome());
       }
-    } else if (!future.complete(result) && result.isPlaced()) {
+    } else if (!future.complete(result)
+        && result.isPlaced()
+        && call.tasks().stream().allMatch(task -> task.writes().isEmpty())) {
       takeBack(result.order(), client);
     }
   }

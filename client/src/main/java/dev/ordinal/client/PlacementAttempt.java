@@ -53,6 +53,9 @@ record PlacementAttempt(PlacementCall call, Purpose purpose, List<List<Key>> can
                   task.demands(demand.reserving()))
               : Operation.allocate(task.key(), task.value(), task.tenure(), task.demands(demand)));
     }
+    if (purpose != Purpose.RESERVE) {
+      call.tasks().forEach(task -> operations.addAll(task.writes()));
+    }
     return new Alternative(List.of(), operations);
   }
 

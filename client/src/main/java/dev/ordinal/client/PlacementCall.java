@@ -22,6 +22,13 @@ final class PlacementCall {
   private static final long FIRST_PAUSE_NANOS = Duration.ofMillis(50).toNanos();
   private static final long PAUSE_MAX_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /**
+   * A call that had to try many machines pauses longer, so that it does not keep the store busy.
+   */
+  private static final long PAUSE_A_REFUSAL_NANOS = Duration.ofMillis(20).toNanos();
+
+  private static final long LONG_PAUSE_MAX_NANOS = Duration.ofSeconds(10).toNanos();
+
   private enum State {
     /** It plans in the next round. */
     READY,
@@ -35,12 +42,16 @@ final class PlacementCall {
 
   private final List<PlacementRequest> tasks;
   private final @Nullable Key reservations;
+  private final boolean waits;
   private final long deadlineNanos;
   private final Obstacles obstacles = new Obstacles();
 
   private State state = State.READY;
   private boolean hasCurrentView;
   private int lostRaces;
+
+  /** Whether it still has to check at its deadline that no competitor has placed its tasks. */
+  private boolean looksAgain;
 
   /** Whether the store has refused something since the last pause that only a retry can detect. */
   private boolean retries;
@@ -70,6 +81,8 @@ final class PlacementCall {
     }
     this.reservations = wait.reservations();
     this.deadlineNanos = nowNanos + wait.time().toNanos();
+    this.waits = !wait.time().isZero();
+    this.looksAgain = waits;
   }
 
   List<PlacementRequest> tasks() {
@@ -89,7 +102,8 @@ final class PlacementCall {
     return result;
   }
 
-  private boolean isReady() {
+  /** Whether it plans in the next round. */
+  boolean isReady() {
     return state == State.READY;
   }
 
@@ -123,7 +137,10 @@ final class PlacementCall {
 
   /** Ends a wait or a pause whose time is over. */
   private void passTime(long nowNanos) {
-    if (nowNanos - deadlineNanos >= 0) {
+    if (nowNanos - deadlineNanos >= 0 && looksAgain) {
+      looksAgain = false;
+      state = State.NEEDS_CURRENT_VIEW;
+    } else if (nowNanos - deadlineNanos >= 0) {
       result = PlacementResult.full(refusal != null ? refusal : shortage());
     } else if (retries && nowNanos - retryAtNanos >= 0) {
       obstacles.forgetTemporary();
@@ -159,7 +176,6 @@ final class PlacementCall {
   /** Returns what to send next; null if the call waits or is decided. */
   @Nullable PlacementAttempt plan(
       Machines machines, MachineChoice choice, Set<Key> improved, long nowNanos) {
-    // It gives up only in a later round, because another call may not get what it has planned.
     boolean hasWaited = state == State.WAITING || state == State.PAUSED;
     PlacementAttempt attempt = nextAttempt(machines, choice, improved, nowNanos);
     if (attempt == null && hasWaited && result == null) {
@@ -174,12 +190,15 @@ final class PlacementCall {
       return new PlacementAttempt(this, Purpose.CONFIRM, reserved.stream().map(List::of).toList());
     }
     boolean mayReserve = reservations != null && !hasReservation() && nowNanos - deadlineNanos < 0;
-    if (!isReady() && !(state == State.WAITING && choice.hasChance(tasks, improved, mayReserve))) {
+    if (!isReady() && !(state == State.WAITING && hasChance(choice, improved, mayReserve))) {
       return null;
     }
-    List<List<Key>> fitting = choice.toPlace(tasks, obstacles);
+    List<List<Key>> fitting = choice.toPlace(tasks, obstacles, reserved);
     if (!fitting.isEmpty()) {
       return new PlacementAttempt(this, Purpose.PLACE, fitting);
+    }
+    if (!waits && machines.plans() > 0) {
+      return null; // The store may refuse the calls that have planned on the free capacity.
     }
     if (!hasCurrentView) {
       state = State.NEEDS_CURRENT_VIEW;
@@ -193,6 +212,10 @@ final class PlacementCall {
     return null;
   }
 
+  private boolean hasChance(MachineChoice choice, Set<Key> improved, boolean mayReserve) {
+    return hasReservation() ? !improved.isEmpty() : choice.hasChance(tasks, improved, mayReserve);
+  }
+
   private static boolean isFree(@Nullable Pool pool) {
     return pool != null && pool.isReservationFree();
   }
@@ -201,15 +224,16 @@ final class PlacementCall {
     Optional<String> never = choice.whyNever(tasks, obstacles);
     if (never.isPresent()) {
       result = PlacementResult.never(never.get() + (refusal == null ? "" : "; " + refusal));
-    } else if (tasks.stream().anyMatch(PlacementRequest::hasLocalDemands)) {
-      // The obstacle may also be a name that another call has only planned to take.
+    } else if (tasks.size() > 1 || tasks.get(0).hasLocalDemands()) {
+      // Other choices may suit a gang, and no watch shows the demands that depend on a machine.
       retryAfterPause(nowNanos);
     }
     state = State.WAITING;
   }
 
   private void retryAfterPause(long nowNanos) {
-    retryAtNanos = retries ? retryAtNanos : nowNanos + pauseNanos;
+    long forEffort = Math.min(obstacles.refusals() * PAUSE_A_REFUSAL_NANOS, LONG_PAUSE_MAX_NANOS);
+    retryAtNanos = retries ? retryAtNanos : nowNanos + Math.max(pauseNanos, forEffort);
     retries = true;
   }
 
@@ -236,10 +260,7 @@ final class PlacementCall {
     Key guarded = reason instanceof RefusalReason.GuardFailed failed ? failed.key() : null;
     if (guarded != null && tasks.stream().anyMatch(task -> task.key().equals(guarded))) {
       result = PlacementResult.existing(guarded);
-    } else if (attempt.purpose() == Purpose.RESERVE
-        && (guarded == null
-            || tasks.stream().anyMatch(task -> reservationOf(task).equals(guarded)))) {
-      // A competitor has reserved for the same task, or the reservation's lease is the problem.
+    } else if (attempt.purpose() == Purpose.RESERVE && concernsReservation(reason)) {
       refusal = guarded == null ? reason.toString() : guarded + " exists already";
       pause(nowNanos);
     } else {
@@ -247,16 +268,29 @@ final class PlacementCall {
     }
   }
 
+  /** Whether a competitor has reserved for the same task, or the reservation's lease has failed. */
+  private boolean concernsReservation(RefusalReason reason) {
+    if (reason instanceof RefusalReason.GuardFailed failed) {
+      return tasks.stream().anyMatch(task -> reservationOf(task).equals(failed.key()));
+    }
+    boolean guardsLease =
+        tasks.stream()
+            .flatMap(task -> task.guards().stream())
+            .anyMatch(Guard.LeaseAlive.class::isInstance);
+    return reason instanceof RefusalReason.LeaseFull
+        || (reason instanceof RefusalReason.LeaseEnded && !guardsLease);
+  }
+
   void refused(PlacementAttempt attempt, PoolDiagnosis why, long nowNanos) {
     UnmetDemand unmet = why.unmetDemand().orElse(null);
-    if (unmet == null) {
+    int index = unmet == null ? -1 : indexOf(unmet.row(), attempt.purpose());
+    if (unmet == null || index < 0) {
       result = PlacementResult.refused(why.toString());
       return;
     }
     refusal = why.toString();
     reserved = attempt.purpose() == Purpose.CONFIRM ? List.of() : reserved;
     state = State.READY;
-    int index = indexOf(unmet.row(), attempt.purpose());
     if (unmet.demand() == 0) {
       if (++lostRaces >= LOST_RACES_MAX) {
         pause(nowNanos);

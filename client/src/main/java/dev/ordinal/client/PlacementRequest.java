@@ -25,6 +25,7 @@ public final class PlacementRequest {
     List<AllocationRequest> sharedDemands = List.of();
     List<Function<Key, ? extends AllocationRequest>> localDemands = List.of();
     List<Guard> guards = List.of();
+    List<Operation> writes = List.of();
     Tenure tenure = Tenure.forever();
   }
 
@@ -63,9 +64,21 @@ public final class PlacementRequest {
     return with(next -> next.localDemands = plus(next.localDemands, demand));
   }
 
-  /** Places the task only if {@code guard} holds then, for example if its job still exists. */
+  /**
+   * Places the task only if {@code guard} holds then, for example if its job still exists. A
+   * waiting task is not checked until its next attempt, so cancel it if you know that it is
+   * obsolete.
+   */
   public PlacementRequest require(Guard guard) {
     return with(next -> next.guards = plus(next.guards, guard));
+  }
+
+  /**
+   * Commits {@code operation} atomically with the placement, for example to delete the job from a
+   * queue. That cannot be undone, so the task stays if it is placed just as its call is cancelled.
+   */
+  public PlacementRequest writing(Operation operation) {
+    return with(next -> next.writes = plus(next.writes, operation));
   }
 
   /** Gives the row a lease or a time to live. */
@@ -80,6 +93,7 @@ public final class PlacementRequest {
     next.sharedDemands = options.sharedDemands;
     next.localDemands = options.localDemands;
     next.guards = options.guards;
+    next.writes = options.writes;
     next.tenure = options.tenure;
     change.accept(next);
     return new PlacementRequest(key, value, size, next);
@@ -115,6 +129,10 @@ public final class PlacementRequest {
 
   List<Guard> guards() {
     return options.guards;
+  }
+
+  List<Operation> writes() {
+    return options.writes;
   }
 
   Tenure tenure() {

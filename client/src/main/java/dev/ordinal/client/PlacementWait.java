@@ -37,7 +37,8 @@ public final class PlacementWait {
    * suitable machines are reserved, it waits for its turn. It needs feature level 0.9.
    *
    * <p>The reservation is a row whose key is {@code prefix} followed by the task's key. It also
-   * holds the task's further demands. It ends about 10 s after the death of this program.
+   * holds the task's further demands, which must be free, such as a quota or a port. It ends about
+   * 10 s after the death of this program.
    *
    * @throws IllegalStateException if this is {@link #NONE}
    */

@@ -20,7 +20,8 @@ import java.util.concurrent.CompletableFuture;
  * It is safe to repeat the call, because a task is placed only if its row does not exist.
  *
  * <p><b>Cancelling</b> a future, or timing it out, withdraws the call and its reservation. If the
- * task was being placed at that moment, the placer deletes its row again.
+ * task was being placed at that moment, the placer deletes its row again, unless it has {@linkplain
+ * PlacementRequest#writing further writes}.
  *
  * <p><b>Threads.</b> The placer's own thread runs the functions of requests, and completes the
  * futures. While a dependent action runs there, no task is placed.
@@ -44,7 +45,8 @@ public interface Placer extends AutoCloseable {
 
   /**
    * Places all of {@code tasks} in one transaction, or none. It chooses their machines in the order
-   * of the list and never revises a choice, so list the largest tasks first.
+   * of the list, by their rankings or else as tightly as it can. It does not try every combination,
+   * so list the largest tasks first.
    *
    * @throws IllegalArgumentException if there is no task, or two have the same key
    */

@@ -9,6 +9,7 @@ import dev.ordinal.client.Guard;
 import dev.ordinal.client.Key;
 import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.NotCommittedException;
+import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.PlacementRequest;
@@ -120,6 +121,27 @@ class PlacerIT {
   }
 
   @Test
+  void competitorsTakeEachJobFromItsQueueOnce() {
+    Transaction.Builder queue = Transaction.blind();
+    IntStream.range(0, 30).forEach(i -> queue.put(Key.of("job/" + i), Value.of("")));
+    commit(queue);
+    List<CompletableFuture<PlacementResult>> calls = new ArrayList<>();
+
+    for (Placer scheduler : List.of(placer, competitor())) {
+      for (int i = 0; i < 30; i++) {
+        Key job = Key.of("job/" + i);
+        PlacementRequest task = task("t" + i, 1).require(Guard.exists(job));
+        calls.add(scheduler.place(task.writing(Operation.delete(job))));
+      }
+    }
+
+    assertThat(calls.stream().map(CompletableFuture::join))
+        .allMatch(result -> result.isPlaced() || result.exists());
+    assertThat(calls.stream().filter(each -> each.join().isPlaced())).hasSize(30);
+    assertThat(keys("job/")).isEmpty();
+  }
+
+  @Test
   void aWaitEndsWhenAMachineOrAQuotaIsFreed() {
     commit(Transaction.blind().createPool(Key.of("quota"), cpu(1)));
     Demand charge = Demand.of(cpu(1), Key.of("quota"));
@@ -188,6 +210,45 @@ class PlacerIT {
     first.placements().keySet().forEach(task -> commit(Transaction.blind().delete(task)));
 
     assertThat(gangs).allSatisfy(each -> assertThat(each.join().isPlaced()).isTrue());
+  }
+
+  @Test
+  void aGangCombinesAReservedMachineWithOneThatBecomesFree() {
+    assertThat(placeAll(4, i -> task("old/" + i, 5).where(node(i)::equals)))
+        .allMatch(PlacementResult::isPlaced);
+    var gang = placer.placeGang(List.of(task("g0", 8), task("g1", 8)), RESERVING);
+    awaitPools(pools -> pools.stream().filter(Pool::isReserved).count() == 2);
+
+    for (boolean isReserved : List.of(true, false)) {
+      int chosen =
+          IntStream.range(0, 4)
+              .filter(i -> pool(node(i)).isReserved() == isReserved)
+              .min()
+              .orElseThrow();
+      commit(Transaction.blind().delete(Key.of("task/old/" + chosen)));
+    }
+
+    assertThat(gang.join().isPlaced()).isTrue();
+  }
+
+  @Test
+  void aGangIsPackedTightlyIfItsRankingFindsNoPlace() {
+    commit(Transaction.blind().delete(node(2)).delete(node(3)).resizePool(node(1), cpu(6)));
+    PlacementRequest first = task("g0", 6).rankedBy((_, pool) -> -pool.free("cpu"));
+
+    var gang = placer.placeGang(List.of(first, task("g1", 4), task("g2", 4)), PlacementWait.NONE);
+
+    assertThat(gang.join().machine()).contains(node(1));
+  }
+
+  @Test
+  void callsThatAreRefusedDoNotMakeTheClusterLookFull() {
+    assertThat(placeAll(3, i -> task("old/" + i, 8))).allMatch(PlacementResult::isPlaced);
+
+    List<PlacementResult> results =
+        placeAll(9, i -> i < 8 ? task("t" + i, 8).require(Guard.exists(node(9))) : task("last", 8));
+
+    assertThat(results.getLast().isPlaced()).isTrue();
   }
 
   @Test
