@@ -3,6 +3,7 @@
 import threading
 from collections.abc import Iterator
 from concurrent.futures import Future, wait
+from random import Random
 from typing import Any
 
 import pytest
@@ -12,13 +13,20 @@ from ordinal.store import (
     Demand,
     Placement,
     Placer,
+    RefusedError,
     StoreError,
     Task,
     Transaction,
+    UnavailableError,
     Writes,
     wait_any,
 )
 from ordinal.store._placing import rounds
+from ordinal.store._placing.call import Call
+from ordinal.store._placing.choice import MachineChoice
+from ordinal.store._placing.machines import Machines
+from ordinal.store._placing.requests import write_batch, write_group
+from ordinal.store._runtime import finish
 
 pytestmark = pytest.mark.store
 
@@ -69,6 +77,31 @@ def in_one_round(placer: Placer, *tasks: Task) -> list[Future[Placement]]:
     calls = [placer.place(each) for each in tasks]
     may_go_on.set()
     return calls
+
+
+@pytest.fixture
+def methods(client: Client, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """The methods of the store that the client calls."""
+    called: list[str] = []
+    call = client._replicas.call
+
+    def record(method: str, *arguments: Any, **options: Any) -> Any:
+        called.append(method)
+        return call(method, *arguments, **options)
+
+    monkeypatch.setattr(client._replicas, "call", record)
+    return called
+
+
+def on(machine: str) -> dict[str, Any]:
+    return {"where": lambda node: node == f"t/node/{machine}".encode()}
+
+
+def choice_of(client: Client) -> MachineChoice:
+    machines = Machines()
+    with client.watch_pools("t/node/") as watch:
+        machines.follow(watch.view())
+    return MachineChoice(machines, Random(1))
 
 
 def test_it_filters_ranks_and_writes_the_row(client: Client, placer: Placer) -> None:
@@ -123,10 +156,12 @@ def test_refused_calls_do_not_make_a_later_one_look_full(placer: Placer) -> None
     assert in_one_round(placer, *doomed, task("last", 8))[-1].result(PATIENCE)
 
 
-def test_each_of_many_refused_calls_gets_its_own_answer(client: Client, placer: Placer) -> None:
-    calls = in_one_round(placer, *(task(n, 0, writes=Writes().require_exists(f"t/job/{n}.")) for n in range(40)))
+@pytest.mark.parametrize("count", [16, 17, rounds.BATCH_CALLS_MAX])
+def test_each_of_many_refused_calls_gets_its_own_answer(placer: Placer, methods: list[str], count: int) -> None:
+    calls = in_one_round(placer, *(task(n, 0, writes=Writes().require_exists(f"t/job/{n}.")) for n in range(count)))
     for n, call in enumerate(calls):
         assert f"t/job/{n}." in call.result(PATIENCE).text
+    assert methods.count("Store/Commit") == 1
 
 
 def test_a_faulty_call_fails_alone(placer: Placer) -> None:
@@ -166,6 +201,96 @@ def test_a_large_task_starts_although_small_ones_keep_coming(client: Client, pla
         client.delete("t/task/large-1")
         client.delete("t/task/large-2")
         assert all(each.result(PATIENCE) for each in small)
+
+
+def test_a_gang_is_packed_tightly_if_its_ranks_find_no_place(client: Client, placer: Placer) -> None:
+    client.commit(Transaction().resize_pool("t/node/b", {"cpu": 6}))
+    first = task(1, 6, rank=lambda _, pool: -pool.free["cpu"])
+    assert place(placer, first, task(2, 4), task(3, 4)).machine == b"t/node/b"
+
+
+def test_a_gang_tries_other_choices_although_no_machine_changes(client: Client, placer: Placer) -> None:
+    choice = choice_of(client)
+    for _ in range(32):  # By chance, the first task takes the only machine of the second.
+        call, now = Call([task(1, 8), task(2, 8, **on("a"))], HOUR, None, 0), 0.0
+        call.checked([])
+        while not call.plan(choice, [], now):
+            now = call.due
+            assert now < HOUR
+            call.pass_time(now)
+        choice.machines.forget_plans_after(0)
+
+
+def test_a_gang_combines_a_reserved_machine_with_one_that_becomes_free(client: Client, placer: Placer) -> None:
+    client.commit(Transaction().create_pool("t/node/c", {"cpu": 8}))
+    assert place(placer, task("a", 5, **on("a")), task("b", 5, **on("b")), task("c", 6, **on("c")), wait=HOUR)
+    gang = reserving(placer, task(1, 8), task(2, 8))
+    await_reserved(client, 2)
+    client.delete("t/task/a")
+    client.delete("t/task/c")
+    assert sorted(pools[0] for pools in gang.result(PATIENCE).placements.values()) == [b"t/node/a", b"t/node/c"]
+    assert not keys(client, "t/reserved/")
+
+
+def test_one_lease_serves_all_attempts_to_reserve(client: Client, placer: Placer, methods: list[str]) -> None:
+    client.commit(Transaction().create_pool("t/node/c", {"cpu": 8}).create_pool("t/gpu/c", {"gpu": 1}))
+    assert place(placer, task("a", 1, **on("a")), task("b", 1, **on("b")), task("c", 8, **on("c")), wait=HOUR)
+    reserving(placer, task(1, 8, on_machine=lambda node: [Demand({"gpu": 1}, [b"t/gpu/" + node[-1:]])]))
+    await_reserved(client, 1)
+    assert (methods.count("Lease/Grant"), methods.count("Lease/Revoke")) == (1, 0)
+
+
+def test_the_pause_grows_with_the_refusals(client: Client, placer: Placer) -> None:
+    port = Demand.exclusive(["t/port"])
+    assert place(placer, task("holder", 1, also=[port]))
+    with pytest.raises(RefusedError) as refused:
+        client.commit(Transaction().allocate("t/task/1", "", Demand({"cpu": 1}, ["t/node/a"]), port))
+    call, choice = Call([task(1, 1, on_machine=lambda _: [port])], HOUR, None, 0), choice_of(client)
+    call.checked([])
+    attempt = call.plan(choice, [], 0)
+    assert attempt
+    for _ in range(100):
+        call.refused(attempt, refused.value.refusals[0], 0)
+    assert call.plan(choice, [], 0) is None and call.due == pytest.approx(2)
+
+
+def test_an_ended_lease_in_a_guard_refuses_a_reservation(client: Client, placer: Placer) -> None:
+    assert place(placer, task(1, 8), task(2, 8))
+    with client.lease(HOUR) as lease:
+        fenced = task(3, 8, writes=Writes().require_lease(lease))
+    assert reserving(placer, fenced).result(PATIENCE).status == "REFUSED"
+
+
+def test_the_end_of_its_own_lease_only_pauses_a_reservation(client: Client, placer: Placer) -> None:
+    assert place(placer, task(1, 8), task(2, 8))
+    with client.lease(HOUR) as lease:
+        call = Call([task(3, 8)], HOUR, "t/reserved/", 0)
+    call.checked([])
+    attempt = call.plan(choice_of(client), [], 0)
+    assert attempt
+    with pytest.raises(RefusedError) as refused:
+        finish(client._connection.send(write_batch([write_group(call, attempt, lease)]), 1))
+    call.refused(attempt, refused.value.refusals[0], 0)
+    assert call.result is None and 0 < call.due < HOUR
+
+
+def test_reservations_share_one_deadline_in_an_outage(
+    client: Client, placer: Placer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert place(placer, task(1, 8), task(2, 8))
+    calls = [reserving(placer, task(n, 8)) for n in (3, 4)]
+    await_reserved(client, 2)
+    deadlines: set[float] = set()
+
+    async def fail(method: str, _: object, deadline: float, *__: object) -> None:
+        if method == "Lease/Revoke":
+            deadlines.add(deadline)
+        raise UnavailableError("no replica answers")
+
+    with monkeypatch.context() as patch:
+        patch.setattr(client._replicas, "call", fail)
+        placer.close()
+    assert len(deadlines) == 1 and all(each.exception(0) for each in calls)
 
 
 def test_a_reservation_moves_off_a_machine_that_is_closed(client: Client, placer: Placer) -> None:

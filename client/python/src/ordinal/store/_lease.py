@@ -49,10 +49,13 @@ class BaseLease:
                 break
         self._replicas.runtime.spawn("lease", self._keep_alive())
 
+    def _stop_renewing(self) -> None:
+        self._lost.set()
+
     async def _revoke(self, deadline: float | None = None) -> None:
         if is_inherited():
             return  # The parent still holds it.
-        self._lost.set()
+        self._stop_renewing()
         try:
             await self._replicas.call("Lease/Revoke", message("LeaseRevokeRequest", lease=self.id), deadline)
         except StoreError as error:

@@ -149,7 +149,8 @@ class Refusal:
 
     For a pool it is a name of `PoolProblem`, such as POOL_EXHAUSTED. `dimension` then says what falls short.
     `text` is the store's explanation. `present` is the counter's value, or the number that `PoolProblem` describes.
-    For POOL_IN_USE, `holders` has up to three of the rows. Only the first four fields count for equality.
+    For POOL_IN_USE, `holders` has up to three of the rows. For LEASE_ENDED and LEASE_FULL, `lease` is its ID.
+    Only the first four fields count for equality.
     """
 
     kind: str
@@ -160,6 +161,7 @@ class Refusal:
     unmet_demand: UnmetDemand | None = field(default=None, compare=False)
     holders: tuple[bytes, ...] = field(default=(), compare=False)
     text: str = field(default="", compare=False)
+    lease: int = field(default=0, compare=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -212,6 +214,7 @@ def read_refusal(refusal: Message) -> Refusal:
         _read_unmet(refusal.unmet) if refusal.HasField("unmet") else None,
         tuple(refusal.holders),
         refusal.text,
+        refusal.lease,
     )
 
 

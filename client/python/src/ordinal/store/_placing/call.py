@@ -1,6 +1,6 @@
 """The state machine of one call of a placer. It decides what to try next, and learns from the store's answers."""
 
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Collection, Container, Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
@@ -15,6 +15,9 @@ WAIT_SECONDS_MAX = 366 * 86_400
 LOST_RACES_MAX = 100
 FIRST_PAUSE_SECONDS = 0.05
 PAUSE_SECONDS_MAX = 1.0
+# A call that had to try many machines pauses longer, so that it does not keep the store busy.
+PAUSE_SECONDS_A_REFUSAL = 0.02
+LONG_PAUSE_SECONDS_MAX = 10.0
 
 
 class Purpose(Enum):
@@ -80,7 +83,7 @@ class Call:
         self._state = _State.READY
         self._is_checked = False
         self._lost_races = 0
-        # It is set if the store has refused something since the last pause that only a retry can detect.
+        # It is set if something is in the way whose end only a retry can detect.
         self._retry_at: float | None = None
         self._pause = FIRST_PAUSE_SECONDS
         # The store's last explanation.
@@ -92,13 +95,18 @@ class Call:
         return any(task._writes.operations for task in self.tasks)
 
     @property
+    def is_ready(self) -> bool:
+        """Whether it plans in the next round."""
+        return self._state is _State.READY
+
+    @property
     def needs_check(self) -> bool:
         return self._state in (_State.UNCHECKED, _State.EXPIRED)
 
     @property
     def due(self) -> float:
         """When it has something to do, unless a machine changes."""
-        if self._state is _State.READY:
+        if self.is_ready:
             return 0
         return self._deadline if self._retry_at is None else min(self._deadline, self._retry_at)
 
@@ -132,20 +140,19 @@ class Call:
         if not all(is_lease_held and _keeps_reservation(machines.pools.get(key)) for key in self.reserved):
             self.reserved, self._state = [], _State.READY
 
-    def plan(self, choice: MachineChoice, improved: Iterable[bytes], now: float) -> Attempt | None:
+    def plan(self, choice: MachineChoice, improved: Collection[bytes], now: float) -> Attempt | None:
         """Returns what to send next, or None if the call waits or is decided."""
         if self.reserved and all(choice.machines.pools[key].is_reservation_free for key in self.reserved):
             self._state = _State.READY
             return Attempt(Purpose.CONFIRM, [[key] for key in self.reserved])
         may_reserve = bool(self._prefix) and not self.reserved and now < self._deadline
-        has_chance = self._state is _State.WAITING and choice.has_chance(self.tasks, improved, may_reserve)
-        if not (self._state is _State.READY or has_chance):
+        if not (self.is_ready or (self._state is _State.WAITING and self._has_chance(choice, improved, may_reserve))):
             return None
-        if fitting := choice.choose(self.tasks, self._obstacles, reserves=False):
+        if fitting := choice.to_place(self.tasks, self._obstacles, self.reserved):
             return Attempt(Purpose.PLACE, fitting)
         if not self._is_checked:
             self._state = _State.UNCHECKED
-        elif may_reserve and (reservable := choice.choose(self.tasks, self._obstacles, reserves=True)):
+        elif may_reserve and (reservable := choice.to_reserve(self.tasks, self._obstacles)):
             return Attempt(Purpose.RESERVE, reservable)
         else:
             self._await_capacity(choice, now)
@@ -159,11 +166,8 @@ class Call:
         text = ", ".join(f"{text_of(task)} on {text_of(pools[0])}" for task, pools in placements.items())
         self.result = Placement("PLACED", f"placed {text}", committed.order, placements)
 
-    def refused(self, attempt: Attempt, refusal: Refusal | None, now: float) -> None:
-        """Without a refusal, the store has not said why."""
+    def refused(self, attempt: Attempt, refusal: Refusal, now: float) -> None:
         self._state = _State.READY
-        if refusal is None:
-            return
         self._refusal = _explain(refusal)
         reserves = attempt.purpose is Purpose.RESERVE
         rows = [self.reservation_of(task) if reserves else task.key for task in self.tasks]
@@ -172,11 +176,19 @@ class Call:
             self._learn(attempt, rows.index(unmet.row), refusal, unmet, now)
         elif refusal.kind == "GUARD" and any(task.key == refusal.key for task in self.tasks):
             self._end_as_existing(refusal.key)
-        elif reserves and (refusal.key in rows or refusal.kind in ("LEASE_ENDED", "LEASE_FULL")):
+        elif reserves and (refusal.key in rows or self._concerns_own_lease(refusal)):
             # A competitor has reserved for the same task, or the reservation's own lease is the problem.
             self._retry_later(_State.PAUSED, now)
         else:
             self.result = Placement("REFUSED", f"refused: {self._refusal}")
+
+    def _concerns_own_lease(self, refusal: Refusal) -> bool:
+        guarded = (guard.lease_alive for task in self.tasks for guard in task._writes.guards)
+        return refusal.kind == "LEASE_FULL" or (refusal.kind == "LEASE_ENDED" and refusal.lease not in guarded)
+
+    def _has_chance(self, choice: MachineChoice, improved: Collection[bytes], may_reserve: bool) -> bool:
+        # Its own reservation makes a machine look full.
+        return bool(improved) if self.reserved else choice.has_chance(self.tasks, improved, may_reserve)
 
     def _learn(self, attempt: Attempt, index: int, refusal: Refusal, unmet: UnmetDemand, now: float) -> None:
         task = self.tasks[index]
@@ -187,6 +199,7 @@ class Call:
             if self._lost_races >= LOST_RACES_MAX:
                 self._retry_later(_State.PAUSED, now)
         elif unmet.demand > len(task._also):
+            self._obstacles.refusals += 1
             pairs = self._obstacles.hopeless if unmet.never_fits else self._obstacles.refused
             pairs.update((task.key, machine) for machine in attempt.candidates[index])
             if refusal.kind == "POOL_EXHAUSTED" and not refusal.dimension:
@@ -201,8 +214,8 @@ class Call:
             self.result = Placement("NEVER_FITS", "; ".join(filter(None, [f"never fits: {never}", self._refusal])))
         elif not self._waits and choice.machines.plans:
             self._state = _State.READY  # The store may refuse what earlier calls have planned.
-        elif any(task._on_machine for task in self.tasks):
-            # The obstacle may also be a name that another call has only planned to take.
+        elif len(self.tasks) > 1 or self.tasks[0]._on_machine:
+            # Other choices may suit a gang, and no watch shows the demands that depend on a machine.
             self._retry_later(_State.WAITING, now)
         else:
             self._state = _State.WAITING
@@ -210,7 +223,8 @@ class Call:
     def _retry_later(self, state: _State, now: float) -> None:
         self._state = state
         if self._retry_at is None:
-            self._retry_at = now + self._pause
+            for_effort = min(self._obstacles.refusals * PAUSE_SECONDS_A_REFUSAL, LONG_PAUSE_SECONDS_MAX)
+            self._retry_at = now + max(self._pause, for_effort)
 
     def _end_as_existing(self, key: bytes) -> None:
         self.result = Placement("EXISTS", f"{text_of(key)} exists already")

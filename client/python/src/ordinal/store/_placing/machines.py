@@ -69,6 +69,12 @@ class Machines:
         self.planned_names |= added
         self._plans.append((machine, pool, added))
 
+    def plan_end_of_reservation(self, machine: bytes) -> None:
+        pool = self.pools[machine]
+        rest = _sum(pool.used, {name: -amount for name, amount in pool.reserved.items()})
+        self.pools[machine] = replace(pool, used=rest, reserved=Amounts())
+        self._plans.append((machine, pool, set()))
+
     def forget_plans_after(self, count: int) -> None:
         while len(self._plans) > count:
             machine, pool, names = self._plans.pop()

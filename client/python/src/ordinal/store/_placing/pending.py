@@ -6,6 +6,7 @@ from concurrent.futures import Future
 
 from .._lease import BaseLease
 from .call import Attempt, Call, Purpose
+from .machines import Machines
 from .task import Placement
 
 
@@ -16,6 +17,7 @@ class Pending(Future[Placement]):
         # Revoking it ends the reservation, even one whose outcome is unknown.
         self.lease: BaseLease | None = None
         self.failure: Exception | None = None
+        self._is_lease_used = False
         self._wake = wake
         self._gate = threading.Lock()
         self._is_unwanted = False
@@ -32,6 +34,17 @@ class Pending(Future[Placement]):
             may_have_written = self._may_have_written
         self._wake()
         return not may_have_written and super().cancel()
+
+    def check_reservation(self, machines: Machines) -> bool:
+        """Returns whether it still needs its lease. One that has had no reservation stays while the call tries on."""
+        is_held = self.lease is not None and self.lease.is_held
+        self._is_lease_used |= bool(self.call.reserved)
+        self.call.check_reservation(machines, is_held)
+        return bool(self.call.reserved) or (is_held and self.call.is_ready and not self._is_lease_used)
+
+    def take_lease(self) -> BaseLease | None:
+        lease, self.lease, self._is_lease_used = self.lease, None, False
+        return lease
 
     def begin(self, attempt: Attempt) -> bool:
         """Returns whether it is still wanted."""

@@ -28,7 +28,10 @@ class Placer(AbstractContextManager["Placer"]):
         return self._rounds.pending
 
     def place(self, *tasks: Task, wait: float = 0, reserve: Data | None = None) -> Future[Placement]:
-        """Places all tasks in one transaction, or none. It never revises a choice, so list the largest task first.
+        """Places all tasks in one transaction, or none.
+
+        It chooses their machines in order, by their ranks or else as tightly as it can. It does not try every
+        combination, so list the largest task first.
 
         It waits for capacity for up to `wait` seconds. With the prefix `reserve`, it reserves the machines that are
         closest to fitting, so that no scheduler can overtake the tasks there. It still takes other machines if they

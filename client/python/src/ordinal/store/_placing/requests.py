@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 
+from .._errors import REFUSALS_MAX
 from .._lease import BaseLease
 from .._pools import Demand
 from .._transaction import Writes
@@ -43,7 +44,9 @@ def _alternative(
 
 
 def write_batch(groups: Sequence[Message]) -> Message:
-    return message("CommitRequest", transaction={"policy": "INCREMENTAL", "groups": groups})
+    """An error explains only some groups, but a commit all. So a large batch begins with a group that cannot fail."""
+    empty = [message("Group", alternatives=[message("Alternative")])] if len(groups) > REFUSALS_MAX else []
+    return message("CommitRequest", transaction={"policy": "INCREMENTAL", "groups": [*empty, *groups]})
 
 
 def write_undo(placement: Placement) -> Message:

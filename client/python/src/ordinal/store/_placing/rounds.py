@@ -9,7 +9,7 @@ from random import Random
 from typing import NamedTuple, Self
 
 from .._connection import Connection
-from .._errors import REFUSALS_MAX, OutcomeUnknownError, RefusedError, StoreError, UnavailableError
+from .._errors import OutcomeUnknownError, RefusedError, StoreError, UnavailableError
 from .._forks import refuse_inherited
 from .._lease import BaseLease
 from .._pool_watch import PoolCopy
@@ -131,11 +131,10 @@ class Rounds:
 
     async def _round(self) -> None:
         self._machines.follow(self._watch.view())
+        deadline = time.monotonic() + RESERVATION_TTL_SECONDS
         for each in self._calls:
-            if each.lease:
-                each.call.check_reservation(self._machines, each.lease.is_held)
-                if not each.call.reserved:
-                    await self._release(each)
+            if each.lease and not each.check_reservation(self._machines):
+                await self._release(each, deadline)
             each.call.pass_time(time.monotonic())
         batch = await self._plan()
         order = await self._commit(batch) if batch else 0
@@ -170,7 +169,7 @@ class Rounds:
                 if not each.is_over and (attempt := each.call.plan(self._choice, improved, time.monotonic())):
                     # If the store refuses it, these machines stay free, and no view would say so.
                     self._machines.reconsider(attempt.first_choices)
-                    if attempt.purpose is Purpose.RESERVE:
+                    if attempt.purpose is Purpose.RESERVE and not each.lease:
                         each.lease = BaseLease(self._replicas, RESERVATION_TTL_SECONDS)
                         await each.lease._grant()
                     batch.append(_Entry(each, attempt, write_group(each.call, attempt, each.lease)))
@@ -207,10 +206,9 @@ class Rounds:
         if not isinstance(error, OutcomeUnknownError):
             for each in batch:
                 each.pending.note_unplaced()
-        if isinstance(error, RefusedError) and len(error.refusals) == min(len(batch), REFUSALS_MAX):
-            refusals = dict(enumerate(error.refusals))
-            for at, each in enumerate(batch):
-                each.pending.call.refused(each.attempt, refusals.get(at), time.monotonic())
+        if isinstance(error, RefusedError) and len(error.refusals) == len(batch):
+            for each, refusal in zip(batch, error.refusals, strict=True):
+                each.pending.call.refused(each.attempt, refusal, time.monotonic())
             return error.order
         if len(batch) > 1 and not isinstance(error, OutcomeUnknownError | UnavailableError):
             # One call that exceeds a limit or lacks a right must not fail the others.
@@ -236,11 +234,13 @@ class Rounds:
             each.call.checked(existing)
         return (await reader.position()).order
 
-    async def _release(self, pending: Pending) -> None:
-        lease, pending.lease = pending.lease, None
-        if lease:
-            with suppress(StoreError):  # It then expires.
-                await lease._revoke(time.monotonic() + RESERVATION_TTL_SECONDS)
+    async def _release(self, pending: Pending, deadline: float) -> None:
+        """Calls share the deadline, so that an outage delays them only once. A lease that is not revoked expires."""
+        if lease := pending.take_lease():
+            lease._stop_renewing()
+            if time.monotonic() < deadline:
+                with suppress(StoreError):
+                    await lease._revoke(deadline)
 
     async def _fail_all(self, error: Exception) -> None:
         for each in self._calls:
@@ -249,10 +249,11 @@ class Rounds:
 
     async def _end_finished(self) -> None:
         ended = set()
+        deadline = time.monotonic() + RESERVATION_TTL_SECONDS
         try:
             for each in self._calls:
                 if each.is_over:
-                    await self._release(each)
+                    await self._release(each, deadline)
                     ended.add(each)
                     with self._lock:
                         self.pending -= 1

@@ -38,6 +38,8 @@ class Task:
     ) -> None:
         if isinstance(writes, BaseTransaction):
             raise TypeError(f"the writes of {key!r} cannot be a Transaction; build them with Writes()")
+        if not hasattr(size, "items"):
+            raise TypeError(f"the size of {key!r} is {size!r}; give amounts such as {{'cpu': 2}}")
         Writes().put(key, b"" if callable(value) else value, lease=lease, ttl=ttl)  # It checks these arguments.
         self.key = encode(key)
         self.size = {name: amount for name, each in size.items() if (amount := checked_amount(name, each))}
