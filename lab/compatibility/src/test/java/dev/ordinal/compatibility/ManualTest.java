@@ -30,13 +30,11 @@ class ManualTest {
         .isEmpty();
   }
 
-  /** {@link TutorialsIT} runs that tutorial. */
+  /** The Python client's tests run that example, in two copies and through a failover. */
   @Test
-  void theReadmeShowsThePythonSchedulerOfTheTutorial() {
-    assertThat(Page.read(Page.PROJECT.resolve("README.md")).blocks())
-        .filteredOn(block -> block.language().equals("python"))
-        .isNotEmpty()
-        .isSubsetOf(Page.read(DOCS.resolve("start/python-scheduler.md")).blocks());
+  void theReadmeShowsTheExampleScheduler() throws IOException {
+    assertThat(Files.readString(Page.PROJECT.resolve("README.md")))
+        .contains(Files.readString(Page.PROJECT.resolve("examples/python/scheduler.py")));
   }
 
   @Test
