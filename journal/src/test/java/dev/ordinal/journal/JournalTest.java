@@ -75,8 +75,8 @@ class JournalTest {
     Command one =
         new Command.Submit(Transaction.blind(List.of(new Operation.Delete(Key.of("a"), true))));
     try (Journal journal = open(NEVER)) {
-      assertThat(journal.isQuick(Collections.nCopies(64, one))).isTrue();
-      assertThat(journal.isQuick(Collections.nCopies(65, one))).isFalse();
+      assertThat(journal.isQuick(Collections.nCopies(256, one))).isTrue();
+      assertThat(journal.isQuick(Collections.nCopies(257, one))).isFalse();
       assertThat(journal.isQuick(List.of(one, new Command.RevokeLease(1)))).isFalse();
     }
   }
