@@ -435,7 +435,7 @@ public final class Errors {
 
   /**
    * The refusals that fit into the trailers. The first is always included, if necessary without its
-   * keys.
+   * text or its keys.
    */
   private static List<dev.ordinal.proto.store.v1.Refusal> fitting(List<Refusal> refusals) {
     List<dev.ordinal.proto.store.v1.Refusal> fitting = new ArrayList<>();
@@ -446,7 +446,11 @@ public final class Errors {
       if (bytes <= REFUSALS_BYTES_MAX) {
         fitting.add(told);
       } else if (fitting.isEmpty()) {
-        return List.of(withoutKeys(told));
+        var withoutText = told.toBuilder().clearText().build();
+        return List.of(
+            withoutText.getSerializedSize() <= REFUSALS_BYTES_MAX
+                ? withoutText
+                : withoutKeys(told));
       }
     }
     return fitting;

@@ -58,7 +58,7 @@ class MetricsEndpointTest {
     double syncs = figure(leader, "ordinal_log_write_seconds_count");
     var _ = cluster.stub(leader).commit(commit(transaction(put("counted", "once"))));
     assertThatThrownBy(() -> cluster.stub(leader).commit(commit(onlyIfAbsent("counted"))))
-        .hasMessageContaining("GuardFailed");
+        .hasMessageContaining("a guard on counted does not hold");
 
     assertThat(figure(leader, "ordinal_commits_total")).isEqualTo(commits + 1);
     assertThat(figure(leader, "ordinal_refusals_total{kind=\"guard_failed\"}"))
