@@ -81,7 +81,7 @@ class Writes:
         """Replaces the allocations of a row, and keeps its value, lease and deadline. A missing row is refused.
 
         With `replacing`, it frees only the allocations from the pools of that range or prefix. The others follow the
-        new ones, and need no right.
+        new ones, and need no right. All candidates must be in that range.
         """
         reallocate = message("Reallocate", demands=self._demands(demands))
         if replacing is not None:

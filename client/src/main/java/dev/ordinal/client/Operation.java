@@ -91,7 +91,7 @@ public sealed interface Operation {
   /**
    * As {@link #reallocate(Key, AllocationRequest...)}, but replaces only the allocations from the
    * range {@code pools}, such as those of machines. The row keeps its others, and they need no
-   * right. It needs feature level 0.9.
+   * right. A candidate outside the range makes the transaction invalid. It needs feature level 0.9.
    */
   static Operation reallocate(Key key, KeyRange pools, AllocationRequest... demands) {
     return withoutValue(key, new PutVariant.Reallocate(pools, List.of(demands)));

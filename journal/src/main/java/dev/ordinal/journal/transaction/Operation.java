@@ -113,12 +113,27 @@ public sealed interface Operation extends Step {
   /**
    * Replaces allocations of an existing row, which keeps its value, lease and deadline.
    *
-   * @param replaced the pools whose allocations are replaced; null: all
+   * @param replaced the pools whose allocations are replaced; null: all. It has all candidates,
+   *     because any other pool would be charged again by each move
    */
   record Reallocate(Key key, List<Demand> demands, @Nullable KeyRange replaced, boolean blind)
       implements Operation {
     public Reallocate {
       demands = List.copyOf(demands);
+      if (replaced != null) {
+        demands.forEach(demand -> requireWithin(replaced, demand));
+      }
+    }
+
+    private static void requireWithin(KeyRange replaced, Demand demand) {
+      for (Key pool : demand.pools()) {
+        if (!replaced.contains(pool)) {
+          throw new IllegalArgumentException(
+              ("the candidate %s is outside %s, whose allocations are replaced; the row keeps its"
+                      + " other allocations, so leave that demand out, or correct the range")
+                  .formatted(pool, replaced));
+        }
+      }
     }
 
     /** Replaces all allocations. */

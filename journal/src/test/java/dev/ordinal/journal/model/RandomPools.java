@@ -17,9 +17,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Operations on a few small pools, by the rows of {@link RandomGroups}. */
 final class RandomPools {
@@ -107,7 +107,7 @@ final class RandomPools {
       case 1 -> step(true);
       case 7 -> new Operation.ChangePool(pool(), null, random.nextInt(3) == 0, true);
       case 6 -> new Operation.SetCapacity(pool(), "cpu", 4L * random.nextInt(4));
-      case 2, 3 -> new Operation.Reallocate(row, List.of(plain), replaced(), true);
+      case 2, 3 -> move(row, List.of(plain), true);
       case 4, 5 -> {
         Demand reserving = new Demand(size, plain.pools(), Demand.Kind.RESERVING, 1);
         yield new Operation.Put(row, parts.value(), true, ending, List.of(reserving));
@@ -121,11 +121,18 @@ final class RandomPools {
     };
   }
 
-  private @Nullable KeyRange replaced() {
+  /** A partial move replaces the allocations from the narrowest range that has its candidates. */
+  private Operation move(Key row, List<Demand> demands, boolean blind) {
     if (!picksLevel09(2)) {
-      return null;
+      return new Operation.Reallocate(row, demands, blind);
     }
-    return random.nextBoolean() ? KeyRange.of(pool()) : KeyRange.under(Key.of("p"));
+    TreeSet<Key> pools = new TreeSet<>();
+    demands.forEach(demand -> pools.addAll(demand.pools()));
+    if (pools.isEmpty() || random.nextBoolean()) {
+      pools.add(pool());
+    }
+    KeyRange replaced = new KeyRange(pools.first(), KeyRange.of(pools.last()).end());
+    return new Operation.Reallocate(row, demands, replaced, blind);
   }
 
   private Demand names() {
@@ -155,7 +162,7 @@ final class RandomPools {
     int count = random.nextBoolean() ? 1 : random.nextInt(usesLevel08 ? 7 : 5);
     List<Demand> demands = Stream.generate(this::demand).limit(count).toList();
     if (picksLevel08(3)) {
-      return new Operation.Reallocate(parts.likelyValue(), demands, replaced(), blind);
+      return move(parts.likelyValue(), demands, blind);
     }
     Tenure tenure = random.nextBoolean() ? Tenure.FOREVER : parts.tenure();
     return new Operation.Put(parts.likelyValue(), parts.value(), blind, tenure, demands);
