@@ -15,7 +15,7 @@ pytestmark = pytest.mark.store
 SCHEDULER = Path(__file__).parents[3] / "examples/python/scheduler.py"
 
 
-def test_it_reports_each_hopeless_job_once_and_goes_on(client: Client) -> None:
+def test_it_reports_each_hopeless_job_and_goes_on(client: Client) -> None:
     addresses = os.environ["ORDINAL_TEST_ADDRESSES"]
     environment = os.environ | {"ORDINAL_ADDRESSES": addresses, "PYTHONPATH": os.pathsep.join(sys.path)}
     with ExitStack() as stack:
