@@ -137,6 +137,26 @@ def test_it_tells_the_reasons_apart(client: Client, placer: Placer) -> None:
     assert (keys(client, "t/task/"), placer.pending) == (["1", "2"], 0)
 
 
+def test_a_result_names_the_bottleneck(client: Client, placer: Placer) -> None:
+    client.commit(Transaction().create_pool("t/quota", {"cpu": 6}).close_pool("t/node/a"))
+    charge, rack = Demand({"cpu": 4}, ["t/quota"]), Demand.exclusive(["t/rack"])
+
+    def names(node: bytes) -> list[Demand]:
+        return [Demand.exclusive([b"t/port/" + node]), rack]
+
+    for tasks, text in [
+        ([task(n, 1, also=[charge]) for n in (1, 2)], "the demands on t/quota exceed its capacity of 6 cpu"),
+        ([task(n, 1, also=[rack]) for n in (1, 2)], "2 different names are needed"),
+        ([task(n, 1, on_machine=names) for n in (1, 2)], "the demands list only 1, such as t/rack"),
+        ([task(1, 8), task(2, 5), task(3, 5)], "3 tasks need at least cpu=5 each"),
+        ([task(1, 9, **on("b"))], "the eligible machines (1 of 2) have capacity for 0"),
+        ([Task("t/task/1", "", {"cpus": 1})], "no machine has any cpus"),
+    ]:
+        result = place(placer, *tasks, wait=HOUR)
+        assert (result.status, text in result.text) == ("NEVER_FITS", True), result
+    assert place(placer, task(1, 1, **on("a"))).text.endswith("(machines: 2, closed: 1, reserved: 0)")
+
+
 def test_it_sees_a_machine_that_was_added_before_the_call(client: Client, placer: Placer) -> None:
     with Client(client._replicas.current) as other:
         other.commit(Transaction().create_pool("t/node/large", {"cpu": 64}))

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from .._pools import Pool, write_amounts
 from .._values import Committed, Data, Refusal, UnmetDemand, encode, text_of
+from . import never
 from .choice import MachineChoice, Obstacles
 from .machines import Machines
 from .task import Placement, Task
@@ -62,11 +63,10 @@ def _check(tasks: Sequence[Task], wait: float, reserve: Data | None) -> None:
         raise ValueError(f"the tasks are {tasks!r}; give at least one, and a different key for each")
     if not 0 <= wait <= WAIT_SECONDS_MAX:
         raise ValueError(f"the wait is {wait}; give seconds from 0 to a year")
-    if reserve is not None and not (reserve and wait and all(task.size for task in tasks)):
-        raise ValueError(
-            f"cannot reserve under {reserve!r} for {wait} s; give a prefix such as 'reservation/', a wait above 0, "
-            "and a size for each task"
-        )
+    if reserve is not None and not (reserve and wait):
+        raise ValueError(f"cannot reserve under {reserve!r} for {wait} s; give a prefix, and a wait above 0")
+    if reserve and not all(task.size for task in tasks):
+        raise ValueError(f"a task without a size cannot reserve; give each of {tasks!r} a size")
 
 
 class Call:
@@ -88,6 +88,8 @@ class Call:
         self._pause = FIRST_PAUSE_SECONDS
         # The store's last explanation.
         self._refusal = ""
+        # Why some machines were of no use when it last planned.
+        self._unusable = ""
 
     @property
     def has_writes(self) -> bool:
@@ -206,12 +208,15 @@ class Call:
                 self._obstacles.taken_names.add(refusal.key)
         elif unmet.never_fits:
             self.result = Placement("NEVER_FITS", f"never fits: {self._refusal}")
+        elif why := never.in_shared_pool(self.tasks, refusal, unmet.capacity):
+            self.result = Placement("NEVER_FITS", f"never fits: {why}")
         else:
             self._retry_later(_State.PAUSED, now)
 
     def _await_capacity(self, choice: MachineChoice, now: float) -> None:
-        if never := choice.why_never(self.tasks, self._obstacles):
-            self.result = Placement("NEVER_FITS", "; ".join(filter(None, [f"never fits: {never}", self._refusal])))
+        self._unusable = choice.machines.unusable()
+        if why := never.on_machines(self.tasks, choice.machines, self._obstacles):
+            self.result = Placement("NEVER_FITS", "; ".join(filter(None, [f"never fits: {why}", self._refusal])))
         elif not self._waits and choice.machines.plans:
             self._state = _State.READY  # The store may refuse what earlier calls have planned.
         elif len(self.tasks) > 1 or self.tasks[0]._on_machine:
@@ -232,8 +237,8 @@ class Call:
     def _end_as_full(self) -> None:
         first, *others = self.tasks
         shortage = (
-            f"the machines lack free capacity for all {len(self.tasks)} tasks"
+            f"the machines lack free capacity or names for all {len(self.tasks)} tasks"
             if others
             else f"no machine has {write_amounts(first.size)} free for {text_of(first.key)}"
         )
-        self.result = Placement("FULL", f"does not fit now: {self._refusal or shortage}")
+        self.result = Placement("FULL", f"does not fit now: {self._refusal or shortage + self._unusable}")

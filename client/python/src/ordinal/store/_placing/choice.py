@@ -7,8 +7,8 @@ from functools import partial
 from itertools import chain, islice
 from random import Random
 
-from .._pools import Demand, Pool, write_amounts
-from .._values import encode, text_of
+from .._pools import Demand, Pool
+from .._values import encode
 from .machines import Machines
 from .task import Task
 
@@ -92,26 +92,6 @@ class MachineChoice:
             for pool in map(self.machines.pools.__getitem__, machines)
             for task in tasks
         )
-
-    def why_never(self, tasks: Sequence[Task], known: Obstacles) -> str | None:
-        """Says why the tasks would not fit even on empty machines, if that is certain.
-
-        It counts how many tasks of each size the machines could hold, which is exact for a gang of equal tasks.
-        """
-        for text, size in {write_amounts(task.size): task.size for task in tasks}.items():
-            large = [task for task in tasks if all(task.size.get(name, 0) >= size[name] for name in size)]
-            places = 0
-            for key, pool in self.machines.pools.items():
-                if any(task._allows(key) and (task.key, key) not in known.hopeless for task in large):
-                    places += min((pool.capacity[name] // size[name] for name in size), default=len(large))
-                if places >= len(large):
-                    break
-            else:
-                return (
-                    f"{text_of(large[0].key)} needs {text}; the {len(self.machines.keys)} watched machines have "
-                    f"capacity for {places} of {len(large)} such tasks"
-                )
-        return None
 
     def _ranked(self, task: Task, goal: _Goal, own: Collection[bytes]) -> Iterator[bytes]:
         """It starts at a random machine, so that competitors break ties differently. The gang has chosen `own`."""

@@ -80,3 +80,9 @@ class Machines:
             machine, pool, names = self._plans.pop()
             self.pools[machine] = pool
             self.planned_names -= names
+
+    def unusable(self) -> str:
+        """For a message: how many machines are closed or reserved. It is empty if none is."""
+        closed = sum(pool.is_closed for pool in self.pools.values())
+        reserved = sum(pool.is_reserved for pool in self.pools.values())
+        return f" (machines: {len(self.pools)}, closed: {closed}, reserved: {reserved})" if closed or reserved else ""

@@ -5,11 +5,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToDoubleBiFunction;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses the candidates of tasks, and plans on the first of each. It does no I/O. */
@@ -100,37 +98,6 @@ final class MachineChoice {
     return !pool.isClosed() && size.isWithin(name -> capacity.get(name) - reserved.get(name));
   }
 
-  /**
-   * Why {@code tasks} would not fit even on empty machines, if that is certain. It counts how many
-   * tasks of each size the machines could hold, which is exact for a gang of equal tasks.
-   */
-  Optional<String> whyNever(List<PlacementRequest> tasks, Obstacles known) {
-    for (Amounts size : tasks.stream().map(PlacementRequest::size).distinct().toList()) {
-      List<PlacementRequest> large =
-          tasks.stream().filter(task -> task.size().covers(size)).toList();
-      long places = 0;
-      for (int i = 0; places < large.size() && i < machines.size(); i++) {
-        Key key = machines.key(i);
-        if (large.stream().anyMatch(task -> task.allows(key) && !known.isHopeless(task, key))) {
-          places += Math.min(large.size(), timesWithin(size, machines.pool(i).capacity()));
-        }
-      }
-      if (places < large.size()) {
-        return Optional.of(
-            "%s needs %s; the %d watched machines have capacity for %d of %d such tasks"
-                .formatted(large.get(0).key(), size, machines.size(), places, large.size()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static long timesWithin(Amounts size, Amounts capacity) {
-    return size.toMap().entrySet().stream()
-        .mapToLong(each -> capacity.get(each.getKey()) / each.getValue())
-        .min()
-        .orElse(Long.MAX_VALUE);
-  }
-
   /** The search for the machines of one task. */
   private final class Search {
     private final PlacementRequest task;
@@ -199,11 +166,8 @@ final class MachineChoice {
     private boolean isUnhindered(Key machine) {
       return !known.isRefused(task, machine)
           && (!task.hasLocalDemands()
-              || names(machine).allMatch(each -> freeNames(each).size() == each.count()));
-    }
-
-    private Stream<AllocationRequest> names(Key machine) {
-      return task.localDemands(machine).stream().filter(AllocationRequest::isExclusive);
+              || task.localNames(machine).stream()
+                  .allMatch(each -> freeNames(each).size() == each.count()));
     }
 
     private List<Key> freeNames(AllocationRequest demand) {
@@ -220,7 +184,8 @@ final class MachineChoice {
           position, goal == Goal.RESERVE ? pool.reserving(task.size()) : pool.plus(task.size()));
       own.add(machines.key(position));
       if (task.hasLocalDemands()) {
-        names(machines.key(position)).forEach(each -> freeNames(each).forEach(machines::planName));
+        task.localNames(machines.key(position))
+            .forEach(each -> freeNames(each).forEach(machines::planName));
       }
     }
   }

@@ -97,6 +97,15 @@ final class Machines {
     return position == null ? null : pools.get(position);
   }
 
+  /** For a message: how many machines are closed or reserved. Empty if none is. */
+  String unusable() {
+    long closed = pools.stream().filter(Pool::isClosed).count();
+    long reserved = pools.stream().filter(Pool::isReserved).count();
+    return closed + reserved == 0
+        ? ""
+        : " (machines: %d, closed: %d, reserved: %d)".formatted(size(), closed, reserved);
+  }
+
   /** Returns and forgets the machines on which a waiting task may have got a chance. */
   Set<Key> takeImproved() {
     Set<Key> taken = improved;

@@ -136,12 +136,12 @@ final class PlacementCall {
   }
 
   /** Ends a wait or a pause whose time is over. */
-  private void passTime(long nowNanos) {
+  private void passTime(Machines machines, long nowNanos) {
     if (nowNanos - deadlineNanos >= 0 && looksAgain) {
       looksAgain = false;
       state = State.NEEDS_CURRENT_VIEW;
     } else if (nowNanos - deadlineNanos >= 0) {
-      result = PlacementResult.full(refusal != null ? refusal : shortage());
+      result = PlacementResult.full(refusal != null ? refusal : shortage() + machines.unusable());
     } else if (retries && nowNanos - retryAtNanos >= 0) {
       obstacles.forgetTemporary();
       pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX_NANOS);
@@ -155,7 +155,7 @@ final class PlacementCall {
   private String shortage() {
     return tasks.size() == 1
         ? "no machine has %s free for %s".formatted(tasks.get(0).size(), tasks.get(0).key())
-        : "the machines lack free capacity for all %d tasks".formatted(tasks.size());
+        : "the machines lack free capacity or names for all %d tasks".formatted(tasks.size());
   }
 
   /** Gives up a reservation that is gone, or on a machine that can no longer take its tasks. */
@@ -179,7 +179,7 @@ final class PlacementCall {
     boolean hasWaited = state == State.WAITING || state == State.PAUSED;
     PlacementAttempt attempt = nextAttempt(machines, choice, improved, nowNanos);
     if (attempt == null && hasWaited && result == null) {
-      passTime(nowNanos);
+      passTime(machines, nowNanos);
     }
     return attempt;
   }
@@ -208,7 +208,7 @@ final class PlacementCall {
     if (!reservable.isEmpty()) {
       return new PlacementAttempt(this, Purpose.RESERVE, reservable);
     }
-    awaitCapacity(choice, nowNanos);
+    awaitCapacity(machines, nowNanos);
     return null;
   }
 
@@ -220,8 +220,8 @@ final class PlacementCall {
     return pool != null && pool.isReservationFree();
   }
 
-  private void awaitCapacity(MachineChoice choice, long nowNanos) {
-    Optional<String> never = choice.whyNever(tasks, obstacles);
+  private void awaitCapacity(Machines machines, long nowNanos) {
+    Optional<String> never = NeverFits.onMachines(tasks, machines, obstacles);
     if (never.isPresent()) {
       result = PlacementResult.never(never.get() + (refusal == null ? "" : "; " + refusal));
     } else if (tasks.size() > 1 || tasks.get(0).hasLocalDemands()) {
@@ -264,7 +264,12 @@ final class PlacementCall {
       refusal = guarded == null ? reason.toString() : guarded + " exists already";
       pause(nowNanos);
     } else {
-      result = PlacementResult.refused(reason.toString());
+      result =
+          PlacementResult.refused(
+              guarded == null
+                  ? reason.toString()
+                  : "a guard on %s does not hold, or the row to change is missing"
+                      .formatted(guarded));
     }
   }
 
@@ -300,6 +305,7 @@ final class PlacementCall {
     } else if (why.neverFits()) {
       result = PlacementResult.never(why.toString());
     } else {
+      result = NeverFits.inSharedPool(tasks, why).map(PlacementResult::never).orElse(null);
       pause(nowNanos);
     }
   }

@@ -149,6 +149,14 @@ public final class PlacementRequest {
         .toList();
   }
 
+  List<AllocationRequest> localNames(Key machine) {
+    return localDemands(machine).stream().filter(AllocationRequest::isExclusive).toList();
+  }
+
+  List<AllocationRequest> sharedDemands() {
+    return options.sharedDemands;
+  }
+
   /** {@code onMachine}, then the shared demands, and then those for its first candidate. */
   AllocationRequest[] demands(AllocationRequest onMachine) {
     List<AllocationRequest> all = new ArrayList<>();

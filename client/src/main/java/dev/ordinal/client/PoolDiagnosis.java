@@ -59,6 +59,11 @@ public final class PoolDiagnosis {
         && unmet.getExhausted() == unmet.getTooSmall();
   }
 
+  /** The capacity in the refusal's pool and dimension; 0 if the store has not told it. */
+  long capacity() {
+    return message.getUnmet().getLack().getCapacity();
+  }
+
   /** For {@link PoolRefusal.Problem#IN_USE}, up to three holders that the caller may read. */
   public List<Key> holders() {
     return message.getHoldersList().stream().map(Key::of).toList();

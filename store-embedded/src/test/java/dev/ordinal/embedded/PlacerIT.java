@@ -12,6 +12,7 @@ import dev.ordinal.client.NotCommittedException;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
+import dev.ordinal.client.Outcome;
 import dev.ordinal.client.PlacementRequest;
 import dev.ordinal.client.PlacementResult;
 import dev.ordinal.client.PlacementWait;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -117,7 +119,76 @@ class PlacerIT {
     assertThat(placer.place(task("t0", 1)).join()).matches(PlacementResult::exists);
     assertThat(placer.place(task("t0", 7)).join()).matches(PlacementResult::exists);
     assertThat(placer.place(task("job", 1).require(Guard.exists(Key.of("job")))).join())
-        .hasToString("refused: GuardFailed[key=job]");
+        .hasToString("refused: a guard on job does not hold, or the row to change is missing");
+  }
+
+  @Test
+  void aGangNeverFitsIfItsTasksTogetherExceedAQuotaOrTheNames() {
+    commit(Transaction.blind().createPool(Key.of("quota"), cpu(6)));
+    Demand charge = Demand.of(cpu(4), Key.of("quota"));
+    Key rack = Key.of("rack/1");
+
+    assertThat(gang(2, task -> task.also(charge)))
+        .hasToString("never fits: together, the demands on quota exceed its capacity of 6 cpu");
+    assertThat(gang(3, task -> task.also(Demand.exclusive(rack, Key.of("rack/2")))))
+        .hasToString(
+            "never fits: 3 different names are needed, but the demands list only 2,"
+                + " such as rack/1");
+    assertThat(
+            gang(
+                2,
+                task ->
+                    task.alsoOnMachine(node -> Demand.exclusive(Key.of("port/" + node)))
+                        .alsoOnMachine(_ -> Demand.exclusive(rack))))
+        .matches(PlacementResult::neverFits);
+    assertThat(placer.place(task("first", 1).also(charge)).join())
+        .matches(PlacementResult::isPlaced);
+    assertThat(placer.place(task("second", 1).also(charge)).join())
+        .matches(PlacementResult::isFull);
+  }
+
+  private PlacementResult gang(int size, UnaryOperator<PlacementRequest> options) {
+    List<PlacementRequest> tasks =
+        IntStream.range(0, size).mapToObj(i -> options.apply(task("g" + i, 1))).toList();
+    return placer.placeGang(tasks, PATIENT).join();
+  }
+
+  @Test
+  void aResultNamesTheFilterTheDimensionOrTheClosedMachine() {
+    commit(Transaction.blind().closePool(node(0)));
+
+    assertThat(placer.place(task("t", 9).where(node(1)::equals)).join())
+        .hasToString(
+            "never fits: task/t needs cpu=9, but the eligible machines (1 of 4)"
+                + " have capacity for 0");
+    assertThat(
+            placer
+                .place(PlacementRequest.of(Key.of("t"), Value.of(""), Amounts.of("cpus", 1)))
+                .join())
+        .hasToString("never fits: t needs cpus=1, but no machine has any cpus");
+    assertThat(placer.place(task("t", 1).where(node(0)::equals)).join())
+        .hasToString(
+            "does not fit now: no machine has cpu=1 free for task/t"
+                + " (machines: 4, closed: 1, reserved: 0)");
+  }
+
+  @Test
+  void aPartialMoveCannotChargeAPoolOutsideItsRangeAgain() {
+    Key quota = Key.of("quota");
+    commit(Transaction.blind().createPool(quota, cpu(6)));
+    Demand charge = Demand.of(cpu(1), quota);
+    var _ = placer.place(task("t", 1).also(charge)).join();
+    Transaction move =
+        Transaction.blind()
+            .reallocate(
+                Key.of("task/t"), KeyRange.prefix("node/"), Demand.of(cpu(1), node(1)), charge)
+            .build();
+
+    assertThat(client.commit(move))
+        .isInstanceOf(Outcome.Invalid.class)
+        .asString()
+        .contains("the candidate quota is outside");
+    assertThat(pool(quota).allocations()).isEqualTo(1);
   }
 
   @Test
