@@ -22,6 +22,11 @@ public abstract class JournalSuite {
   /** How many runs; each is a seed. */
   protected abstract int seeds();
 
+  /** The number of runs with pools. */
+  protected int poolSeeds() {
+    return seeds() / 3;
+  }
+
   /** A store in {@code directory}, which is new, that starts at {@code initial}. */
   protected abstract StateStore create(Path directory, Head initial);
 
@@ -53,7 +58,7 @@ public abstract class JournalSuite {
   @Test
   public void poolsDoWhatTheModelSays() {
     JournalCoverage coverage = new JournalCoverage();
-    for (long seed = SEED_FROM; seed < SEED_FROM + seeds() / 3; seed++) {
+    for (long seed = SEED_FROM; seed < SEED_FROM + poolSeeds(); seed++) {
       run(seed, JournalRun.POOLS, coverage);
     }
     assertThat(missingOfPools(coverage)).as("kinds of outcomes that never occurred").isEmpty();

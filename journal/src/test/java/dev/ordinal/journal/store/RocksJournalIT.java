@@ -16,6 +16,12 @@ final class RocksJournalIT extends JournalSuite {
     return 12;
   }
 
+  /** A run is short, so only some runs delete a row that holds an allocation. */
+  @Override
+  protected int poolSeeds() {
+    return 20;
+  }
+
   /**
    * The runs in memory are many, and have all kinds of outcomes; these are for what a disk adds.
    */
