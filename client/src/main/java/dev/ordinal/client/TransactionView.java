@@ -30,7 +30,12 @@ public interface TransactionView extends ReadView {
     operation(Operation.allocate(key, value, tenure, demands));
   }
 
-  /** See {@link Operation#reallocate}. */
+  /** See {@link Operation#reallocate(Key, KeyRange, AllocationRequest...)}. */
+  default void reallocate(Key key, KeyRange pools, AllocationRequest... demands) {
+    operation(Operation.reallocate(key, pools, demands));
+  }
+
+  /** See {@link Operation#reallocate(Key, AllocationRequest...)}. */
   default void reallocate(Key key, AllocationRequest... demands) {
     operation(Operation.reallocate(key, demands));
   }
