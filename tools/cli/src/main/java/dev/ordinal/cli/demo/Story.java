@@ -44,11 +44,8 @@ final class Story {
             count(report.placed(), "task"),
             report.placingSeconds()),
         otherTimes(report),
-        "%s detected, and no node was ever overbooked."
-            .formatted(
-                report.conflicts() == 1
-                    ? "1 conflict was"
-                    : "%s were".formatted(count(report.conflicts(), "conflict"))),
+        "The store refused %s, and no node was ever overbooked."
+            .formatted(count(report.conflicts(), "placement")),
         report.unplaced() == 0
             ? "Every task was placed."
             : "The cluster is full, so %s."

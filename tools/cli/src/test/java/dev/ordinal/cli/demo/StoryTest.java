@@ -22,7 +22,7 @@ class StoryTest {
         .containsExactly(
             "2 schedulers placed 7,845 tasks in 2.5 s, without a single lock.",
             "Setting up the store took another 3.1 s, and the election 0.4 s.",
-            "1,583 conflicts were detected, and no node was ever overbooked.",
+            "The store refused 1,583 placements, and no node was ever overbooked.",
             "The cluster is full, so 307 tasks wait.");
   }
 
@@ -78,7 +78,7 @@ class StoryTest {
   @Test
   void oneOfSomethingReadsRightToo() {
     assertThat(Story.ending(report(1, 1, 1)))
-        .contains("placed 1 task in", "1 conflict was detected", "so 1 task waits");
+        .contains("placed 1 task in", "refused 1 placement,", "so 1 task waits");
     assertThat(Story.ending(report(5, 0, 0))).endsWith("Every task was placed.");
   }
 
