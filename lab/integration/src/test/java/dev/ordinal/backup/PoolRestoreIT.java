@@ -49,7 +49,7 @@ class PoolRestoreIT {
   @Test
   void reservationsNamesAndPartialMovesAreRestored(@TempDir Path folder) {
     Key port = Key.of("port");
-    Key spare = Key.of("spare");
+    Key spare = Key.of("node-spare");
     Key large = Key.of("large");
     Amounts gpus = Amounts.of("gpu", 8);
     Demand machine = Demand.of(gpus, NODE);

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's scheduler runs as it is written, beside the shipped one in a full cluster. */
+/** The Python tutorial's policy runs as it is written, beside the shipped one in a full cluster. */
 @Tag("manual")
 @Tag("heavy")
-class ReadmeSchedulerIT {
-  /** Each small task runs until its file appears. The large job needs the room of two. */
+class TutorialPolicyIT {
+  /** Each small task runs until its file appears. The large job needs the capacity of two. */
   private static final String USER =
       """
       ./ordinal batch queue --patience 1
@@ -45,7 +45,7 @@ class ReadmeSchedulerIT {
     Python.requireDebian();
     Files.writeString(
         folder.resolve("shortest.py"),
-        Page.read(Page.PROJECT.resolve("README.md")).blocks().stream()
+        Page.read(Page.PROJECT.resolve("docs/start/python-scheduler.md")).blocks().stream()
             .map(Page.Block::text)
             .filter(text -> text.contains("ordinal.scheduler"))
             .findFirst()
