@@ -8,6 +8,7 @@ import dev.ordinal.journal.record.Allocation;
 import dev.ordinal.journal.settings.FeatureLevel;
 import dev.ordinal.journal.transaction.Demand;
 import dev.ordinal.journal.transaction.Key;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -99,18 +100,30 @@ final class Allocator {
     int from = madeCount;
     int until = from + demand.distinct();
     List<Pass> passes = passesOf(demand.kind());
+    // A candidate is looked up once, because it stays as it is unless it is chosen.
+    Write[] found = new Write[demand.pools().size()];
     Refusal refusal = null;
     for (int pass = 0; refusal == null && madeCount < until && pass < passes.size(); pass++) {
-      for (int i = 0; refusal == null && madeCount < until && i < demand.pools().size(); i++) {
-        Key key = demand.pools().get(i);
-        refusal =
-            isChosen(key, from) ? null : tryCandidate(key, demand.amounts(), passes.get(pass));
+      for (int i = 0; refusal == null && madeCount < until && i < found.length; i++) {
+        if (pass == 0) {
+          found[i] = writes.find(demand.pools().get(i));
+        }
+        if (!isChosen(found[i].key(), from)) {
+          refusal = tryCandidate(found[i], demand.amounts(), passes.get(pass));
+        }
       }
     }
-    if (refusal != null || madeCount == until) {
-      return refusal;
+    return refusal != null || madeCount == until ? refusal : explain(index, found, from);
+  }
+
+  private Refusal explain(int index, Write[] candidates, int from) {
+    List<Write> failed = new ArrayList<>(candidates.length);
+    for (Write candidate : candidates) {
+      if (!isChosen(candidate.key(), from)) {
+        failed.add(candidate);
+      }
     }
-    List<Key> failed = demand.pools().stream().filter(key -> !isChosen(key, from)).toList();
+    Demand demand = request.demands().get(index);
     return new Diagnosis(present, writes, demand, credit, made(0)).explain(row(), index, failed);
   }
 
@@ -133,8 +146,8 @@ final class Allocator {
     return false;
   }
 
-  private @Nullable Refusal tryCandidate(Key key, Amounts amounts, Pass pass) {
-    Write last = writes.find(key);
+  private @Nullable Refusal tryCandidate(Write last, Amounts amounts, Pass pass) {
+    Key key = last.key();
     ResourcePool pool = PoolWrites.poolIn(last.state());
     if (pool == null) {
       // The row's own key may not have been written yet.

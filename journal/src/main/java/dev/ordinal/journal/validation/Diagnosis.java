@@ -43,18 +43,21 @@ final class Diagnosis {
   }
 
   /** {@code failed} are the candidates that the demand {@code index} of {@code row} did not get. */
-  Refusal explain(Key row, int index, List<Key> failed) {
+  Refusal explain(Key row, int index, List<Write> failed) {
     if (!present.level().isAtLeast(FeatureLevel.V0_8)) {
       return refusalOf(failed.getFirst());
     }
-    List<Candidates> problems = failed.stream().map(this::problemOf).toList();
-    Candidates all = problems.stream().reduce(Candidates.NONE, Candidates::plus);
+    Candidates all = Candidates.NONE;
+    for (Write candidate : failed) {
+      all = all.plus(problemOf(candidate));
+    }
     int first = 0;
-    while (problems.get(first).mainProblem() != all.mainProblem()) {
+    while (problemOf(failed.get(first)).mainProblem() != all.mainProblem()) {
       first++;
     }
     Refusal.OnPool refusal = refusalOf(failed.get(first));
-    return refusal.withUnmet(new UnmetDemand(row, index, 0, all, taken(refusal), lack(refusal)));
+    UnmetDemand.Lack lack = lack(refusal, poolOf(failed.get(first)));
+    return refusal.withUnmet(new UnmetDemand(row, index, 0, all, taken(refusal), lack));
   }
 
   private boolean hasDetails() {
@@ -62,22 +65,20 @@ final class Diagnosis {
   }
 
   /** Null if the candidate is not a pool, or if the demand is for a name. */
-  private @Nullable ResourcePool poolOf(Key key) {
-    return demand.kind() == Demand.Kind.EXCLUSIVE
-        ? null
-        : PoolWrites.poolIn(writes.find(key).state());
+  private @Nullable ResourcePool poolOf(Write candidate) {
+    return demand.kind() == Demand.Kind.EXCLUSIVE ? null : PoolWrites.poolIn(candidate.state());
   }
 
   /** Counts one candidate. */
-  private Candidates problemOf(Key key) {
-    ResourcePool pool = poolOf(key);
+  private Candidates problemOf(Write candidate) {
+    ResourcePool pool = poolOf(candidate);
     if (pool == null) {
       return demand.kind() == Demand.Kind.EXCLUSIVE ? FULL : MISSING;
     }
     if (pool.isClosed()) {
       return CLOSED;
     }
-    if (hasDetails() && !pool.capacity().covers(wanted(key, pool))) {
+    if (hasDetails() && !pool.capacity().covers(wanted(candidate.key(), pool))) {
       return TOO_SMALL;
     }
     return pool.status().isReserved() ? RESERVED : FULL;
@@ -90,9 +91,10 @@ final class Diagnosis {
         : credit.beyond(key, pool, demand.amounts(), made);
   }
 
-  private Refusal.OnPool refusalOf(Key key) {
-    Candidates problem = problemOf(key);
-    ResourcePool pool = poolOf(key);
+  private Refusal.OnPool refusalOf(Write candidate) {
+    Key key = candidate.key();
+    Candidates problem = problemOf(candidate);
+    ResourcePool pool = poolOf(candidate);
     if (problem.exhausted() == 0) {
       return new Refusal.OnPool(key, problem.mainProblem());
     }
@@ -107,8 +109,7 @@ final class Diagnosis {
         key, PoolProblem.EXHAUSTED, name, shortage.wanted() - free, Math.max(0, free));
   }
 
-  private UnmetDemand.@Nullable Lack lack(Refusal.OnPool refusal) {
-    ResourcePool pool = poolOf(refusal.key());
+  private UnmetDemand.@Nullable Lack lack(Refusal.OnPool refusal, @Nullable ResourcePool pool) {
     if (!hasDetails() || pool == null || refusal.problem() != PoolProblem.EXHAUSTED) {
       return null;
     }
