@@ -1,0 +1,95 @@
+package ordinal
+
+import (
+	"context"
+	"iter"
+	"sync"
+
+	pb "example.com/ordinal/internal/storepb"
+)
+
+// A Client is a connection to a store. It is safe for concurrent use, so a program needs only one.
+type Client struct {
+	life     *lifetime
+	replicas *replicas
+	sessions *sessions
+	hot      hotKeys
+	inFlight chan struct{} // It has an element for each asynchronous commit.
+	closing  sync.Once
+}
+
+// New returns a client. It connects at its first call, so New fails only for wrong options or unreadable files.
+//
+// The options override the variables ORDINAL_ADDRESSES, ORDINAL_TLS_CERT, ORDINAL_TLS_KEY, ORDINAL_TLS_CA and
+// ORDINAL_TOKEN_FILE. Without either, the client uses the store of "ordinal up".
+func New(options ...Option) (*Client, error) {
+	config, err := configure(options)
+	if err != nil {
+		return nil, err
+	}
+	life := newLifetime()
+	replicas := newReplicas(config, life)
+	return &Client{
+		life:     life,
+		replicas: replicas,
+		sessions: newSessions(replicas, config.name),
+		inFlight: make(chan struct{}, outcomesMax),
+	}, nil
+}
+
+// Close ends the client's calls, subscriptions, mirrors, watches and placers, and waits for their goroutines.
+// Leases that were not revoked expire. The error is always nil.
+func (c *Client) Close() error {
+	c.closing.Do(func() {
+		c.life.end()
+		c.sessions.close()
+		c.replicas.close()
+		c.life.wait()
+	})
+	return nil
+}
+
+// Get reads one key, and sees every commit that was acknowledged before the call.
+// A missing key is no error: see [Row.Exists].
+func (c *Client) Get(ctx context.Context, key string) (Row, error) {
+	return c.lazySnapshot().Get(ctx, key)
+}
+
+// Scan yields the rows of a range, ascending by key, all from one current snapshot. It ends after an error.
+func (c *Client) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
+	return func(yield func(Row, error) bool) { c.lazySnapshot().Scan(ctx, keys)(yield) }
+}
+
+// Holders yields the rows of a range that hold an allocation of a pool, ascending by key. It takes time in proportion
+// to their number. Each page of about 1 MiB is current, but the pages are not one snapshot.
+func (c *Client) Holders(ctx context.Context, pool string, rows Range) iter.Seq2[Row, error] {
+	return pagedRows(func(previous *pb.ReadReply) (*pb.ReadReply, error) {
+		request := &pb.ListHoldersRequest{Pool: []byte(pool), Range: rows.encode()}
+		if previous != nil {
+			request.Continuation, request.History = previous.Continuation, previous.History
+		}
+		page := new(pb.ReadReply)
+		return page, c.replicas.call(ctx, rpc{method: pb.Store_ListHolders_FullMethodName, request: request, reply: page})
+	})
+}
+
+// Put commits a transaction that only calls [Writes.Put].
+func (c *Client) Put(ctx context.Context, key string, value []byte, options ...PutOption) (Committed, error) {
+	var tx Txn
+	tx.Put(key, value, options...)
+	return c.Commit(ctx, &tx)
+}
+
+// Delete commits a transaction that only calls [Writes.Delete].
+func (c *Client) Delete(ctx context.Context, key string) (Committed, error) {
+	var tx Txn
+	tx.Delete(key)
+	return c.Commit(ctx, &tx)
+}
+
+// Add commits a transaction that only calls [Writes.Add].
+func (c *Client) Add(ctx context.Context, key string, delta int64) (Committed, error) {
+	var tx Txn
+	tx.Add(key, delta)
+	return c.Commit(ctx, &tx)
+}

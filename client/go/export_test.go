@@ -1,0 +1,6 @@
+package ordinal
+
+import "time"
+
+// WithFirstAttempt keeps a busy machine from adding a timeout to a test's script.
+func WithFirstAttempt(limit time.Duration) Option { return func(c *config) { c.firstAttempt = limit } }

@@ -1,0 +1,112 @@
+package ordinal
+
+import (
+	"cmp"
+	"time"
+
+	"google.golang.org/genproto/googleapis/rpc/errdetails"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	pb "example.com/ordinal/internal/storepb"
+)
+
+// A failure is what gRPC has reported about one attempt of a call.
+type failure struct {
+	code    codes.Code
+	text    string
+	reason  string
+	leader  string
+	pause   time.Duration
+	invited bool // The replica has asked for a retry.
+	refused *RefusedError
+}
+
+// failureOf returns nil for an error that does not come from gRPC, so that nothing was sent.
+func failureOf(err error) *failure {
+	if _, isOwn := err.(*Error); isOwn || err == ErrClosed {
+		return nil
+	}
+	reported := status.Convert(err)
+	f := &failure{code: reported.Code(), text: cmp.Or(reported.Message(), reported.Code().String())}
+	for _, detail := range reported.Details() {
+		switch detail := detail.(type) {
+		case *errdetails.ErrorInfo:
+			if detail.GetDomain() == "ordinal.dev" {
+				f.reason = detail.GetReason()
+			}
+		case *errdetails.RetryInfo:
+			f.invited, f.pause = true, detail.GetRetryDelay().AsDuration()
+		case *pb.NotLeader:
+			f.leader = detail.GetLeader().GetAddress()
+		case *pb.Lag:
+			f.leader = detail.GetLeader().GetAddress()
+		case *pb.Conflict:
+			f.refused = refusedAt(detail.GetCurrentOrder(), detail.GetRefusals())
+		case *pb.Violation:
+			f.refused = refusedAt(detail.GetCurrentOrder(), detail.GetRefusals())
+		}
+	}
+	return f
+}
+
+// isTransient reports whether the same request may succeed later, or at another replica.
+func (f *failure) isTransient() bool {
+	switch f.reason {
+	case "":
+		return f.kind() == nil && f.code != codes.Unimplemented
+	case "UNDETERMINED", "UNEXPECTED":
+		return true
+	case "STORE_FULL":
+		return false
+	}
+	return f.invited || f.code == codes.Unavailable
+}
+
+// isRefusal reports whether it is the transaction's outcome, and so also settles all earlier attempts.
+func (f *failure) isRefusal() bool {
+	switch f.reason {
+	case "CONFLICT", "VIOLATION", "NOT_RETAINED", "BEYOND_HEAD", "ORDER_ID_OUT_OF_RANGE":
+		return true
+	}
+	return false
+}
+
+func (f *failure) endsSession() bool {
+	return f.reason == "SESSION_UNKNOWN" || f.reason == "SEQUENCE_FORGOTTEN"
+}
+
+// mayHaveEffect reports whether this attempt of a commit may be applied. That includes the reasons of later releases.
+func (f *failure) mayHaveEffect() bool {
+	switch f.reason {
+	case "BAD_CERTIFICATE", "BAD_TOKEN", "DENIED", "EMPTY_KEY", "EXPIRED", "HISTORY_REPLACED", "LEASES_FULL",
+		"LIMIT_EXCEEDED", "MALFORMED", "NOT_CONFIRMED", "NOT_LEADER", "NO_IDENTITY", "OLDER_NODES", "OVERLOADED",
+		"RANGE_INVERTED", "REPLICA_BEHIND", "SHARE_EXHAUSTED", "STORE_FULL":
+		return false
+	}
+	return !f.isRefusal() && !f.endsSession()
+}
+
+func (f *failure) kind() error {
+	switch {
+	case f.reason == "STORE_FULL":
+		return ErrStoreFull
+	case f.code == codes.Unauthenticated || f.code == codes.PermissionDenied:
+		return ErrDenied
+	case f.code == codes.OutOfRange:
+		return ErrNotRetained
+	case f.code == codes.InvalidArgument:
+		return ErrInvalid
+	}
+	return nil
+}
+
+// err returns the error for a failure that is not retried.
+func (f *failure) err() error {
+	if f.reason != "CONFLICT" && f.reason != "VIOLATION" {
+		return &Error{Reason: f.reason, Message: f.text, kind: f.kind()}
+	}
+	refused := cmp.Or(f.refused, new(RefusedError))
+	refused.isConflict, refused.message = f.reason == "CONFLICT", f.text
+	return refused
+}

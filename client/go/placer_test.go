@@ -1,0 +1,161 @@
+package ordinal_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"example.com/ordinal"
+)
+
+func task(key string, cpus int64) ordinal.Task { return ordinal.Task{Key: key, Size: cpu(cpus)} }
+
+// placerOn returns a placer for machines with four CPUs each.
+func placerOn(t *testing.T, machines ...string) (context.Context, *ordinal.Client, *ordinal.Placer) {
+	ctx, client := connect(t)
+	createPools(t, client, 4, machines...)
+	placer := must(client.Placer(ctx, "node/"))
+	t.Cleanup(func() { placer.Close() })
+	return ctx, client, placer
+}
+
+func inBackground(place func() (ordinal.Placement, error)) <-chan error {
+	ended := make(chan error, 1)
+	go func() { ended <- errorOf(place()) }()
+	return ended
+}
+
+func TestAPlacerSaysWhyItHasNotPlaced(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(placer.Place(ctx, task("task/1", 3)))
+	guarded := task("task/2", 1)
+	guarded.Writes = new(ordinal.Writes)
+	guarded.Writes.RequireExists("queue/2")
+	is(t, errorOf(placer.Place(ctx, guarded)), ordinal.ErrRefused)
+	is(t, errorOf(placer.Place(ctx, task("task/1", 1))), ordinal.ErrExists)
+	is(t, errorOf(placer.Place(ctx, task("task/1", 3))), ordinal.ErrExists)
+	is(t, errorOf(placer.Place(ctx, task("task/2", 2))), ordinal.ErrNoCapacity)
+	is(t, errorOf(placer.Place(ctx, task("task/2", 2), ordinal.WaitUpTo(time.Millisecond))), ordinal.ErrNoCapacity)
+	is(t, errorOf(placer.Place(ctx, task("task/2", 5), ordinal.WaitUpTo(patience))), ordinal.ErrNeverFits)
+	is(t, errorOf(placer.PlaceGang(ctx, []ordinal.Task{task("task/2", 1), task("task/3", 1)})), ordinal.ErrNoCapacity)
+	is(t, errorOf(placer.Place(ctx, task("task/2", 1), ordinal.ReserveUnder("reservation/"))), ordinal.ErrInvalid)
+	equal(t, keysOf(client.Scan(ctx, ordinal.Prefix("task/"))), "task/1")
+}
+
+func TestRankAndWhereChooseTheMachine(t *testing.T) {
+	ctx, _, placer := placerOn(t, "node/1", "node/2", "node/3")
+	pinned, packed := task("task/1", 1), task("task/2", 1)
+	pinned.Where = func(machine string) bool { return machine == "node/2" }
+	packed.Rank = func(machine ordinal.Pool) float64 { return float64(machine.Free("cpu")) }
+	equal(t, must(placer.Place(ctx, pinned)).Machine, "node/2")
+	equal(t, must(placer.Place(ctx, packed)).Machine, "node/2")
+}
+
+func TestNamesAndQuotasLimitAPlacement(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1", "node/2")
+	createPools(t, client, 3, "quota")
+	var placed atomic.Int32
+	inParallel(4, func(index int) {
+		web := task(fmt.Sprint("task/", index), 1)
+		web.Also = []ordinal.Demand{{Amounts: cpu(1), Pools: []string{"quota"}}}
+		web.OnMachine = func(machine string) []ordinal.Demand {
+			return []ordinal.Demand{{Kind: ordinal.Exclusive, Pools: []string{"port/" + machine + "/80"}}}
+		}
+		if placement, err := placer.Place(ctx, web); err != nil {
+			is(t, err, ordinal.ErrNoCapacity)
+		} else {
+			placed.Add(1)
+			equal(t, placement.Pools[web.Key], []string{placement.Machine, "quota", "port/" + placement.Machine + "/80"})
+		}
+	})
+	equal(t, placed.Load(), 2)
+}
+
+func TestAnInvalidCallDoesNotFailItsBatch(t *testing.T) {
+	ctx, _, placer := placerOn(t, "node/1", "node/2")
+	inParallel(8, func(index int) {
+		each, want := task(fmt.Sprint("task/", index), 1), error(nil)
+		if index == 3 {
+			each.Key, want = strings.Repeat("k", 100_000), ordinal.ErrInvalid
+		}
+		is(t, errorOf(placer.Place(ctx, each)), want)
+	})
+}
+
+func TestAReservationCannotBeOvertaken(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(placer.Place(ctx, task("task/small", 1)))
+	large := inBackground(func() (ordinal.Placement, error) {
+		return placer.Place(ctx, task("task/large", 4), ordinal.WaitUpTo(patience), ordinal.ReserveUnder("reservation/"))
+	})
+	eventually(func() bool { return must(client.Get(ctx, "node/1")).Pool.IsReserved() })
+	is(t, errorOf(placer.Place(ctx, task("task/later", 1))), ordinal.ErrNoCapacity)
+	must(client.Delete(ctx, "task/small"))
+	is(t, <-large, nil)
+	equal(t, must(client.Get(ctx, "node/1")).Pool.String(), "cpu=4/4 allocations=1")
+}
+
+func TestCancellingAndClosingEndReservations(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(placer.Place(ctx, task("task/small", 1)))
+	cancelled, cancel := context.WithCancel(ctx)
+	defer cancel()
+	for _, way := range []struct {
+		ctx  context.Context
+		end  func()
+		want error
+	}{{cancelled, cancel, context.Canceled}, {ctx, func() { placer.Close() }, ordinal.ErrClosed}} {
+		large := inBackground(func() (ordinal.Placement, error) {
+			return placer.Place(way.ctx, task("task/large", 4), ordinal.WaitUpTo(patience), ordinal.ReserveUnder("reservation/"))
+		})
+		eventually(func() bool { return must(client.Get(ctx, "node/1")).Pool.IsReserved() })
+		way.end()
+		if err := <-large; !errors.Is(err, ordinal.ErrOutcomeUnknown) { // On a busy machine, Close may interrupt the commit.
+			is(t, err, way.want)
+		}
+		eventually(func() bool { return !must(client.Get(ctx, "node/1")).Pool.IsReserved() })
+	}
+}
+
+func TestACancelledPlacementOnItsWayIsUnknown(t *testing.T) {
+	t.Parallel()
+	replica := start(t, &scripted{failures: []string{hung}, replies: []string{
+		"pools { order: 1 definitions { key: 'node/1' dimensions: 'cpu' capacities: 8 } uses: [0, 0, 0] }",
+	}})
+	placer := must(replica.connect(t).Placer(t.Context(), "node/"))
+	ctx, cancel := context.WithCancel(t.Context())
+	go func() { <-replica.hanging; cancel() }()
+	is(t, errorOf(placer.Place(ctx, task("task/1", 1))), ordinal.ErrOutcomeUnknown)
+}
+
+func TestCompetingPlacersFillTheMachinesExactly(t *testing.T) {
+	ctx, client := connect(t)
+	var machines []string
+	for index := range 50 {
+		machines = append(machines, fmt.Sprint("node/", index))
+	}
+	createPools(t, client, 4, machines...)
+	var placed atomic.Int32
+	inParallel(4, func(scheduler int) {
+		own := must(ordinal.New(ordinal.WithTimeout(patience)))
+		defer own.Close()
+		placer := must(own.Placer(ctx, "node/"))
+		inParallel(4, func(worker int) {
+			for index := 0; ; index++ {
+				if _, err := placer.Place(ctx, task(fmt.Sprintf("task/%d-%d-%d", scheduler, worker, index), 1)); err != nil {
+					is(t, err, ordinal.ErrNoCapacity)
+					return
+				}
+				if placed.Add(1) == 50 {
+					killLeader(t)
+				}
+			}
+		})
+	})
+	equal(t, placed.Load(), 200)
+	equal(t, len(strings.Fields(keysOf(client.Scan(ctx, ordinal.Prefix("task/"))))), 200)
+}

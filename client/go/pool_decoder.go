@@ -1,0 +1,65 @@
+package ordinal
+
+import pb "example.com/ordinal/internal/storepb"
+
+// A poolChange has the new state of a key, which is the zero Pool if the key is no pool any more.
+type poolChange struct {
+	key  string
+	pool Pool
+}
+
+// A poolDecoder reads the updates of one stream, as PoolUpdate in store.proto describes them.
+type poolDecoder struct {
+	shapes  map[uint64]*poolShape
+	numbers map[string]uint64 // It has the newest number of each key.
+	changes []poolChange      // They apply in this order.
+}
+
+func (d *poolDecoder) apply(update *pb.PoolUpdate) error {
+	if d.shapes == nil {
+		d.shapes, d.numbers = map[uint64]*poolShape{}, map[string]uint64{}
+	}
+	for _, definition := range update.GetDefinitions() {
+		d.define(definition)
+	}
+	for uses := update.GetUses(); len(uses) > 0; {
+		shape := d.shapes[uses[0]]
+		if shape == nil || len(shape.capacity) != len(shape.dimensions) || len(uses) < 2+len(shape.dimensions) {
+			return errorOf(nil, "the store has sent a malformed update of the pool with the number %d", uses[0])
+		}
+		end := 2 + len(shape.dimensions)
+		d.changes = append(d.changes, poolChange{shape.key, Pool{shape, signed(uses[2:end]), int64(uses[1])}})
+		uses = uses[end:]
+	}
+	return nil
+}
+
+func (d *poolDecoder) define(definition *pb.PoolDefinition) {
+	number := uint64(definition.GetNumber())
+	if former := d.shapes[number]; former != nil && d.numbers[former.key] == number {
+		d.changes = append(d.changes, poolChange{key: former.key})
+		delete(d.numbers, former.key)
+	}
+	delete(d.shapes, number)
+	if len(definition.GetKey()) > 0 {
+		d.numbers[string(definition.GetKey())] = number
+		d.shapes[number] = &poolShape{
+			key:        string(definition.GetKey()),
+			dimensions: definition.GetDimensions(),
+			capacity:   signed(definition.GetCapacities()),
+			reserved:   signed(definition.GetReserved()),
+			isClosed:   definition.GetClosed(),
+			isName:     definition.GetExclusive(),
+		}
+	}
+}
+
+func (d *poolDecoder) takeChanges() []poolChange {
+	changes := d.changes
+	d.changes = nil
+	return changes
+}
+
+func signed(numbers []uint64) []int64 {
+	return mapped(numbers, func(number uint64) int64 { return int64(number) })
+}

@@ -1,0 +1,155 @@
+package ordinal
+
+import (
+	"context"
+	"strings"
+	"sync"
+	"time"
+
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/metadata"
+	"google.golang.org/protobuf/proto"
+
+	pb "example.com/ordinal/internal/storepb"
+)
+
+const (
+	historyHeader = "ordinal-history"
+	membersPause  = 10 * time.Second
+)
+
+// replicas knows the members of the store, and makes single attempts of calls.
+type replicas struct {
+	config
+	life  *lifetime
+	conns *connections
+
+	mu         sync.Mutex
+	route      route
+	membersDue time.Time
+	// The history that a recovered store has announced. The replicas of earlier histories then refuse this client.
+	history string
+}
+
+// An rpc is a call with one request and one reply.
+type rpc struct {
+	method         string
+	request, reply proto.Message
+	failed         func(*failure) // If it is set, it sees each attempt that has failed.
+}
+
+func newReplicas(config config, life *lifetime) *replicas {
+	return &replicas{config: config, life: life, conns: newConnections(config.tls), route: newRoute(config.addresses)}
+}
+
+func (r *replicas) close() { r.conns.close() }
+
+func (r *replicas) current() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.route.current
+}
+
+func (r *replicas) announcedHistory() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.history
+}
+
+// begin returns the headers and the connection for a request. The caller must release the connection.
+func (r *replicas) begin(ctx context.Context, address, history string) (context.Context, *connection, error) {
+	// The caller's own metadata is meant for another service.
+	headers := metadata.MD{}
+	if history != "" {
+		headers.Set(historyHeader, history)
+	}
+	if r.token != nil {
+		if r.tls == nil && !isLoopback(address) {
+			return nil, nil, denied("a token goes to %s only with TLS; set ORDINAL_TLS_CA, or use WithTLS", address)
+		}
+		token, err := r.token()
+		if err != nil {
+			return nil, nil, &Error{Message: "cannot get the token: " + err.Error(), kind: ErrDenied, cause: err}
+		}
+		headers.Set("authorization", "Bearer "+strings.TrimSpace(token))
+	}
+	conn, err := r.conns.acquire(address)
+	return metadata.NewOutgoingContext(ctx, headers), conn, err
+}
+
+func (r *replicas) attempt(ctx context.Context, address string, limit time.Duration, call rpc) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	sent := r.announcedHistory()
+	ctx, conn, err := r.begin(ctx, address, sent)
+	if err != nil {
+		return err
+	}
+	defer r.conns.release(conn)
+	var headers metadata.MD
+	if err := conn.Invoke(ctx, call.method, call.request, call.reply, grpc.Header(&headers)); err != nil {
+		return err
+	}
+	if announced := headers.Get(historyHeader); len(announced) > 0 {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		if r.history == sent { // The replica has compared its history only with that one.
+			r.history = announced[0]
+		}
+	}
+	return nil
+}
+
+// learnMembers asks a replica for the members of the store, if that is due.
+func (r *replicas) learnMembers(ctx context.Context, address string) {
+	r.mu.Lock()
+	isDue := !time.Now().Before(r.membersDue)
+	if isDue {
+		r.membersDue = time.Now().Add(membersPause)
+	}
+	r.mu.Unlock()
+	if !isDue {
+		return
+	}
+	status := new(pb.StatusReply)
+	err := r.attempt(ctx, address, r.firstAttempt, rpc{method: pb.Store_Status_FullMethodName, request: new(pb.StatusRequest), reply: status})
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if err == nil {
+		r.route.learn(mapped(status.GetMembers(), (*pb.Member).GetAddress))
+		r.conns.retire(func(conn *connection) bool { return !r.route.includes(conn.address) })
+	} else if failed := failureOf(err); failed != nil && failed.isTransient() {
+		r.membersDue = time.Time{} // Without the members, the client could not leave its only seed.
+	}
+}
+
+// serves reports whether a replica has a leader and applies its commits. A denial says nothing against it.
+func (r *replicas) serves(ctx context.Context, address string, limit time.Duration) bool {
+	request := &pb.ReadRequest{Keys: [][]byte{{0}}, Consistency: linearizable()}
+	if r.allowStale {
+		request.Consistency = &pb.ReadRequest_Latest{Latest: new(pb.Latest)}
+	}
+	err := r.attempt(ctx, address, limit, rpc{method: pb.Store_Read_FullMethodName, request: request, reply: new(pb.ReadReply)})
+	if err == nil {
+		return true
+	}
+	failed := failureOf(err)
+	return failed != nil && failed.code != codes.Unavailable && failed.code != codes.DeadlineExceeded && failed.code != codes.Canceled
+}
+
+// unavailable returns the error for a request that no replica has served. The failure and the cause may be nil.
+func (r *replicas) unavailable(last *failure, cause error) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	security := "without TLS"
+	if r.tls != nil {
+		security = "with TLS"
+	}
+	err := errorOf(ErrUnavailable, "the store at %s, %s, has not served the request in time", strings.Join(r.route.known, ","), security)
+	err.cause = cause
+	if last != nil {
+		err.Reason, err.Message = last.reason, err.Message+": "+last.text
+	}
+	return err
+}

@@ -1,0 +1,79 @@
+package ordinal
+
+import (
+	"context"
+	"time"
+
+	"google.golang.org/grpc/codes"
+)
+
+// call repeats an rpc until it succeeds, fails for good, or runs out of time.
+func (r *replicas) call(ctx context.Context, call rpc) error {
+	ctx, cancel := context.WithTimeout(ctx, r.timeout)
+	defer cancel()
+	limit, pauses := r.firstAttempt, backoff{10 * time.Millisecond, 500 * time.Millisecond}
+	var last *failure
+	for r.life.interruption(ctx) == nil {
+		address, began := r.current(), time.Now()
+		err := r.attempt(ctx, address, limit, call)
+		if err == nil {
+			r.learnMembers(ctx, address)
+			return nil
+		}
+		failed := failureOf(err)
+		if failed == nil {
+			return err
+		}
+		if call.failed != nil {
+			call.failed(failed)
+		}
+		if failed.code == codes.Canceled && r.life.interruption(ctx) != nil {
+			break // The replica is not to blame.
+		}
+		if err := r.recover(address, failed, last); err != nil {
+			return err
+		}
+		last, limit = failed, nextLimit(limit, time.Since(began), failed)
+		pause := pauses.next()
+		if failed.leader == "" {
+			pause = max(pause, failed.pause)
+		}
+		r.life.sleep(ctx, pause)
+	}
+	return r.gaveUp(ctx, last)
+}
+
+// nextLimit gives a slow store more time for the next attempt.
+func nextLimit(limit, taken time.Duration, failed *failure) time.Duration {
+	if failed.reason == "REPLICA_BEHIND" {
+		return max(limit, 4*taken) // A replica that lags gives up after half of the attempt's time.
+	}
+	return max(limit, 2*taken)
+}
+
+// gaveUp returns the error of an interrupted call. Its last failure may be nil.
+func (r *replicas) gaveUp(ctx context.Context, last *failure) error {
+	err := r.life.interruption(ctx)
+	if err == context.DeadlineExceeded {
+		return r.unavailable(last, err)
+	}
+	return err
+}
+
+// recover prepares the next attempt, or returns the error if a retry does not help.
+func (r *replicas) recover(address string, failed, previous *failure) error {
+	// A certificate or token may have been renewed since the connection or stream was opened.
+	mayBeRenewed := failed.reason == "EXPIRED" && (previous == nil || previous.reason != "EXPIRED")
+	if !failed.isTransient() && !mayBeRenewed {
+		return failed.err()
+	}
+	if r.tls != nil && (mayBeRenewed || failed.code == codes.Unavailable && failed.reason == "") {
+		r.conns.retire(func(conn *connection) bool { return conn.address == address }) // A new one reads the files again.
+	}
+	if !mayBeRenewed && failed.reason != "OVERLOADED" {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.route.leave(address, failed.leader)
+	}
+	return nil
+}

@@ -1,0 +1,119 @@
+package ordinal
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	pb "example.com/ordinal/internal/storepb"
+)
+
+const (
+	// A replica sends a heartbeat after each idle second.
+	heartbeatOverdue = 1500 * time.Millisecond
+	silenceMin       = 3 * time.Second
+	silenceMax       = 24 * time.Second
+)
+
+var errSilent = errors.New("silent")
+
+// A stream is one call of Subscribe. It notices when its replica falls silent.
+type stream struct {
+	replicas *replicas
+	conn     *connection
+	ctx      context.Context
+	cancel   context.CancelCauseFunc
+	replies  chan *pb.SubscribeReply // It is closed after err is set.
+	err      error
+
+	// limit is the longest wait for a reply. The time that the reader works does not count.
+	limit         time.Duration
+	hasHeartbeats bool
+	isLoading     bool
+}
+
+func (r *replicas) subscribe(ctx context.Context, address string, request *pb.SubscribeRequest, limit time.Duration) (*stream, error) {
+	headed, conn, err := r.begin(ctx, address, r.announcedHistory())
+	if err != nil {
+		return nil, err
+	}
+	s := &stream{replicas: r, conn: conn, replies: make(chan *pb.SubscribeReply), limit: limit}
+	s.ctx, s.cancel = context.WithCancelCause(headed)
+	err = r.life.spawn(func() {
+		defer close(s.replies)
+		defer r.conns.release(conn)
+		s.err = s.receive(request)
+	})
+	return s, err
+}
+
+func (s *stream) receive(request *pb.SubscribeRequest) error {
+	call, err := pb.NewStoreClient(s.conn).Subscribe(s.ctx, request)
+	for err == nil {
+		var reply *pb.SubscribeReply
+		if reply, err = call.Recv(); err == nil {
+			select {
+			case s.replies <- reply:
+			case <-s.ctx.Done():
+				return s.ctx.Err()
+			}
+		}
+	}
+	return err
+}
+
+// next returns the next reply, or nil if the replica has only shown in another way that it serves.
+func (s *stream) next() (*pb.SubscribeReply, error) {
+	since := time.Now()
+	reply, err := s.await(heartbeatOverdue)
+	if err == errSilent {
+		// The rest counts from now, so a pause of this process cannot use up the whole limit.
+		end := time.Now().Add(s.limit - heartbeatOverdue)
+		// Replicas up to 0.8.0 send no heartbeats.
+		if !s.hasHeartbeats && s.replicas.serves(s.ctx, s.conn.address, time.Until(end)) {
+			err = nil
+		} else {
+			reply, err = s.await(time.Until(end))
+		}
+	}
+	if err != nil {
+		return nil, err
+	}
+	s.hasHeartbeats = s.hasHeartbeats || reply.GetHeartbeat() != nil
+	if state := reply.GetState(); state != nil {
+		s.isLoading = !state.GetLast()
+	}
+	s.limit = nextSilenceLimit(s.limit, time.Since(since), s.isLoading)
+	return reply, nil
+}
+
+func (s *stream) await(limit time.Duration) (reply *pb.SubscribeReply, err error) {
+	isOpen := false
+	select {
+	case reply, isOpen = <-s.replies:
+	case <-time.After(limit):
+		select {
+		case reply, isOpen = <-s.replies:
+		default:
+			return nil, errSilent
+		}
+	}
+	if !isOpen {
+		return nil, s.err
+	}
+	return reply, nil
+}
+
+func (s *stream) close() {
+	s.cancel(nil)
+	for range s.replies {
+	}
+}
+
+// nextSilenceLimit rises after a slow reply. Fast ones lower it, but not during a load, whose slow page may follow.
+func nextSilenceLimit(limit, waited time.Duration, isLoading bool) time.Duration {
+	if !isLoading {
+		limit = limit * 3 / 4
+	}
+	return min(max(silenceMin, 2*waited, limit), silenceMax)
+}

@@ -1,0 +1,172 @@
+package ordinal
+
+import (
+	"context"
+	"iter"
+	"maps"
+	"slices"
+
+	"google.golang.org/protobuf/proto"
+
+	pb "example.com/ordinal/internal/storepb"
+)
+
+// A Txn is a transaction. It records its reads and buffers its writes, and commits only if nothing that it has read
+// has changed. It is not safe for concurrent use.
+//
+// The zero Txn is ready for writes and guards. To read, use [Client.Transact] or [Snapshot.Begin]. A transaction
+// cannot read a key that it has written. One of several candidate pools reads as it was before the transaction.
+type Txn struct {
+	Writes
+	snapshot   *Snapshot
+	readKeys   map[string]bool
+	readRanges []Range
+	groups     []*pb.Group
+	atLeast    int
+	labels     map[string]string
+	written    footprint
+}
+
+// OneOf adds a group, which takes the first alternative whose guards, bounds and demands hold. Groups apply in
+// order, after the transaction's own writes. [Committed.Groups] has their results.
+func (t *Txn) OneOf(alternatives ...*Writes) {
+	t.mustBeOpen()
+	for _, alternative := range alternatives {
+		t.fail(alternative.err)
+	}
+	t.groups = append(t.groups, &pb.Group{Alternatives: mapped(alternatives, (*Writes).encode)})
+}
+
+// AtLeast lets the transaction commit if that many of its groups are accepted. By default, it needs all of them.
+// The transaction must then consist only of calls of [Txn.OneOf].
+func (t *Txn) AtLeast(groups int) {
+	t.mustBeOpen()
+	if groups < 1 {
+		t.fail(invalid("AtLeast got %d; give at least 1", groups))
+	}
+	t.atLeast = groups
+}
+
+// Label adds metadata to the transaction's [Record].
+func (t *Txn) Label(name, value string) {
+	t.mustBeOpen()
+	if t.labels == nil {
+		t.labels = map[string]string{}
+	}
+	t.labels[name] = value
+}
+
+// Order returns the order ID of the state that the transaction reads. In [Client.Transact], it is 0 until the first read.
+func (t *Txn) Order() OrderID {
+	if t.snapshot == nil {
+		return 0
+	}
+	return t.snapshot.Order()
+}
+
+// Get is like [Snapshot.Get]. The transaction conflicts with a later change of the key.
+func (t *Txn) Get(ctx context.Context, key string) (Row, error) {
+	rows, err := t.GetAll(ctx, key)
+	return rowIn(rows, key), err
+}
+
+// GetAll is like [Snapshot.GetAll]. The transaction conflicts with a later change of any of the keys.
+func (t *Txn) GetAll(ctx context.Context, keys ...string) (map[string]Row, error) {
+	for _, key := range keys {
+		if err := t.checkReadable(only(key)); err != nil {
+			return nil, err
+		}
+	}
+	if len(keys) == 0 {
+		return map[string]Row{}, nil
+	}
+	rows, err := t.snapshot.GetAll(ctx, keys...)
+	if err != nil {
+		return nil, err
+	}
+	if t.readKeys == nil {
+		t.readKeys = map[string]bool{}
+	}
+	for _, key := range keys {
+		t.readKeys[key] = true
+		if err := t.written.checkRow(rows[key]); err != nil {
+			return nil, err
+		}
+	}
+	return rows, nil
+}
+
+// Scan is like [Snapshot.Scan]. The transaction conflicts with any later change in the range, even a new key.
+// The loop may write the rows that it gets.
+func (t *Txn) Scan(ctx context.Context, keys Range) iter.Seq2[Row, error] {
+	return func(yield func(Row, error) bool) {
+		if err := t.checkReadable(keys); err != nil {
+			yield(Row{}, err)
+			return
+		}
+		if !slices.Contains(t.readRanges, keys) {
+			t.readRanges = append(t.readRanges, keys)
+		}
+		before := t.written
+		for row, err := range t.snapshot.Scan(ctx, keys) {
+			if err == nil {
+				err = before.checkRow(row)
+			}
+			if !yield(row, err) || err != nil {
+				return
+			}
+		}
+	}
+}
+
+func (t *Txn) checkReadable(keys Range) error {
+	if t.snapshot == nil {
+		return invalid("this transaction has no snapshot to read from; use Client.Transact or Snapshot.Begin")
+	}
+	t.written.update(t.operations, t.groups)
+	return t.written.checkRange(keys)
+}
+
+func (t *Txn) isReadOnly() bool { return t.isEmpty() && len(t.groups) == 0 && t.err == nil }
+
+// encode returns a message that later calls do not change. The transaction's own reads and writes are its first group.
+func (t *Txn) encode() (*pb.Transaction, error) {
+	if t.err != nil {
+		return nil, t.err
+	}
+	txn := new(pb.Transaction)
+	hasRead := len(t.readKeys) > 0 || len(t.readRanges) > 0
+	if hasRead {
+		at, isFixed := t.snapshot.position()
+		if !isFixed {
+			return nil, invalid("a read of this transaction has failed; return its error")
+		}
+		txn.ReadOrder, txn.History = proto.Uint64(uint64(at.order)), &at.history
+	}
+	if hasRead || !t.isEmpty() {
+		if t.atLeast > 0 {
+			return nil, invalid("a transaction with AtLeast cannot read or write by itself; put everything into OneOf")
+		}
+		txn.Groups = []*pb.Group{t.ownGroup()}
+	}
+	txn.Groups = append(txn.Groups, t.groups...)
+	if t.atLeast > 0 {
+		txn.Policy, txn.AtLeast = pb.Policy_AT_LEAST.Enum(), proto.Uint32(uint32(t.atLeast))
+	}
+	for _, name := range slices.Sorted(maps.Keys(t.labels)) {
+		txn.Labels = append(txn.Labels, &pb.Label{Name: &name, Value: proto.String(t.labels[name])})
+	}
+	return txn, nil
+}
+
+func (t *Txn) ownGroup() *pb.Group {
+	return &pb.Group{
+		ReadKeys: mapped(slices.Sorted(maps.Keys(t.readKeys)), func(key string) *pb.ReadKey {
+			return &pb.ReadKey{Key: []byte(key)}
+		}),
+		ReadRanges: mapped(t.readRanges, func(keys Range) *pb.ReadRange {
+			return &pb.ReadRange{Start: []byte(keys.first()), End: []byte(keys.End)}
+		}),
+		Alternatives: []*pb.Alternative{t.Writes.encode()},
+	}
+}
