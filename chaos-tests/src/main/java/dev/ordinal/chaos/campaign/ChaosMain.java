@@ -9,7 +9,7 @@ import dev.ordinal.chaos.cluster.ChaosCluster;
 import dev.ordinal.chaos.cluster.Machine;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
-import dev.ordinal.chaos.load.PythonProcess;
+import dev.ordinal.chaos.load.ClientDriver;
 import dev.ordinal.common.Printable;
 import dev.ordinal.local.Launcher;
 import dev.ordinal.server.files.Folders;
@@ -120,6 +120,12 @@ public final class ChaosMain extends Verb {
       paramLabel = "PROGRAM",
       description = "Clients use the Python package ordinal, in this interpreter, such as python3.")
   private @Nullable String python;
+
+  @Option(
+      names = "--driver",
+      paramLabel = "PROGRAM",
+      description = "Clients are copies of this driver, such as that of client/go/build-driver.")
+  private @Nullable String driverProgram;
 
   @Option(
       names = "--image",
@@ -255,8 +261,9 @@ public final class ChaosMain extends Verb {
     if (etcd && (image != null || plantedBugs != null)) {
       throw usage("--etcd does not go with --image or --planted-bugs: leave one out");
     }
-    if (python != null) {
-      checkPython(python);
+    ClientDriver driver = driver();
+    if (driver != null) {
+      check(driver);
     }
     if (image != null) {
       return new Testbed.Containers(image, otherImage, serverOptions);
@@ -264,17 +271,29 @@ public final class ChaosMain extends Verb {
     if (otherImage != null) {
       throw usage("--other-image needs --image: versions are mixed in containers");
     }
-    return new Testbed.Processes(serverOptions, etcd, python);
+    return new Testbed.Processes(serverOptions, etcd, driver);
   }
 
-  private void checkPython(String interpreter) {
+  private @Nullable ClientDriver driver() {
+    if (python != null) {
+      return ClientDriver.python(python);
+    }
+    return driverProgram == null ? null : ClientDriver.of(driverProgram);
+  }
+
+  private void check(ClientDriver driver) {
+    String option = python == null ? "--driver" : "--python";
+    if (python != null && driverProgram != null) {
+      throw usage("--python does not go with --driver: leave one out");
+    }
     if (etcd || image != null || plantedBugs != null) {
-      throw usage("--python does not go with --etcd, --image or --planted-bugs: leave one out");
+      throw usage(option + " does not go with --etcd, --image or --planted-bugs: leave one out");
     }
     try {
-      PythonProcess.check(interpreter);
+      driver.check();
     } catch (IllegalStateException unusable) {
-      throw usage("--python needs the package in client/python: " + unusable.getMessage());
+      String needed = python == null ? "a client's driver" : "the package in client/python";
+      throw usage("%s needs %s: %s".formatted(option, needed, unusable.getMessage()));
     }
   }
 
@@ -302,7 +321,7 @@ public final class ChaosMain extends Verb {
     RunResult result;
     Path page;
     try (ChaosCluster cluster = testbed.start(scenario, folder)) {
-      result = ChaosRun.run(scenario, cluster, python, step -> out().printf("  %s%n", step));
+      result = ChaosRun.run(scenario, cluster, driver(), step -> out().printf("  %s%n", step));
       List<Path> outputs = cluster.machines().stream().map(Machine::output).toList();
       if (histories) {
         reports.export(result);

@@ -9,6 +9,7 @@ import dev.ordinal.chaos.fault.FaultScene;
 import dev.ordinal.chaos.fault.Harm;
 import dev.ordinal.chaos.history.History;
 import dev.ordinal.chaos.history.Judges;
+import dev.ordinal.chaos.load.ClientDriver;
 import dev.ordinal.chaos.load.EtcdLoad;
 import dev.ordinal.chaos.load.FailureText;
 import dev.ordinal.chaos.load.Load;
@@ -81,13 +82,16 @@ public final class ChaosRun {
     return run(scenario, cluster, null, progress);
   }
 
-  /** The same with Python clients, if {@code python} names an interpreter. */
+  /** The same with the clients of a driver, if there is one. */
   static RunResult run(
-      Scenario scenario, ChaosCluster cluster, @Nullable String python, Consumer<String> progress)
+      Scenario scenario,
+      ChaosCluster cluster,
+      @Nullable ClientDriver driver,
+      Consumer<String> progress)
       throws InterruptedException {
     long beganNanos = System.nanoTime();
     try (OrdinalClient operator = OrdinalClient.builder(cluster.addresses()).name("chaos").build();
-        RecordedLoad load = startLoad(scenario, cluster, python)) {
+        RecordedLoad load = startLoad(scenario, cluster, driver)) {
       FaultScene scene = new FaultScene(cluster, operator, load, new Random(~scenario.seed()));
       ChaosRun run = new ChaosRun(scenario, progress, beganNanos, load, scene);
       return run.carryOut();
@@ -95,9 +99,9 @@ public final class ChaosRun {
   }
 
   private static RecordedLoad startLoad(
-      Scenario scenario, ChaosCluster cluster, @Nullable String python) {
-    if (python != null) {
-      return Load.withPython(python, cluster.addresses(), scenario.clients(), scenario.seed());
+      Scenario scenario, ChaosCluster cluster, @Nullable ClientDriver driver) {
+    if (driver != null) {
+      return Load.withDriver(driver, cluster.addresses(), scenario.clients(), scenario.seed());
     }
     return cluster.etcdEndpoints().isEmpty()
         ? Load.start(cluster.addresses(), scenario.clients(), scenario.seed())

@@ -7,6 +7,7 @@ import dev.ordinal.chaos.container.ContainerCluster;
 import dev.ordinal.chaos.container.ContainerFaults;
 import dev.ordinal.chaos.fault.Fault;
 import dev.ordinal.chaos.fault.Faults;
+import dev.ordinal.chaos.load.ClientDriver;
 import dev.ordinal.local.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,9 +38,9 @@ sealed interface Testbed {
    *
    * @param serverOptions what replicas are told beside who they are
    * @param etcd whether the clients use etcd's API
-   * @param python the interpreter of the clients; null: they use Java
+   * @param driver the program of the clients; null: they use Java
    */
-  record Processes(List<String> serverOptions, boolean etcd, @Nullable String python)
+  record Processes(List<String> serverOptions, boolean etcd, @Nullable ClientDriver driver)
       implements Testbed {
     public Processes {
       serverOptions = List.copyOf(serverOptions);
@@ -47,14 +48,14 @@ sealed interface Testbed {
 
     @Override
     public String words() {
-      String clients = python == null ? "" : "--python " + python + " ";
+      String clients = driver == null ? "" : driver.words() + " ";
       return ((etcd ? "--etcd " : clients) + Testbed.words(serverOptions)).strip();
     }
 
     /** The replicas inherit the patch from the process of the run. */
     @Override
     public Testbed with(PlantedBug bug, Path patch) {
-      return new Processes(bug.serverOptions(), etcd, python);
+      return new Processes(bug.serverOptions(), etcd, driver);
     }
 
     @Override

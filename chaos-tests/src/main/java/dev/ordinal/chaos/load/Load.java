@@ -61,7 +61,7 @@ public final class Load implements RecordedLoad {
   private final LoadContext context;
   private final LoadClient lastReader;
   private final List<LoadClient> clients = new ArrayList<>();
-  private final List<PythonClient> pythonClients = new ArrayList<>();
+  private final List<DrivenClient> drivenClients = new ArrayList<>();
   private final List<Subscriber> subscribers = new ArrayList<>();
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final List<Future<@Nullable Void>> running = new ArrayList<>();
@@ -103,36 +103,37 @@ public final class Load implements RecordedLoad {
   }
 
   /**
-   * The same with {@code clients} processes of the interpreter {@code python}. One Java client
-   * competes with them, beside the usual subscribers, mirrors, watches and holders of leases.
+   * The same with {@code clients} processes of a driver. One Java client competes with them, beside
+   * the usual subscribers, mirrors, watches and holders of leases.
    */
-  public static Load withPython(String python, List<String> addresses, int clients, long seed) {
+  public static Load withDriver(
+      ClientDriver driver, List<String> addresses, int clients, long seed) {
     Load load = start(addresses, 1, seed);
     Chance chance = Chance.of(~seed);
     try {
       for (int i = 0; i < clients; i++) {
-        load.addPython(python, i, chance.split());
+        load.addDriven(driver, i, chance.split());
       }
     } catch (IllegalStateException failure) {
       load.close();
       throw failure;
     }
-    load.pythonClients.forEach(load::run);
+    load.drivenClients.forEach(load::run);
     return load;
   }
 
-  private void addPython(String python, int index, Chance chance) {
-    List<PythonClient.Kind> kinds = List.of(PythonClient.Kind.values());
-    PythonClient.Kind kind = kinds.get(index % kinds.size());
-    boolean hasMirror = kind == PythonClient.Kind.MIRRORING;
-    pythonClients.add(
-        new PythonClient(
+  private void addDriven(ClientDriver driver, int index, Chance chance) {
+    List<DrivenClient.Kind> kinds = List.of(DrivenClient.Kind.values());
+    DrivenClient.Kind kind = kinds.get(index % kinds.size());
+    boolean hasMirror = kind == DrivenClient.Kind.MIRRORING;
+    drivenClients.add(
+        new DrivenClient(
             hasMirror ? nextNumber(ClientRole.PARTIAL_MIRROR) : ++number,
             kind,
             hasMirror ? chance.pick(MIRRORED) : List.of(),
             context,
             chance,
-            new PythonProcess(python)));
+            new DriverProcess(driver)));
   }
 
   private void begin(int count, Chance chance) {
@@ -264,7 +265,7 @@ public final class Load implements RecordedLoad {
     long last = read(everything).reading().order();
     List<Heard> heard = new ArrayList<>();
     subscribers.forEach(each -> heard.add(each.finish(last)));
-    pythonClients.forEach(each -> each.finish(last).ifPresent(heard::add));
+    drivenClients.forEach(each -> each.finish(last).ifPresent(heard::add));
     long known = heard.stream().mapToLong(Heard::through).max().orElse(last);
     Subscriber journal =
         new Subscriber(LAST_READER, Subscriber.EVERYTHING, List.of(lastReader.client()));
@@ -300,7 +301,7 @@ public final class Load implements RecordedLoad {
   public void close() {
     end();
     clients.forEach(LoadClient::close);
-    pythonClients.forEach(PythonClient::close);
+    drivenClients.forEach(DrivenClient::close);
     lastReader.close();
   }
 }

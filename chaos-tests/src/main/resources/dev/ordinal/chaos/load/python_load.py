@@ -1,4 +1,4 @@
-"""The Python half of PythonClient.java. It carries out each line of JSON with the public API of the package."""
+"""The Python half of DrivenClient.java. It carries out each line of JSON with the public API of the package."""
 
 import json
 import sys

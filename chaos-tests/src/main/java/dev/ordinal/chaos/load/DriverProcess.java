@@ -7,50 +7,39 @@ import dev.ordinal.chaos.history.SeenGuard;
 import dev.ordinal.chaos.history.SeenTenure;
 import dev.ordinal.chaos.history.Told;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An interpreter that runs python_load.py. It answers each line of JSON with one line. Any failure
- * is an {@link IllegalStateException}.
+ * A running {@link ClientDriver}. It answers each line of JSON with one line. Any failure is an
+ * {@link IllegalStateException}.
  */
-public final class PythonProcess implements AutoCloseable {
+final class DriverProcess implements AutoCloseable {
   private static final long ANSWER_MINUTES_MAX = 5;
   private static final JsonMapper JSON = mapper();
 
-  private final String interpreter;
+  private final String program;
   private final Process process;
 
   /** Names the case of a sealed type in the field {@code type}. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "type")
   private interface Tagged {}
 
-  PythonProcess(String interpreter) {
-    this.interpreter = interpreter;
-    try (InputStream source =
-        Objects.requireNonNull(PythonProcess.class.getResourceAsStream("python_load.py"))) {
-      String script = new String(source.readAllBytes(), StandardCharsets.UTF_8);
-      ProcessBuilder builder = new ProcessBuilder(interpreter, "-c", script);
-      // The user's certificates and tokens are for another store.
-      builder.environment().keySet().removeIf(name -> name.startsWith("ORDINAL_"));
+  DriverProcess(ClientDriver driver) {
+    this.program = driver.command().getFirst();
+    ProcessBuilder builder = new ProcessBuilder(driver.command());
+    // The user's certificates and tokens are for another store.
+    builder.environment().keySet().removeIf(name -> name.startsWith("ORDINAL_"));
+    try {
       this.process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     } catch (IOException failure) {
       throw new IllegalStateException(failure.getMessage(), failure);
-    }
-  }
-
-  /** Throws unless the interpreter starts, and has the package. */
-  public static void check(String interpreter) {
-    try (PythonProcess process = new PythonProcess(interpreter)) {
-      process.ask(Map.of("verb", "check"));
     }
   }
 
@@ -83,7 +72,7 @@ public final class PythonProcess implements AutoCloseable {
       return JSON.readTree(line);
     } catch (IOException failure) {
       throw new IllegalStateException(
-          interpreter + " has failed or hung; see its messages above", failure);
+          program + " has failed or hung; see its messages above", failure);
     } finally {
       answered.complete(true);
     }

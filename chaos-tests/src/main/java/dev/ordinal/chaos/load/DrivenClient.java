@@ -20,8 +20,8 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
-/** One client of the Python package. This side draws its work, and records what it is told. */
-final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
+/** One client in another language. This side draws its work, and records what it is told. */
+final class DrivenClient implements Callable<@Nullable Void>, AutoCloseable {
   private static final int STEPS_A_LEASE = 100;
 
   /** What a client does beside reads and commits. */
@@ -43,26 +43,26 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
   private final Kind kind;
   private final LoadContext context;
   private final Chance chance;
-  private final PythonProcess python;
+  private final DriverProcess driver;
   private int begun;
   private boolean hasCommitted;
 
   /** The ID of the lease that it holds; 0: none. */
   private long lease;
 
-  PythonClient(
+  DrivenClient(
       int number,
       Kind kind,
       List<String> mirrored,
       LoadContext context,
       Chance chance,
-      PythonProcess python) {
+      DriverProcess driver) {
     this.number = number;
     this.kind = kind;
     this.context = context;
     this.chance = chance;
-    this.python = python;
-    python.ask(
+    this.driver = driver;
+    driver.ask(
         Map.of(
             "verb",
             "connect",
@@ -105,7 +105,7 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
           began,
           transaction,
           List.of(),
-          python.ask(Map.of("verb", "commit", "writes", transaction)));
+          driver.ask(Map.of("verb", "commit", "writes", transaction)));
     }
   }
 
@@ -116,24 +116,24 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
         plan.freshness() == ClientPlan.Freshness.PAST
             ? chance.between(0L, context.recorder().lastAcknowledged())
             : -1;
-    JsonNode answer = python.ask(Map.of("verb", "transact", "ranges", plan.ranges(), "at", at));
+    JsonNode answer = driver.ask(Map.of("verb", "transact", "ranges", plan.ranges(), "at", at));
     SeenTransaction blind = null;
     while (answer.has("rows")) {
       Span span = new Span(number, began, System.nanoTime());
       Reading reading = new Reading(answer.path("order").asLong(), plan.ranges());
-      List<SeenRow> rows = List.of(PythonProcess.as(SeenRow[].class, answer.path("rows")));
+      List<SeenRow> rows = List.of(DriverProcess.as(SeenRow[].class, answer.path("rows")));
       boolean current = at < 0 && kind != Kind.MIRRORING;
       SeenTransaction planned =
           transaction(plan, new SeenOperation.Read(span, current, reading, rows));
       if (planned == null || planned.reading() == null) {
         blind = planned;
-        answer = python.ask(Map.of());
+        answer = driver.ask(Map.of());
         // The result of a body without writes must come from a current view.
         current |= at < 0 && told(answer) instanceof Told.Committed;
       } else {
         SeenTransaction sent =
             new SeenTransaction(planned.id(), reading, planned.conditions(), planned.changes());
-        answer = python.ask(Map.of("writes", sent));
+        answer = driver.ask(Map.of("writes", sent));
         record(span.ended(), sent, rows, answer);
       }
       context.recorder().did(new SeenOperation.Read(span, current, reading, rows));
@@ -143,7 +143,7 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
 
   /** The client promises that it repeats a body only if the last run has had no effect. */
   private static Told told(JsonNode answer) {
-    return answer.has("rows") ? new Told.Dropped() : PythonProcess.as(Told.class, answer);
+    return answer.has("rows") ? new Told.Dropped() : DriverProcess.as(Told.class, answer);
   }
 
   private void record(long began, SeenTransaction sent, List<SeenRow> seen, JsonNode answer) {
@@ -164,16 +164,16 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
     long began = System.nanoTime();
     if (lease == 0) {
       Duration ttl = Duration.ofSeconds(chance.pick(1, 3));
-      lease = python.ask(Map.of("verb", "grant", "ttl", ttl.toSeconds())).asLong();
+      lease = driver.ask(Map.of("verb", "grant", "ttl", ttl.toSeconds())).asLong();
       if (lease != 0) {
         say(began, System.nanoTime(), ttl.toNanos());
         context.workload().offer(lease);
       }
     } else if (chance.oneIn(STEPS_A_LEASE)) {
       say(began, Span.NEVER, 0);
-      python.ask(Map.of("verb", "revoke"));
+      driver.ask(Map.of("verb", "revoke"));
       lease = 0;
-    } else if (python.ask(Map.of("verb", "is_held")).asBoolean()) {
+    } else if (driver.ask(Map.of("verb", "is_held")).asBoolean()) {
       say(began, began, 1);
     } else {
       lease = 0;
@@ -188,18 +188,18 @@ final class PythonClient implements Callable<@Nullable Void>, AutoCloseable {
   Optional<Heard> finish(long last) {
     // The Java clients alone would let the run pass.
     if (!hasCommitted && kind != Kind.IMPATIENT) {
-      throw new IllegalStateException("the Python client " + number + " has committed nothing");
+      throw new IllegalStateException("the driver's client " + number + " has committed nothing");
     }
     if (kind != Kind.SUBSCRIBING) {
       return Optional.empty();
     }
-    JsonNode heard = python.ask(Map.of("verb", "heard", "through", last));
-    List<JournalEntry> entries = List.of(PythonProcess.as(JournalEntry[].class, heard));
+    JsonNode heard = driver.ask(Map.of("verb", "heard", "through", last));
+    List<JournalEntry> entries = List.of(DriverProcess.as(JournalEntry[].class, heard));
     return Optional.of(new Heard(number, List.of(Workload.KEYS), 0, entries, last));
   }
 
   @Override
   public void close() {
-    python.close();
+    driver.close();
   }
 }
