@@ -1,0 +1,166 @@
+package ordinal_test
+
+import (
+	"encoding/json"
+	"errors"
+	"os"
+	"strings"
+	"testing"
+	"time"
+
+	"google.golang.org/protobuf/proto"
+
+	"example.com/ordinal"
+	pb "example.com/ordinal/internal/storepb"
+)
+
+// runCases runs a file of the cases that all clients share.
+func runCases[Case any](t *testing.T, file string, run func(*testing.T, Case)) {
+	if _, err := os.Stat("../conformance"); err != nil {
+		t.Skip("needs the folder client/conformance of Ordinal's source")
+	}
+	text := must(os.ReadFile("../conformance/" + file))
+	var names []struct{ Name string }
+	var cases []Case
+	check(errors.Join(json.Unmarshal(text, &names), json.Unmarshal(text, &cases)))
+	for index, each := range cases {
+		t.Run(names[index].Name, func(t *testing.T) { run(t, each) })
+	}
+}
+
+func TestCommitsConform(t *testing.T) {
+	runCases(t, "commits.json", func(t *testing.T, c struct{ Replies, Verdicts, Sent []string }) {
+		replica := start(t, &scripted{failures: c.Replies})
+		client := replica.connect(t)
+		for _, verdict := range c.Verdicts {
+			equal(t, verdictOf(errorOf(client.Delete(t.Context(), "k"))), verdict)
+		}
+		equal(t, replica.numbers(), c.Sent)
+	})
+}
+
+func TestPoolsConform(t *testing.T) {
+	runCases(t, "pools.json", func(t *testing.T, c struct {
+		Replies, Pools []string
+		Order          ordinal.OrderID
+	}) {
+		watch := must(start(t, &scripted{replies: c.Replies}).connect(t).WatchPools(t.Context(), ""))
+		check(watch.WaitFor(t.Context(), c.Order))
+		var pools []string
+		for pool := range must(watch.View()).All() {
+			pools = append(pools, pool.Key()+" "+pool.String())
+		}
+		equal(t, pools, c.Pools)
+	})
+}
+
+type sampleTransaction struct {
+	Writes  []step
+	Groups  [][][]step
+	AtLeast int
+	Labels  map[string]string
+	Sent    []string
+}
+
+func TestTransactionsConform(t *testing.T) {
+	runCases(t, "transactions.json", func(t *testing.T, c sampleTransaction) {
+		replica := start(t, new(scripted))
+		must(commit(t, replica.connect(t), c.build))
+		sent := replica.commits[0]
+		sent.Session, sent.Sequence, sent.AcknowledgedThrough = nil, nil, nil
+		for _, group := range sent.Groups {
+			for _, alternative := range group.Alternatives {
+				for _, operation := range alternative.Operations {
+					operation.Blind = nil
+				}
+			}
+		}
+		if want := parse(strings.Join(c.Sent, "\n"), new(pb.Transaction)); !proto.Equal(sent, want) {
+			t.Errorf("sent %v, want %v", sent, want)
+		}
+	})
+}
+
+func (c sampleTransaction) build(tx *ordinal.Txn) {
+	write(&tx.Writes, c.Writes)
+	for _, group := range c.Groups {
+		var alternatives []*ordinal.Writes
+		for _, steps := range group {
+			alternatives = append(alternatives, write(new(ordinal.Writes), steps))
+		}
+		tx.OneOf(alternatives...)
+	}
+	if c.AtLeast > 0 {
+		tx.AtLeast(c.AtLeast)
+	}
+	for name, value := range c.Labels {
+		tx.Label(name, value)
+	}
+}
+
+type step struct {
+	Do, Key, Value, Prefix, Dimension string
+	Number, Low, High, TTLMillis      int64
+	Lease                             ordinal.LeaseID
+	Amounts                           ordinal.Amounts
+	Demands                           []struct {
+		ordinal.Demand
+		Kind string
+	}
+}
+
+func write(w *ordinal.Writes, steps []step) *ordinal.Writes {
+	for _, s := range steps {
+		value, keys := []byte(s.Value), ordinal.Prefix(s.Prefix)
+		map[string]func(){
+			"put":            func() { w.Put(s.Key, value, s.options()...) },
+			"update":         func() { w.Update(s.Key, value) },
+			"delete":         func() { w.Delete(s.Key) },
+			"deleteRange":    func() { w.DeleteRange(keys) },
+			"createCounter":  func() { w.CreateCounter(s.Key, ordinal.Counter{Value: s.Number, Low: s.Low, High: s.High}) },
+			"setBounds":      func() { w.SetBounds(s.Key, s.Low, s.High) },
+			"add":            func() { w.Add(s.Key, s.Number) },
+			"claim":          func() { w.Claim(s.Key, s.Number, s.Lease) },
+			"requireExists":  func() { w.RequireExists(s.Key) },
+			"requireAbsent":  func() { w.RequireAbsent(s.Key) },
+			"requireValue":   func() { w.RequireValue(s.Key, value) },
+			"requireAtLeast": func() { w.RequireAtLeast(s.Key, s.Number) },
+			"requireAtMost":  func() { w.RequireAtMost(s.Key, s.Number) },
+			"requireLease":   func() { w.RequireLease(s.Lease) },
+			"createPool":     func() { w.CreatePool(s.Key, s.Amounts) },
+			"resizePool":     func() { w.ResizePool(s.Key, s.Amounts) },
+			"setCapacity":    func() { w.SetCapacity(s.Key, s.Dimension, s.Number) },
+			"closePool":      func() { w.ClosePool(s.Key) },
+			"openPool":       func() { w.OpenPool(s.Key) },
+			"deleteHolders":  func() { w.DeleteHolders(s.Key, keys) },
+			"allocate":       func() { w.Allocate(s.Key, value, s.demands(), s.options()...) },
+			"reallocate": func() {
+				if s.Prefix == "" {
+					w.Reallocate(s.Key, s.demands())
+				} else {
+					w.ReallocateIn(s.Key, keys, s.demands())
+				}
+			},
+		}[s.Do]()
+	}
+	return w
+}
+
+func (s step) options() []ordinal.PutOption {
+	switch {
+	case s.Lease != 0:
+		return []ordinal.PutOption{ordinal.WithLease(s.Lease)}
+	case s.TTLMillis != 0:
+		return []ordinal.PutOption{ordinal.WithTTL(time.Duration(s.TTLMillis) * time.Millisecond)}
+	}
+	return nil
+}
+
+func (s step) demands() (demands []ordinal.Demand) {
+	kinds := map[string]ordinal.DemandKind{"forced": ordinal.Forced, "reserving": ordinal.Reserving, "exclusive": ordinal.Exclusive}
+	for _, each := range s.Demands {
+		each.Demand.Kind = kinds[each.Kind]
+		demands = append(demands, each.Demand)
+	}
+	return demands
+}

@@ -1,0 +1,147 @@
+package dev.ordinal.client;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+
+/** Builds the transactions of client/conformance/transactions.json. */
+final class SampleTransactions {
+  private SampleTransactions() {}
+
+  static Transaction build(JsonNode sample) {
+    Transaction.Builder transaction = Transaction.blind();
+    if (sample.has("writes")) {
+      transaction.group(Group.builder().alternative(alternative(sample.path("writes"))).build());
+    }
+    for (JsonNode alternatives : sample.path("groups")) {
+      Group.Builder group = Group.builder();
+      alternatives.forEach(steps -> group.alternative(alternative(steps)));
+      transaction.group(group.build());
+    }
+    if (sample.has("atLeast")) {
+      transaction.policy(Policy.atLeast(sample.path("atLeast").asInt()));
+    }
+    sample.path("labels").forEachEntry((name, value) -> transaction.label(name, value.asString()));
+    return transaction.build();
+  }
+
+  private static Alternative alternative(JsonNode steps) {
+    List<Guard> guards = new ArrayList<>();
+    List<Operation> operations = new ArrayList<>();
+    for (JsonNode json : steps) {
+      SampleStep step = new SampleStep(json);
+      if (step.verb().startsWith("require")) {
+        guards.add(guard(step));
+      } else {
+        operations.add(operation(step));
+      }
+    }
+    return new Alternative(guards, operations);
+  }
+
+  private static Guard guard(SampleStep step) {
+    return switch (step.verb()) {
+      case "requireExists" -> Guard.exists(step.key());
+      case "requireAbsent" -> Guard.absent(step.key());
+      case "requireValue" -> Guard.valueEquals(step.key(), step.value());
+      case "requireAtLeast" -> Guard.counterAtLeast(step.key(), step.number("number"));
+      case "requireAtMost" -> Guard.counterAtMost(step.key(), step.number("number"));
+      case "requireLease" -> Guard.leaseAlive(step.number("lease"));
+      default -> throw new IllegalArgumentException(step.verb());
+    };
+  }
+
+  private static Operation operation(SampleStep step) {
+    return switch (step.verb()) {
+      case "put" -> Operation.put(step.key(), step.value(), step.tenure());
+      case "update" -> Operation.update(step.key(), step.value());
+      case "delete" -> Operation.delete(step.key());
+      case "deleteRange" -> Operation.deleteRange(step.range());
+      case "createCounter" ->
+          Operation.createCounter(
+              step.key(),
+              new Counter(step.number("number"), step.number("low"), step.number("high")));
+      case "setBounds" -> Operation.setBounds(step.key(), step.number("low"), step.number("high"));
+      case "add" -> Operation.add(step.key(), step.number("number"));
+      case "claim" -> new Operation.Claim(step.key(), step.number("number"), step.number("lease"));
+      case "createPool" -> Operation.createPool(step.key(), amounts(step.json()));
+      case "resizePool" -> Operation.resizePool(step.key(), amounts(step.json()));
+      case "setCapacity" ->
+          Operation.setCapacity(step.key(), step.text("dimension"), step.number("number"));
+      case "closePool" -> Operation.closePool(step.key());
+      case "openPool" -> Operation.openPool(step.key());
+      case "deleteHolders" -> Operation.deleteHolders(step.key(), step.range());
+      case "allocate" ->
+          Operation.allocate(step.key(), step.value(), step.tenure(), step.demands());
+      case "reallocate" ->
+          step.json().has("prefix")
+              ? Operation.reallocate(step.key(), step.range(), step.demands())
+              : Operation.reallocate(step.key(), step.demands());
+      default -> throw new IllegalArgumentException(step.verb());
+    };
+  }
+
+  private static AllocationRequest demand(JsonNode json) {
+    List<Key> pools =
+        json.path("pools").valueStream().map(pool -> Key.of(pool.asString())).toList();
+    AllocationRequest demand =
+        switch (json.path("kind").asString("")) {
+          case "exclusive" -> Demand.exclusive(pools);
+          case "reserving" -> Demand.of(amounts(json), pools).reserving();
+          case "forced" -> Demand.of(amounts(json), pools).forced();
+          default -> Demand.of(amounts(json), pools);
+        };
+    return json.has("count") ? demand.distinct(json.path("count").asInt()) : demand;
+  }
+
+  private static Amounts amounts(JsonNode json) {
+    Map<String, Long> amounts = new HashMap<>();
+    json.path("amounts").forEachEntry((name, amount) -> amounts.put(name, amount.asLong()));
+    return Amounts.of(amounts);
+  }
+
+  private record SampleStep(JsonNode json) {
+    String text(String field) {
+      return json.path(field).asString();
+    }
+
+    long number(String field) {
+      return json.path(field).asLong();
+    }
+
+    String verb() {
+      return text("do");
+    }
+
+    Key key() {
+      return Key.of(text("key"));
+    }
+
+    Value value() {
+      return Value.of(text("value"));
+    }
+
+    KeyRange range() {
+      return KeyRange.prefix(text("prefix"));
+    }
+
+    Tenure tenure() {
+      if (json.has("lease")) {
+        return new Tenure.Leased(number("lease"));
+      }
+      return json.has("ttlMillis")
+          ? Tenure.limited(Duration.ofMillis(number("ttlMillis")))
+          : Tenure.forever();
+    }
+
+    AllocationRequest[] demands() {
+      return json.path("demands")
+          .valueStream()
+          .map(SampleTransactions::demand)
+          .toArray(AllocationRequest[]::new);
+    }
+  }
+}
