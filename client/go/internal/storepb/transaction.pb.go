@@ -2513,7 +2513,7 @@ type Reallocate struct {
 	// As in `Allocate`.
 	Demands []*Demand `protobuf:"bytes,1,rep,name=demands,proto3" json:"demands,omitempty"`
 	// Present: only the allocations from the pools in this range are replaced. The others stay, after the new ones, and need no
-	// right. It needs feature level 0.9.
+	// right. All candidates must be in this range. It needs feature level 0.9.
 	Replaced      *PoolRange `protobuf:"bytes,2,opt,name=replaced,proto3" json:"replaced,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
