@@ -3,7 +3,6 @@ package ordinal
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"time"
 )
@@ -13,6 +12,9 @@ const (
 	lostRacesMax    = 100
 	firstPlacePause = 50 * time.Millisecond
 	placePauseMax   = time.Second
+	// A call that had to try many machines pauses longer, so that it does not keep the store busy.
+	pausePerRefusal   = 20 * time.Millisecond
+	longPlacePauseMax = 10 * time.Second
 )
 
 type purpose int
@@ -53,15 +55,17 @@ type placeCall struct {
 	placement *Placement
 	err       error
 
-	state     callState
-	isChecked bool
-	reserved  []string // It has the machine that each task has reserved.
-	obstacles obstacles
-	lostRaces int
-	// retryAt is set if the store has refused something since the last pause that only a retry can detect.
-	retryAt time.Time
-	pause   time.Duration
-	refusal string // It is the store's last explanation.
+	state       callState
+	isChecked   bool
+	reserved    []string // It has the machine that each task has reserved.
+	isLeaseUsed bool     // Its present lease has had a reservation.
+	obstacles   obstacles
+	lostRaces   int
+	// retryAt is set if something is in the way whose end only a retry can detect.
+	retryAt  time.Time
+	pause    time.Duration
+	refusal  string // It is the store's last explanation.
+	unusable string // It says why some machines were of no use in the last plan.
 }
 
 func newPlaceCall(tasks []Task, options []PlaceOption, now time.Time) (*placeCall, error) {
@@ -118,8 +122,7 @@ func (c *placeCall) passTime(now time.Time) {
 	switch {
 	case c.state != waiting && c.state != paused || now.Before(c.due()):
 	case now.Before(c.deadline):
-		maps.DeleteFunc(c.obstacles.refused, func(_ taskOnMachine, lasts bool) bool { return !lasts })
-		clear(c.obstacles.takenNames)
+		c.obstacles.forgetTemporary()
 		c.pause = min(2*c.pause, placePauseMax)
 		c.retryAt, c.refusal, c.lostRaces, c.state = time.Time{}, "", 0, ready
 	case c.wait > 0:
@@ -130,10 +133,14 @@ func (c *placeCall) passTime(now time.Time) {
 }
 
 // checkReservation gives up a reservation that is gone, or on a machine that can no longer take its tasks.
-func (c *placeCall) checkReservation(machines *machines, isLeaseHeld bool) {
+// It reports whether the call keeps its lease. One that has had no reservation stays while the call tries on.
+func (c *placeCall) checkReservation(machines *machines, isLeaseHeld bool) (keepsLease bool) {
 	if slices.ContainsFunc(c.reserved, func(key string) bool { return !isLeaseHeld || !machines.get(key).keepsReservation() }) {
 		c.reserved, c.state = nil, ready
 	}
+	keepsLease = c.reserved != nil || isLeaseHeld && c.state == ready && !c.isLeaseUsed
+	c.isLeaseUsed = c.isLeaseUsed && keepsLease
+	return keepsLease
 }
 
 // plan returns what to send next, or nil if the call waits or is over.
@@ -143,10 +150,10 @@ func (c *placeCall) plan(chooser chooser, improved []string, now time.Time) *pla
 		return &placeAttempt{confirming, mapped(c.reserved, func(key string) []string { return []string{key} })}
 	}
 	mayReserve := c.reservation != nil && c.reserved == nil && now.Before(c.deadline)
-	if c.state != ready && (c.state != waiting || !chooser.hasChance(c.tasks, improved, mayReserve)) {
+	if c.state != ready && (c.state != waiting || !c.hasChance(chooser, improved, mayReserve)) {
 		return nil
 	}
-	if fitting := chooser.choose(c.tasks, c.obstacles, false); fitting != nil {
+	if fitting := chooser.toPlace(c.tasks, c.obstacles, c.reserved); fitting != nil {
 		return &placeAttempt{placing, fitting}
 	}
 	if !c.isChecked {
@@ -154,7 +161,7 @@ func (c *placeCall) plan(chooser chooser, improved []string, now time.Time) *pla
 		return nil
 	}
 	if mayReserve {
-		if reservable := chooser.choose(c.tasks, c.obstacles, true); reservable != nil {
+		if reservable := chooser.choose(c.tasks, c.obstacles, reserve); reservable != nil {
 			return &placeAttempt{reserving, reservable}
 		}
 	}
@@ -162,16 +169,24 @@ func (c *placeCall) plan(chooser chooser, improved []string, now time.Time) *pla
 	return nil
 }
 
+func (c *placeCall) hasChance(chooser chooser, improved []string, mayReserve bool) bool {
+	if c.reserved != nil {
+		return len(improved) > 0 // Its own reservation makes a machine look full.
+	}
+	return chooser.hasChance(c.tasks, improved, mayReserve)
+}
+
 func (c *placeCall) awaitCapacity(chooser chooser, now time.Time) {
-	switch never := chooser.whyNever(c.tasks, c.obstacles); {
+	c.unusable = chooser.unusable()
+	switch never := neverOnMachines(c.tasks, chooser.pools, c.obstacles); {
 	case never != "" && c.refusal != "":
 		c.fail(errorOf(ErrNeverFits, "never fits: %s; %s", never, c.refusal))
 	case never != "":
 		c.fail(errorOf(ErrNeverFits, "never fits: %s", never))
 	case c.wait == 0 && len(chooser.plans) > 0:
 		c.state = ready // The store may refuse what earlier calls have planned.
-	case slices.ContainsFunc(c.tasks, func(t task) bool { return t.OnMachine != nil }):
-		c.retryLater(waiting, now) // The obstacle may also be a name that another call has only planned to take.
+	case len(c.tasks) > 1 || c.tasks[0].OnMachine != nil:
+		c.retryLater(waiting, now) // Other choices may suit a gang, and no watch shows the demands that depend on a machine.
 	default:
 		c.state = waiting
 	}
@@ -180,6 +195,7 @@ func (c *placeCall) awaitCapacity(chooser chooser, now time.Time) {
 func (c *placeCall) accepted(attempt *placeAttempt, committed Committed) {
 	if attempt.purpose == reserving {
 		c.reserved, c.refusal, c.lostRaces, c.state = attempt.firstChoices(), "", 0, ready
+		c.isLeaseUsed = true
 		return
 	}
 	c.placement = &Placement{Machine: committed.PoolOf(c.tasks[0].Key), Pools: map[string][]string{}, Order: committed.Order}
@@ -188,12 +204,9 @@ func (c *placeCall) accepted(attempt *placeAttempt, committed Committed) {
 	}
 }
 
-// refused takes nil if the store has not said why. It has decided at the order ID.
+// refused takes the order ID at which the store has decided.
 func (c *placeCall) refused(attempt *placeAttempt, refusal *Refusal, order OrderID, now time.Time) {
-	if c.state = ready; refusal == nil {
-		return
-	}
-	c.refusal = refusal.String()
+	c.state, c.refusal = ready, refusal.String()
 	keys := mapped(c.tasks, func(t task) string { return t.Key })
 	rows := keys
 	if attempt.purpose == reserving {
@@ -204,12 +217,17 @@ func (c *placeCall) refused(attempt *placeAttempt, refusal *Refusal, order Order
 		c.learn(attempt, slices.Index(rows, refusal.Unmet.Row), refusal, now)
 	case refusal.Kind == GuardFailed && slices.Contains(keys, refusal.Key):
 		c.failAsExisting(refusal.Key)
-	case attempt.purpose == reserving && (slices.Contains(rows, refusal.Key) || refusal.Kind == LeaseEnded || refusal.Kind == LeaseFull):
+	case attempt.purpose == reserving && (slices.Contains(rows, refusal.Key) || c.concernsOwnLease(refusal)):
 		// A competitor has reserved for the same task, or the reservation's own lease is the problem.
 		c.retryLater(paused, now)
 	default:
 		c.fail(&RefusedError{Refusals: []Refusal{*refusal}, Order: order})
 	}
+}
+
+func (c *placeCall) concernsOwnLease(refusal *Refusal) bool {
+	isGuarded := slices.ContainsFunc(c.tasks, func(t task) bool { return t.Writes.requiresLease(refusal.Lease) })
+	return refusal.Kind == LeaseFull || refusal.Kind == LeaseEnded && !isGuarded
 }
 
 // learn takes the unmet demand of a task. Its demands are that for the machine, those of Also, and those of OnMachine.
@@ -223,25 +241,21 @@ func (c *placeCall) learn(attempt *placeAttempt, index int, refusal *Refusal, no
 			c.retryLater(paused, now)
 		}
 	case unmet.Demand > len(task.Also):
-		if c.obstacles.refused == nil {
-			c.obstacles = obstacles{map[taskOnMachine]bool{}, map[string]bool{}}
-		}
-		for _, machine := range attempt.candidates[index] {
-			c.obstacles.refused[taskOnMachine{task.Key, machine}] = unmet.NeverFits()
-		}
-		if refusal.Kind == PoolExhausted && refusal.Dimension == "" {
-			c.obstacles.takenNames[refusal.Key] = true
-		}
+		c.obstacles.add(task.Key, attempt.candidates[index], refusal)
 	case unmet.NeverFits():
 		c.fail(errorOf(ErrNeverFits, "never fits: %s", c.refusal))
 	default:
+		if never := neverInSharedPool(c.tasks, refusal); never != "" {
+			c.fail(errorOf(ErrNeverFits, "never fits: %s", never))
+		}
 		c.retryLater(paused, now)
 	}
 }
 
 func (c *placeCall) retryLater(state callState, now time.Time) {
 	if c.state = state; c.retryAt.IsZero() {
-		c.retryAt = now.Add(c.pause)
+		forEffort := min(time.Duration(c.obstacles.refusals)*pausePerRefusal, longPlacePauseMax)
+		c.retryAt = now.Add(max(c.pause, forEffort))
 	}
 }
 
@@ -250,7 +264,7 @@ func (c *placeCall) failAsExisting(key string) { c.fail(errorOf(ErrExists, "%s e
 func (c *placeCall) failAsFull() {
 	shortage := fmt.Sprintf("no machine has %s free for %s", c.tasks[0].size, c.tasks[0].Key)
 	if len(c.tasks) > 1 {
-		shortage = fmt.Sprintf("the machines lack free capacity for all %d tasks", len(c.tasks))
+		shortage = fmt.Sprintf("the machines lack free capacity or names for all %d tasks", len(c.tasks))
 	}
-	c.fail(errorOf(ErrNoCapacity, "does not fit now: %s", cmp.Or(c.refusal, shortage)))
+	c.fail(errorOf(ErrNoCapacity, "does not fit now: %s", cmp.Or(c.refusal, shortage+c.unusable)))
 }

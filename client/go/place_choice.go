@@ -1,7 +1,7 @@
 package ordinal
 
 import (
-	"fmt"
+	"maps"
 	"slices"
 )
 
@@ -13,6 +13,28 @@ type obstacles struct {
 	// It is true if the machine's other pools are missing or too small, so that the obstacle lasts.
 	refused    map[taskOnMachine]bool
 	takenNames map[string]bool
+	refusals   int // It counts those since forgetTemporary.
+}
+
+// add notes that a task was refused on some machines.
+func (o *obstacles) add(task string, machines []string, refusal *Refusal) {
+	if o.refused == nil {
+		o.refused, o.takenNames = map[taskOnMachine]bool{}, map[string]bool{}
+	}
+	o.refusals++
+	for _, machine := range machines {
+		o.refused[taskOnMachine{task, machine}] = refusal.Unmet.NeverFits()
+	}
+	if refusal.Kind == PoolExhausted && refusal.Dimension == "" {
+		o.takenNames[refusal.Key] = true
+	}
+}
+
+// forgetTemporary forgets the obstacles that other tasks cause, because those may have ended.
+func (o *obstacles) forgetTemporary() {
+	maps.DeleteFunc(o.refused, func(_ taskOnMachine, lasts bool) bool { return !lasts })
+	clear(o.takenNames)
+	o.refusals = 0
 }
 
 type taskOnMachine struct{ task, machine string }
@@ -23,10 +45,36 @@ type chooser struct {
 	random func(n int) int
 }
 
-// choose returns for each task the machines on which it fits, or one to reserve. It returns nil if a task has none.
-func (c chooser) choose(tasks []task, known obstacles, reserves bool) [][]string {
+// A goal says which machines a task can use, and in which order.
+type goal int
+
+const (
+	prefer  goal = iota // Those on which it fits, by its own rank.
+	pack                // Those on which it fits, the tightest first.
+	reserve             // Those that it can reserve, the closest to fitting first.
+)
+
+// toPlace returns for each task the machines on which it fits, or nil if a task has none.
+// The reservations on the machines in reserved are these tasks' own, and end with the placement.
+func (c chooser) toPlace(tasks []task, known obstacles, reserved []string) [][]string {
+	earlierPlans := len(c.plans)
+	for _, machine := range reserved {
+		c.planEndOfReservation(machine)
+	}
+	chosen := c.choose(tasks, known, prefer)
+	if chosen == nil && len(tasks) > 1 {
+		chosen = c.choose(tasks, known, pack)
+	}
+	if chosen == nil {
+		c.forgetPlansAfter(earlierPlans)
+	}
+	return chosen
+}
+
+// choose returns the candidates of each task, or nil if a task has none.
+func (c chooser) choose(tasks []task, known obstacles, goal goal) [][]string {
 	wanted := candidatesMax
-	if len(tasks) > 1 || reserves {
+	if len(tasks) > 1 || goal == reserve {
 		wanted = 1 // In a gang, a task's second choice could take the machine of a later task.
 	}
 	earlierPlans := len(c.plans)
@@ -34,12 +82,15 @@ func (c chooser) choose(tasks []task, known obstacles, reserves bool) [][]string
 	for index := range tasks {
 		task := &tasks[index]
 		isSuitable, rank := func(pool Pool) bool { return pool.hasFree(task.size) }, task.Rank
-		if reserves {
+		switch goal {
+		case pack:
+			rank = func(pool Pool) float64 { return -pool.missingShare(task.size) }
+		case reserve:
 			isSuitable = func(pool Pool) bool {
 				isOwn := slices.ContainsFunc(chosen, func(own []string) bool { return own[0] == pool.Key() })
 				return (isOwn || !pool.IsReserved()) && pool.canReserve(task.size)
 			}
-			rank = func(pool Pool) float64 { return pool.missingShare(task.size) }
+			rank = func(pool Pool) float64 { return max(0, pool.missingShare(task.size)) }
 		}
 		best := c.best(task, known, wanted, isSuitable, rank)
 		if len(best) == 0 {
@@ -47,7 +98,7 @@ func (c chooser) choose(tasks []task, known obstacles, reserves bool) [][]string
 			return nil
 		}
 		names, _ := c.freeNames(task, c.pools[best[0].index].Key(), known)
-		c.plan(best[0].index, task.size, names, reserves)
+		c.plan(best[0].index, task.size, names, goal == reserve)
 		chosen = append(chosen, mapped(best, func(each candidate) string { return c.pools[each.index].Key() }))
 	}
 	return chosen
@@ -92,10 +143,7 @@ func (c chooser) isUnhindered(task *task, machine string, known obstacles) bool 
 
 // freeNames returns the exclusive names that the task would take on a machine, if enough seem to be free.
 func (c chooser) freeNames(task *task, machine string, known obstacles) (names []string, ok bool) {
-	for _, demand := range task.demandsOn(machine) {
-		if demand.Kind != Exclusive {
-			continue
-		}
+	for _, demand := range task.namesOn(machine) {
 		enough := len(names) + demand.count()
 		for _, name := range demand.Pools {
 			if len(names) < enough && !c.plannedNames[name] && !known.takenNames[name] && !slices.Contains(names, name) {
@@ -120,40 +168,4 @@ func (c chooser) hasChance(tasks []task, keys []string, mayReserve bool) bool {
 		}
 	}
 	return false
-}
-
-// whyNever says why the tasks would not fit even on empty machines, or returns "" unless that is certain.
-// It counts how many tasks of each size the machines could hold, which is exact for a gang of equal tasks.
-func (c chooser) whyNever(tasks []task, known obstacles) string {
-	for index, sample := range tasks {
-		if slices.ContainsFunc(tasks[:index], func(earlier task) bool { return slices.Equal(earlier.size, sample.size) }) {
-			continue
-		}
-		large := slices.DeleteFunc(slices.Clone(tasks), func(other task) bool {
-			return slices.ContainsFunc(sample.size, func(each term) bool { return other.Size[each.dimension] < each.amount })
-		})
-		if places := c.placesFor(large, sample.size, known); places < int64(len(large)) {
-			return fmt.Sprintf("%s needs %s; the %d watched machines have capacity for %d of %d such tasks",
-				sample.Key, sample.size, len(c.pools), places, len(large))
-		}
-	}
-	return ""
-}
-
-// placesFor stops counting when all tasks have a place.
-func (c chooser) placesFor(tasks []task, size terms, known obstacles) (places int64) {
-	for _, pool := range c.pools {
-		mayUse := func(t task) bool { return t.allows(pool.Key()) && !known.refused[taskOnMachine{t.Key, pool.Key()}] }
-		if !slices.ContainsFunc(tasks, mayUse) {
-			continue
-		}
-		fitting := int64(len(tasks))
-		for _, each := range size {
-			fitting = min(fitting, pool.Capacity(each.dimension)/each.amount)
-		}
-		if places += fitting; places >= int64(len(tasks)) {
-			break
-		}
-	}
-	return places
 }

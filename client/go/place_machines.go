@@ -1,6 +1,9 @@
 package ordinal
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // machines are the pools of a view, plus the amounts and names that the next transaction is planned to take.
 type machines struct {
@@ -43,6 +46,23 @@ func (m *machines) get(key string) Pool {
 	return pool
 }
 
+// unusable says, for a message, how many machines are closed or reserved. It returns "" if none is.
+func (m *machines) unusable() string {
+	closed, reserved := 0, 0
+	for _, pool := range m.pools {
+		if pool.IsClosed() {
+			closed++
+		}
+		if pool.IsReserved() {
+			reserved++
+		}
+	}
+	if closed+reserved == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" (machines: %d, closed: %d, reserved: %d)", len(m.pools), closed, reserved)
+}
+
 // takeImproved returns and forgets the machines on which a waiting task may have got a chance.
 func (m *machines) takeImproved() []string {
 	improved := make([]string, 0, len(m.improved))
@@ -66,6 +86,12 @@ func (m *machines) plan(index int, size terms, names []string, reserves bool) {
 	for _, name := range names {
 		m.plannedNames[name] = true
 	}
+}
+
+func (m *machines) planEndOfReservation(machine string) {
+	index, _ := findPool(m.pools, machine)
+	m.plans = append(m.plans, plan{index: index, before: m.pools[index]})
+	m.pools[index] = m.pools[index].withoutReservation()
 }
 
 func (m *machines) forgetPlansAfter(count int) {
@@ -110,6 +136,16 @@ func (p Pool) with(size terms, reserves bool) Pool {
 	return p
 }
 
+func (p Pool) withoutReservation() Pool {
+	shape := *p.shape
+	p.used = slices.Clone(p.used)
+	for index, reserved := range shape.reserved {
+		p.used[index] -= reserved
+	}
+	shape.reserved, p.shape = nil, &shape
+	return p
+}
+
 func (p Pool) hasFree(size terms) bool {
 	for _, each := range size {
 		if each.amount > p.Free(each.dimension) {
@@ -135,8 +171,9 @@ func (p Pool) keepsReservation() bool {
 	return p.IsReserved() && !p.IsClosed() && !slices.ContainsFunc(p.shape.dimensions, exceeds)
 }
 
-// missingShare returns the largest share of a dimension that the pool's tasks would have to free.
-func (p Pool) missingShare(size terms) (share float64) {
+// missingShare returns the largest share of a dimension that is missing. It is negative if there is capacity to spare.
+func (p Pool) missingShare(size terms) float64 {
+	share := -1.0
 	for _, each := range size {
 		share = max(share, float64(each.amount-p.Free(each.dimension))/float64(p.Capacity(each.dimension)))
 	}

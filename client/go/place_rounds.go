@@ -60,11 +60,10 @@ func (r *rounds) round(ctx context.Context) error {
 		return err
 	}
 	r.chooser.follow(view)
+	deadline := time.Now().Add(reservationTTL)
 	for _, ticket := range r.tickets {
-		if ticket.lease != nil {
-			if ticket.call.checkReservation(r.chooser.machines, ticket.lease.IsHeld()); ticket.call.reserved == nil {
-				r.release(ctx, ticket)
-			}
+		if ticket.lease != nil && !ticket.call.checkReservation(r.chooser.machines, ticket.lease.IsHeld()) {
+			r.release(ctx, ticket, deadline)
 		}
 		ticket.call.passTime(time.Now())
 	}
@@ -134,7 +133,7 @@ func (r *rounds) plan(ctx context.Context) (batch []batchEntry, err error) {
 }
 
 func (r *rounds) prepare(ctx context.Context, entry *batchEntry) (err error) {
-	if entry.attempt.purpose == reserving {
+	if entry.attempt.purpose == reserving && entry.lease == nil {
 		if entry.lease, err = r.client.GrantLease(ctx, reservationTTL); err != nil {
 			return err
 		}
@@ -150,6 +149,10 @@ func (r *rounds) commit(ctx context.Context, batch []batchEntry) OrderID {
 		return 0
 	}
 	txn := &pb.Transaction{Policy: pb.Policy_INCREMENTAL.Enum(), Groups: mapped(batch, func(entry batchEntry) *pb.Group { return entry.group })}
+	if len(batch) > refusalsMax {
+		// An error explains only some groups, but a commit all. So a large batch begins with a group that cannot fail.
+		txn.Groups = slices.Insert(txn.Groups, 0, &pb.Group{Alternatives: []*pb.Alternative{{}}})
+	}
 	committed, err := r.client.sessions.commit(ctx, txn, len(batch))
 	if err != nil {
 		return r.failed(ctx, batch, err)
@@ -172,13 +175,9 @@ func (r *rounds) failed(ctx context.Context, batch []batchEntry, err error) Orde
 			entry.unplaced()
 		}
 	}
-	if refused := (*RefusedError)(nil); errors.As(err, &refused) && len(refused.Refusals) == min(len(batch), refusalsMax) {
+	if refused := (*RefusedError)(nil); errors.As(err, &refused) && len(refused.Refusals) == len(batch) {
 		for index, entry := range batch {
-			var refusal *Refusal
-			if index < len(refused.Refusals) {
-				refusal = &refused.Refusals[index]
-			}
-			entry.call.refused(entry.attempt, refusal, refused.Order, time.Now())
+			entry.call.refused(entry.attempt, &refused.Refusals[index], refused.Order, time.Now())
 		}
 		return refused.Order
 	}
@@ -221,9 +220,10 @@ func (r *rounds) check(ctx context.Context, tickets []*ticket) (OrderID, error) 
 	}
 }
 
-func (r *rounds) release(ctx context.Context, ticket *ticket) {
+// release takes a deadline that several calls share, so that an outage delays them only once.
+func (r *rounds) release(ctx context.Context, ticket *ticket, deadline time.Time) {
 	if ticket.lease != nil {
-		ctx, cancel := context.WithTimeout(ctx, reservationTTL)
+		ctx, cancel := context.WithDeadline(ctx, deadline)
 		defer cancel()
 		_ = ticket.lease.Revoke(ctx) // After an error, it expires.
 		ticket.lease = nil
@@ -238,11 +238,12 @@ func (r *rounds) failAll(ctx context.Context, err error) {
 }
 
 func (r *rounds) deliverFinished(ctx context.Context) {
+	deadline := time.Now().Add(reservationTTL)
 	r.tickets = slices.DeleteFunc(r.tickets, func(ticket *ticket) bool {
 		if !ticket.isOver() {
 			return false
 		}
-		r.release(ctx, ticket)
+		r.release(ctx, ticket, deadline)
 		r.placer.deliver(ticket)
 		return true
 	})

@@ -59,7 +59,9 @@ func (p *Placer) Place(ctx context.Context, task Task, options ...PlaceOption) (
 }
 
 // PlaceGang is like [Placer.Place], but places all tasks in one transaction, or none.
-// It never revises a choice, so list the largest task first.
+//
+// It chooses their machines in the order of the list, by their ranks or else as tightly as it can. It does not try
+// every combination, so list the largest task first.
 func (p *Placer) PlaceGang(ctx context.Context, tasks []Task, options ...PlaceOption) (Placement, error) {
 	call, err := newPlaceCall(tasks, options, time.Now())
 	if err != nil {

@@ -14,6 +14,17 @@ import (
 
 func task(key string, cpus int64) ordinal.Task { return ordinal.Task{Key: key, Size: cpu(cpus)} }
 
+func taskOn(machine, key string, cpus int64) ordinal.Task {
+	return ordinal.Task{Key: key, Size: cpu(cpus), Where: func(each string) bool { return each == machine }}
+}
+
+func says(t *testing.T, err, want error, text string) {
+	t.Helper()
+	if !errors.Is(err, want) || !strings.Contains(err.Error(), text) {
+		t.Errorf("got the error %v, want %v with %q", err, want, text)
+	}
+}
+
 // placerOn returns a placer for machines with four CPUs each.
 func placerOn(t *testing.T, machines ...string) (context.Context, *ordinal.Client, *ordinal.Placer) {
 	ctx, client := connect(t)
@@ -46,10 +57,124 @@ func TestAPlacerSaysWhyItHasNotPlaced(t *testing.T) {
 	equal(t, keysOf(client.Scan(ctx, ordinal.Prefix("task/"))), "task/1")
 }
 
+func TestAnErrorNamesTheBottleneck(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1", "node/2")
+	createPools(t, client, 6, "quota")
+	must(commit(t, client, func(tx *ordinal.Txn) { tx.ClosePool("node/1") }))
+	charge := ordinal.Demand{Amounts: cpu(4), Pools: []string{"quota"}}
+	rack := ordinal.Demand{Kind: ordinal.Exclusive, Pools: []string{"rack"}}
+	pair := func(each ordinal.Task) []ordinal.Task {
+		first, second := each, each
+		first.Key, second.Key = "task/1", "task/2"
+		return []ordinal.Task{first, second}
+	}
+	names := func(machine string) []ordinal.Demand {
+		return []ordinal.Demand{{Kind: ordinal.Exclusive, Pools: []string{"port/" + machine}}, rack}
+	}
+	noNames := func(string) []ordinal.Demand { return []ordinal.Demand{{Kind: ordinal.Exclusive}} }
+	for text, tasks := range map[string][]ordinal.Task{
+		"the demands on quota exceed its capacity of 6 cpu":  pair(ordinal.Task{Size: cpu(1), Also: []ordinal.Demand{charge}}),
+		"2 different names are needed":                       pair(ordinal.Task{Size: cpu(1), Also: []ordinal.Demand{rack}}),
+		"the demands list only 1, such as rack":              pair(ordinal.Task{Size: cpu(1), OnMachine: names}),
+		"the demands list none":                              pair(ordinal.Task{Size: cpu(1), OnMachine: noNames}),
+		"3 tasks need at least cpu=3 each":                   {task("task/1", 4), task("task/2", 3), task("task/3", 3)},
+		"the eligible machines (1 of 2) have capacity for 0": {taskOn("node/2", "task/1", 5)},
+		"no machine has any cpus":                            {{Key: "task/1", Size: ordinal.Amounts{"cpus": 1}}},
+	} {
+		err := errorOf(placer.PlaceGang(ctx, tasks, ordinal.WaitUpTo(patience)))
+		says(t, err, ordinal.ErrNeverFits, text)
+	}
+	err := errorOf(placer.Place(ctx, taskOn("node/1", "task/1", 1)))
+	says(t, err, ordinal.ErrNoCapacity, "(machines: 2, closed: 1, reserved: 0)")
+	elsewhere := must(client.Placer(ctx, "host/"))
+	says(t, errorOf(elsewhere.Place(ctx, task("task/1", 1))), ordinal.ErrNeverFits, "prefixes have no pool")
+}
+
+func TestWritesCommitWithThePlacement(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(client.Put(ctx, "queue/1", nil))
+	queued := task("task/1", 5)
+	queued.Writes = new(ordinal.Writes)
+	queued.Writes.Delete("queue/1")
+	is(t, errorOf(placer.Place(ctx, queued)), ordinal.ErrNeverFits)
+	equal(t, must(client.Get(ctx, "queue/1")).Exists(), true)
+	queued.Size = cpu(1)
+	must(placer.Place(ctx, queued))
+	equal(t, must(client.Get(ctx, "queue/1")).Exists(), false)
+}
+
+func TestEachOfManyRefusedCallsGetsItsAnswerFromOneAttempt(t *testing.T) {
+	ctx, _, placer := placerOn(t, "node/1")
+	for _, count := range []int{16, 17, 128} {
+		// The first call holds up the placer until all the others have arrived, so that these share a round.
+		holding := make(chan struct{})
+		holder := task(fmt.Sprint("task/holder-", count), 0)
+		holder.Where = func(string) bool {
+			close(holding)
+			eventually(func() bool { return placer.Pending() > count })
+			return true
+		}
+		held := inBackground(func() (ordinal.Placement, error) { return placer.Place(ctx, holder) })
+		<-holding
+		var attempts atomic.Int32
+		inParallel(count, func(index int) {
+			doomed, job := task(fmt.Sprint("task/", index), 0), fmt.Sprintf("job/%d.", index)
+			doomed.ValueOn = func(string) []byte { attempts.Add(1); return nil }
+			doomed.Writes = new(ordinal.Writes)
+			doomed.Writes.RequireExists(job)
+			says(t, errorOf(placer.Place(ctx, doomed)), ordinal.ErrRefused, job)
+		})
+		is(t, <-held, nil)
+		equal(t, int(attempts.Load()), count)
+	}
+}
+
+func TestAGangIsPackedTightlyIfItsRanksFindNoPlace(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/small")
+	createPools(t, client, 6, "node/large")
+	spread := task("task/1", 4)
+	spread.Rank = func(machine ordinal.Pool) float64 { return -float64(machine.Free("cpu")) }
+	equal(t, must(placer.PlaceGang(ctx, []ordinal.Task{spread, task("task/2", 3), task("task/3", 3)})).Machine, "node/small")
+}
+
+func TestAGangCombinesAReservedMachineWithOneThatBecomesFree(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1", "node/2", "node/3")
+	must(placer.PlaceGang(ctx, []ordinal.Task{taskOn("node/1", "task/a", 2), taskOn("node/2", "task/b", 2), taskOn("node/3", "task/c", 3)}))
+	gang := inBackground(func() (ordinal.Placement, error) {
+		tasks := []ordinal.Task{task("task/1", 4), task("task/2", 4)}
+		return placer.PlaceGang(ctx, tasks, ordinal.WaitUpTo(patience), ordinal.ReserveUnder("reservation/"))
+	})
+	eventually(func() bool { return must(client.Get(ctx, "node/1")).Pool.IsReserved() })
+	must(client.Delete(ctx, "task/a"))
+	must(client.Delete(ctx, "task/c"))
+	is(t, <-gang, nil)
+	equal(t, must(client.Get(ctx, "node/2")).Pool.String(), "cpu=2/4 allocations=1")
+	equal(t, keysOf(client.Scan(ctx, ordinal.Prefix("reservation/"))), "")
+}
+
+func TestAnEndedLeaseInAGuardRefusesAReservation(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(placer.Place(ctx, task("task/1", 4)))
+	lease := must(client.GrantLease(ctx, patience))
+	check(lease.Revoke(ctx))
+	fenced := task("task/2", 4)
+	fenced.Writes = new(ordinal.Writes)
+	fenced.Writes.RequireLease(lease.ID())
+	is(t, errorOf(placer.Place(ctx, fenced, ordinal.WaitUpTo(patience), ordinal.ReserveUnder("reservation/"))), ordinal.ErrRefused)
+}
+
+func TestAMoveRefusesCandidatesOutsideItsRange(t *testing.T) {
+	ctx, client, placer := placerOn(t, "node/1")
+	must(placer.Place(ctx, task("task/1", 1)))
+	_, err := commit(t, client, func(tx *ordinal.Txn) {
+		tx.ReallocateIn("task/1", ordinal.Prefix("host/"), []ordinal.Demand{{Amounts: cpu(1), Pools: []string{"node/1"}}})
+	})
+	is(t, err, ordinal.ErrInvalid)
+}
+
 func TestRankAndWhereChooseTheMachine(t *testing.T) {
 	ctx, _, placer := placerOn(t, "node/1", "node/2", "node/3")
-	pinned, packed := task("task/1", 1), task("task/2", 1)
-	pinned.Where = func(machine string) bool { return machine == "node/2" }
+	pinned, packed := taskOn("node/2", "task/1", 1), task("task/2", 1)
 	packed.Rank = func(machine ordinal.Pool) float64 { return float64(machine.Free("cpu")) }
 	equal(t, must(placer.Place(ctx, pinned)).Machine, "node/2")
 	equal(t, must(placer.Place(ctx, packed)).Machine, "node/2")

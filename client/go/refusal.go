@@ -39,6 +39,8 @@ type Refusal struct {
 	Unmet *UnmetDemand
 	// Holders has up to three of the rows that keep a pool in use.
 	Holders []string
+	// Lease is the lease that has ended or is full.
+	Lease LeaseID
 
 	text string
 }
@@ -70,6 +72,7 @@ func decodeRefusal(from *pb.Refusal) Refusal {
 		Present:   from.GetPresent(),
 		Shortfall: int64(from.GetShortfall()),
 		Holders:   toStrings(from.GetHolders()),
+		Lease:     LeaseID(from.GetLease()),
 		text:      from.GetText(),
 	}
 	if problem := from.GetPoolProblem(); problem != pb.PoolProblem_POOL_PROBLEM_UNSPECIFIED {

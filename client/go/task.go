@@ -122,6 +122,15 @@ func (t *task) demandsOn(machine string) []Demand {
 	return t.OnMachine(machine)
 }
 
+func (t *task) namesOn(machine string) (names []Demand) {
+	for _, demand := range t.demandsOn(machine) {
+		if demand.Kind == Exclusive {
+			names = append(names, demand)
+		}
+	}
+	return names
+}
+
 func (t *task) valueOn(machine string) []byte {
 	if t.ValueOn == nil {
 		return t.Value

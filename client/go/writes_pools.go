@@ -18,7 +18,7 @@ func (w *Writes) Reallocate(key string, demands []Demand) {
 }
 
 // ReallocateIn is like [Writes.Reallocate], but frees only the allocations from the pools of a range.
-// The others follow the new ones, and need no right.
+// The others follow the new ones, and need no right. A candidate outside the range makes the transaction invalid.
 func (w *Writes) ReallocateIn(key string, pools Range, demands []Demand) {
 	replaced := &pb.PoolRange{Start: []byte(pools.first()), End: []byte(pools.End)}
 	w.write(key).Kind = &pb.Operation_Reallocate{Reallocate: &pb.Reallocate{Demands: w.demands(demands), Replaced: replaced}}
