@@ -23,10 +23,11 @@ func told(committed ordinal.Committed, err error) object {
 	for index, group := range committed.Groups {
 		ways[index] = group.Alternative
 	}
-	if committed.Placements == nil {
-		committed.Placements = map[string][]string{}
+	placements := map[string][]string{}
+	for row, pools := range committed.Placements {
+		placements[row] = append([]string{}, pools...) // JSON would write a nil list as null.
 	}
-	return object{"type": "Committed", "order": committed.Order, "ways": ways, "placements": committed.Placements}
+	return object{"type": "Committed", "order": committed.Order, "ways": ways, "placements": placements}
 }
 
 func seenRecord(record ordinal.Record) object {

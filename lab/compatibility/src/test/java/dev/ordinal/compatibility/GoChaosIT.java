@@ -44,7 +44,8 @@ class GoChaosIT {
   @Test
   void aRetryWithANewSequenceNumberIsFound() throws Exception {
     Program.run(0, Go.of(Go.MODULE, "./build-driver", driver(), "testdata/new-sequence.diff"));
-    assertThat(chaos(1, "--seconds=40 --faults=" + CRASHES)).contains("twice");
+    assertThat(chaos(1, "--seconds=40 --faults=" + CRASHES))
+        .containsPattern("a transaction takes effect at most once .* FAILED");
   }
 
   private String driver() {
