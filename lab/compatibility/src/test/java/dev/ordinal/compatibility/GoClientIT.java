@@ -74,6 +74,17 @@ class GoClientIT {
     assertThat(LabScript.run("client/go/measure", "start-up")).contains("a read over TLS");
   }
 
+  @Test
+  @Tag("long")
+  @Tag("heavy")
+  void itsSchedulersAreMeasuredBesideThoseInJava() throws Exception {
+    Path trace = Page.PROJECT.resolve("examples/replay");
+    Files.copy(trace.resolve("nodes.csv"), folder.resolve("openb_node_list_all_node.csv"));
+    Files.copy(trace.resolve("pods.csv"), folder.resolve("openb_pod_list_default.csv"));
+    String command = "PAIRS=1 WARM_UP=1 WINDOW=1 client/go/measure rate \"$0\"";
+    assertThat(LabScript.run("-c", command, folder.toString())).contains("Go relative to Java");
+  }
+
   private LocalCluster start(int replicas) throws IOException, InterruptedException {
     LocalCluster.Layout layout = LocalCluster.Layout.onFreePorts(folder, replicas);
     return LocalCluster.start(Ordinal.launcher(), layout, false);
