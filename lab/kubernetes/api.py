@@ -1,4 +1,4 @@
-"""A small client of the API server. The scripts pass the folder of the run and the port in KUBE_WORK and KUBE_PORT."""
+"""A small client of the API server. The scripts pass the run's folder in KUBE_WORK, and the address in KUBE_HOST and KUBE_PORT."""
 
 import http.client
 import json
@@ -11,6 +11,7 @@ import time
 import urllib.parse
 
 WORK, PORT = pathlib.Path(os.environ["KUBE_WORK"]), int(os.environ["KUBE_PORT"])
+HOST = os.environ.get("KUBE_HOST", "127.0.0.1")
 TLS = ssl.create_default_context(cafile=WORK / "certificate.pem")
 TOKEN = (WORK / "tokens.csv").read_text().split(",")[0]
 CORE = "/api/v1/namespaces/test"
@@ -46,7 +47,7 @@ def until(what, condition, seconds=90, pause=0.25):
 
 
 def connect(seconds=70):
-    return http.client.HTTPSConnection("127.0.0.1", PORT, context=TLS, timeout=seconds)
+    return http.client.HTTPSConnection(HOST, PORT, context=TLS, timeout=seconds)
 
 
 def send(connection, method, path, body, query):

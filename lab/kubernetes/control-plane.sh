@@ -83,7 +83,9 @@ apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 clientConnection: {kubeconfig: "$work/kubeconfig", qps: 5000, burst: 5000}
 leaderElection: {leaderElect: false}
-profiles: [{schedulerName: scheduler-$i}]
+profiles:
+  - schedulerName: scheduler-$i
+    pluginConfig: [{name: NodeResourcesFit, args: {ignoredResourceGroups: [unlisted.example.com]}}]
 END
     start_scheduler "scheduler-$i" --config="$work/scheduler-$i.yaml"
   done

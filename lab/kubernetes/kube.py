@@ -8,6 +8,7 @@ import large
 import placement
 import webhook
 import webhook_cases
+import webhook_kubelets
 import webhook_shapes
 import webhook_stream
 
@@ -29,6 +30,7 @@ VERBS = {
     "outage": webhook_cases.outage,
     "recovered": webhook_cases.recovered,
     "without-store": webhook_cases.without_store,
+    "with-kubelets": webhook_kubelets.run,
     "shapes": webhook_shapes.shapes,
     "stream": webhook_stream.stream,
     "progress": webhook_stream.progress,

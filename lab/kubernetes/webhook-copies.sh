@@ -1,10 +1,10 @@
 # Starts and stops copies of the webhook, and the store of their pools. Sourced after control-plane.sh.
 # That store has the ports of stores.sh plus 20. Copy N listens on PORT+4N-1, and serves its metrics on PORT+4N+1.
-pools_endpoints='' pools_tls='' webhook_options=()
+pools_members=3 pools_endpoints='' pools_tls='' webhook_options=()
 
 # on_pools COMMAND...: runs a function of stores.sh on this store, and not on that of Kubernetes.
 on_pools() {
-  local PORT=$((PORT + 20)) work=$work/pools store_name=pools MEMBERS=3 start_member=start_replica endpoints=$pools_endpoints
+  local PORT=$((PORT + 20)) work=$work/pools store_name=pools MEMBERS=$pools_members start_member=start_replica endpoints=$pools_endpoints
   local profile=small memory=512m scheme=http server_options=("${server_options[@]}")
   # These replicas share the cores with Kubernetes for a minute or two, in which the optimising compiler does not pay.
   local -x ORDINAL_BRIEF=1
@@ -39,8 +39,8 @@ start_pools() {
   fi
 }
 
-# start_copy N: after `kube install`.
+# start_copy N [OPTION...]: after `kube install`.
 start_copy() {
   start "webhook-$1" "$ordinal" webhook --kubeconfig "$work/webhook.kubeconfig" --webhook-cert "$work/pools/certs/127.0.0.1.pem" \
-    --listen "127.0.0.1:$((PORT + 4 * $1 - 1))" --listen-metrics "127.0.0.1:$((PORT + 4 * $1 + 1))" "${webhook_options[@]}"
+    --listen "127.0.0.1:$((PORT + 4 * $1 - 1))" --listen-metrics "127.0.0.1:$((PORT + 4 * $1 + 1))" "${webhook_options[@]}" "${@:2}"
 }

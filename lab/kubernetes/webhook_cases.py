@@ -63,7 +63,8 @@ def bindings() -> None:
     refused(call("POST", PODS, pod("d", 2, nodeName="n1")), 403, lacks)
     refused(bind("b", "n9"), 403, "node n9 does not exist")
     refused(bind("a", "n1"), 409, "already assigned")
-    refused(call("POST", PODS + "/b/binding", binding("b", "n2", uid="earlier")), 409, "created again")
+    refused(call("POST", PODS + "/a/binding", binding("a", "n2")), 409, "already assigned")
+    refused(call("POST", PODS + "/b/binding", binding("b", "n2", uid="earlier")), 409, "Precondition failed")
     expect("only bindings that fit are admitted, and a dry run holds nothing", n1=(3, 4), n2=(0, 4))
 
     # The API server checks this precondition after the admission.
@@ -73,13 +74,12 @@ def bindings() -> None:
 
 
 def resizes() -> None:
-    refused(resize("a", 5), 403, "the pod requests 5, and other pods leave 4")
-    refused(resize("a", 5, dryRun="All"), 403, "the pod requests 5, and other pods leave 4")
+    admitted(resize("a", 5, dryRun="All"))
     admitted(call("POST", PODS, pod("d", 1, nodeName="n1"), dryRun="All"))
     admitted(resize("a", 4))
     admitted(resize("c", 2))
     admitted(bind("c", "n2"))
-    expect("a pod grows only if it fits, and is bound with its new size", n1=(4, 4), n2=(2, 4))
+    expect("a pod is charged when it grows, and is bound with its new size", n1=(4, 4), n2=(2, 4))
     admitted(resize("a", 1))
     do("PATCH", PODS + "/c/status", {"status": {"phase": "Succeeded"}})
     expect("pods that shrink or finish free their capacity", n1=(1, 4), n2=(0, 4))

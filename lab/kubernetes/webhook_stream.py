@@ -8,6 +8,7 @@ import os
 import random
 import threading
 import time
+from collections.abc import Callable
 
 from api import CORE, WORK, Failed, Fatal, call, connect, do, get, make_node, pod_spec, resource, same, send, until, version
 from webhook import PATIENCE, Json, pools
@@ -20,21 +21,31 @@ NAMES = [f"pod-{i}" for i in range(48)]
 UNREACHABLE = (Failed, OSError, http.client.HTTPException)
 
 
-def use(pods: list[Json]) -> dict[str, Json]:
+def request(pod: Json) -> int:
+    return 1000 * int(pod["spec"]["containers"][0]["resources"]["requests"]["cpu"])
+
+
+def takes_capacity(pod: Json) -> bool:
+    return "nodeName" in pod["spec"] and pod["status"]["phase"] != "Succeeded"
+
+
+def use(pods: list[Json], cpu: Callable[[Json], int] = request) -> dict[str, Json]:
     used: dict[str, Json] = {node: collections.Counter() for node in NODES}
-    for pod in pods:
-        if "nodeName" in pod["spec"] and pod["status"]["phase"] != "Succeeded":
-            cpu = int(pod["spec"]["containers"][0]["resources"]["requests"]["cpu"])
-            used[pod["spec"]["nodeName"]].update({"cpu": 1000 * cpu, "pods": 1})
+    for pod in filter(takes_capacity, pods):
+        used[pod["spec"]["nodeName"]].update({"cpu": cpu(pod), "pods": 1})
     return {node: dict(amounts) for node, amounts in used.items()}
 
 
 class Auditor(threading.Thread):
-    """Adds up the pods of each node after every change. After a restart of the API server, it goes on from a new list."""
+    """Adds up the pods of each node after every change. Like a kubelet, it grants only the resizes that fit.
+
+    After a restart of the API server it goes on from a new list, in which a resized pod may have been granted any size.
+    """
 
     def __init__(self) -> None:
         super().__init__(daemon=True)
         self.pods: dict[str, Json] = {}
+        self.granted: dict[str, int] = {}
         self.bound: set[str] = set()
         self.preempted: set[str] = set()
         self.refused: set[str] = set()
@@ -49,6 +60,8 @@ class Auditor(threading.Thread):
     def follow(self) -> None:
         listing = get(PODS)
         self.pods = {pod["metadata"]["uid"]: pod for pod in listing["items"]}
+        self.granted = {uid: request(pod) if pod["metadata"]["generation"] == 1 else 1000
+                        for uid, pod in self.pods.items() if takes_capacity(pod)}
         self.check()
         with contextlib.closing(connect()) as connection:
             for line in send(connection, "GET", PODS, None, {"watch": 1, "resourceVersion": version(listing)}):
@@ -63,6 +76,10 @@ class Auditor(threading.Thread):
         self.pods[uid] = pod
         if is_deleted:
             del self.pods[uid]
+        elif takes_capacity(pod):
+            growth = request(pod) - self.granted.setdefault(uid, request(pod))
+            if self.load()[pod["spec"]["nodeName"]]["cpu"] + growth <= CAPACITY["cpu"]:
+                self.granted[uid] += growth
         if "PreemptionByScheduler" in conditions:
             self.preempted.add(uid)
         if "has insufficient" in conditions:
@@ -72,8 +89,11 @@ class Auditor(threading.Thread):
             with open(WORK / "binds", "a") as tally:
                 tally.write(".")
 
+    def load(self) -> dict[str, Json]:
+        return use(list(self.pods.values()), lambda pod: self.granted[pod["metadata"]["uid"]])
+
     def check(self) -> None:
-        for node, used in use(list(self.pods.values())).items():
+        for node, used in self.load().items():
             if any(amount > CAPACITY[name] for name, amount in used.items()):
                 self.overbooked[node] = used
 

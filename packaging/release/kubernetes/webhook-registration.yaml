@@ -22,6 +22,10 @@ webhooks:
         apiVersions: [v1]
         operations: [UPDATE]
         resources: [pods/resize]
+      - apiGroups: [resource.k8s.io]
+        apiVersions: [v1]
+        operations: [UPDATE]
+        resources: [resourceclaims/status]
     # List every namespace that the webhook and the store need in order to start. A binding has no labels, so labels of
     # pods cannot exempt them.
     namespaceSelector:
@@ -33,3 +37,8 @@ webhooks:
         expression: >-
           request.kind.kind != 'Pod' || request.operation != 'CREATE' || (has(object.spec.nodeName) &&
           !(has(object.metadata.annotations) && 'kubernetes.io/config.mirror' in object.metadata.annotations))
+      # Claims can be reserved and freed while it is down.
+      - name: allocates
+        expression: >-
+          request.kind.kind != 'ResourceClaim' || (has(object.status) && has(object.status.allocation) &&
+          !(has(oldObject.status) && has(oldObject.status.allocation)))

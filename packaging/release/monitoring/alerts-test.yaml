@@ -111,3 +111,21 @@ tests:
         eval_time: 25h
         exp_samples:
           - {labels: '{job="bad"}', value: 4}
+  - name: webhooks
+    interval: 1m
+    input_series:
+      - {series: 'ordinal_webhook_ready{job="bad",instance="a"}', values: 0+0x30}
+      - {series: 'ordinal_webhook_ready{job="good",instance="a"}', values: 1+0x24 0+0x5}
+      - {series: 'ordinal_webhook_ready{job="good",instance="b"}', values: 1+0x30}
+      - {series: 'ordinal_webhook_reviews_seconds_count{job="bad",result="failed"}', values: 0+1x30}
+      - {series: 'ordinal_webhook_reviews_seconds_count{job="good",result="failed"}', values: 7+0x30}
+      - {series: 'ordinal_webhook_reviews_seconds_count{job="good",result="refused"}', values: 0+9x30}
+      - {series: 'ordinal_webhook_certificate_remaining_seconds{job="bad"}', values: 1200000+0x30}
+      - {series: 'ordinal_webhook_certificate_remaining_seconds{job="good"}', values: 1300000+0x30}
+      - {series: 'up{job="ordinal-webhook",instance="a"}', values: 0+0x30}
+    promql_expr_test:
+      - expr: count by (job) (ALERTS{alertstate="firing",alertname=~"OrdinalWebhook.*"})
+        eval_time: 30m
+        exp_samples:
+          - {labels: '{job="bad"}', value: 4}
+          - {labels: '{job="ordinal-webhook"}', value: 2}

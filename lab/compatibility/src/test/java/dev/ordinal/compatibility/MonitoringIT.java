@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The alert rules and the dashboard work with the metrics of replicas and managers. */
+/** The alert rules and the dashboard work with the metrics of replicas, managers and webhooks. */
 class MonitoringIT {
   private static final Path FOLDER = Page.PROJECT.resolve("packaging/release/monitoring");
   private static final Pattern METRIC = Pattern.compile("\\b(?:ordinal|jvm|process|system)_\\w+");
@@ -32,10 +32,11 @@ class MonitoringIT {
     List<String> all =
         Stream.concat(
                 served.stream(),
-                Stream.concat(
+                Stream.of(
                         find(METRIC, METRICS.resolveSibling("manager-metrics.md")),
-                        find(METRIC, Page.PROJECT.resolve("docs/operate/machines.md")))
-                    .map(MatchResult::group))
+                        find(METRIC, Page.PROJECT.resolve("docs/operate/machines.md")),
+                        find(METRIC, Page.PROJECT.resolve("docs/operate/kubernetes.md")))
+                    .flatMap(found -> found.map(MatchResult::group)))
             .toList();
     for (String file : List.of("alerts.yaml", "dashboard.json")) {
       assertThat(find(METRIC, FOLDER.resolve(file)).map(MatchResult::group))

@@ -2,90 +2,159 @@ package dev.ordinal.kubernetes;
 
 import com.google.common.base.Throwables;
 import dev.ordinal.kubernetes.plan.Observation;
+import dev.ordinal.kubernetes.plan.Observation.ClaimState;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
 import dev.ordinal.kubernetes.plan.Subject;
+import dev.ordinal.kubernetes.plan.Subject.ClaimName;
+import dev.ordinal.kubernetes.plan.Subject.DeviceName;
 import dev.ordinal.kubernetes.plan.Subject.NodeName;
 import dev.ordinal.kubernetes.plan.Subject.PodName;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.KubernetesResourceList;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.Node;
-import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.Informable;
-import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
-import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
-import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 
-/** The pods and nodes of Kubernetes: from a cache that may be stale, or from the API server. */
+/** The objects of Kubernetes: from a cache that may be stale, or from the API server. */
 final class Cluster implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Cluster.class);
-  private static final long PAGE_SIZE = 500;
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(10);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** A heartbeat reads this node, which need not exist. */
+  private static final NodeName HEARTBEAT = new NodeName("ordinal-heartbeat");
 
   private final KubernetesClient client;
-  private final Map<Subject, Observation> cache = new ConcurrentHashMap<>();
-  private final List<SharedIndexInformer<?>> informers = new CopyOnWriteArrayList<>();
-  private final AtomicReference<@Nullable String> problem = new AtomicReference<>();
+  private final Map<String, String> selector;
+  private final List<Reflector<?>> reflectors = new CopyOnWriteArrayList<>();
+  private final Map<Subject, PodState> nominees = new ConcurrentHashMap<>();
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("cluster-", 1).daemon().factory());
 
-  Cluster(Config config) {
-    // Callers repeat what fails. The pause before a watch reconnects grows to 32 times this.
+  /** Why each task that fails at present does so. */
+  private final Map<Task, String> failures = new ConcurrentHashMap<>();
+
+  private volatile long answeredNanos = System.nanoTime() - SILENCE_MAX.toNanos();
+  private volatile boolean knowsKinds;
+
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  /** The shared nodes have all labels of {@code selector}. */
+  Cluster(KubernetesClient client, Map<String, String> selector) {
+    this.client = client;
+    this.selector = selector;
+  }
+
+  /** Callers repeat what fails. */
+  static KubernetesClient connect(Config config) {
     config.setRequestRetryBackoffLimit(0);
-    config.setWatchReconnectInterval(100);
-    this.client = new KubernetesClientBuilder().withConfig(config).build();
+    config.setWatchReconnectLimit(0);
+    config.setRequestTimeout((int) TIMEOUT.toMillis());
+    config.setConnectionTimeout((int) TIMEOUT.toMillis());
+    // With HTTP/2, a timeout would leave a silent connection in use for all later requests.
+    config.setHttp2Disable(true);
+    return new KubernetesClientBuilder().withConfig(config).build();
   }
 
   /** Fills the cache and keeps it current. {@code changed} must not block. */
   void follow(Consumer<Subject> changed) {
-    follow(client.nodes(), new Summaries<>(NodeState::of, Node::new, changed));
-    follow(client.pods().inAnyNamespace(), new Summaries<>(PodState::of, Pod::new, changed));
+    repeat(() -> {
+      if (!knowsKinds) {
+        chooseKinds();
+        reflectors.forEach(each -> repeat(() -> each.followAWhile(seen -> note(seen, changed))));
+        knowsKinds = true;
+      }
+      long began = System.nanoTime();
+      Observation _ = get(HEARTBEAT);
+      answeredNanos = began;
+    });
   }
 
-  private <R extends HasMetadata> void follow(Informable<R> kind, Summaries<R> summaries) {
-    SharedIndexInformer<R> informer = kind.withLimit(PAGE_SIZE).runnableInformer(0);
-    informers.add(informer);
-    var _ =
-        informer
-            .itemStore(summaries)
-            .removeNamespaceIndex()
-            .exceptionHandler((_, failure) -> {
-              note(failure);
-              return true;
-            })
-            .start();
-  }
-
-  /** An informer retries several times a second, so only a new kind of failure is logged. */
-  private void note(Throwable failure) {
-    String now = describe(failure);
-    if (!now.equals(problem.getAndSet(now))) {
-      LOG.warn(now);
+  private void chooseKinds() {
+    boolean hasClaims = mayReadClaims();
+    reflectors.add(new Reflector<>(NodeName.class, client.nodes(), this::summary));
+    reflectors.add(new Reflector<>(PodName.class, client.pods().inAnyNamespace(), PodState::of));
+    if (hasClaims) {
+      var claims = client.resources(ResourceClaim.class).inAnyNamespace();
+      reflectors.add(new Reflector<>(ClaimName.class, claims, ClaimState::of));
     }
   }
 
+  private boolean mayReadClaims() {
+    ListOptions one = new ListOptions();
+    one.setLimit(1L);
+    try {
+      var _ = client.resources(ResourceClaim.class).inAnyNamespace().list(one);
+      return true;
+    } catch (KubernetesClientException e) {
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND
+          && e.getCode() != HttpURLConnection.HTTP_FORBIDDEN) {
+        throw e;
+      }
+      LOG.warn("devices are not checked: {}", describe(client, e));
+      return false;
+    }
+  }
+
+  /** Starts {@code task} at most once in a pause, and logs each new kind of failure. */
+  private void repeat(Task task) {
+    threads.execute(() -> {
+      try {
+        while (!threads.isShutdown()) {
+          long due = System.nanoTime() + PAUSE.toNanos();
+          attempt(task);
+          Thread.sleep(Duration.ofNanos(due - System.nanoTime()));
+        }
+      } catch (InterruptedException closed) {
+        Thread.currentThread().interrupt();
+      }
+    });
+  }
+
+  private void attempt(Task task) throws InterruptedException {
+    try {
+      task.run();
+      failures.remove(task);
+    } catch (RuntimeException e) {
+      String why = describe(client, e);
+      if (!why.equals(failures.put(task, why)) && !threads.isShutdown()) {
+        LOG.warn(why);
+      }
+    }
+  }
+
+  private void note(Observation seen, Consumer<Subject> changed) {
+    nominees.compute(
+        seen.subject(), (_, _) -> seen instanceof PodState pod && pod.isNominee() ? pod : null);
+    changed.accept(seen.subject());
+  }
+
   /** The library wraps what the network reported in several exceptions that say nothing. */
-  private String describe(Throwable failure) {
+  private static String describe(KubernetesClient client, Throwable failure) {
     Throwable cause =
         Throwables.getCausalChain(failure).stream()
             .filter(each -> each instanceof IOException && each.getClass() != IOException.class)
@@ -94,110 +163,100 @@ final class Cluster implements AutoCloseable {
     return "cannot read the API server at %s: %s".formatted(client.getMasterUrl(), cause);
   }
 
-  String whyNotLoaded() {
-    return Objects.requireNonNullElse(
-        problem.get(), "waiting for the nodes and pods from " + client.getMasterUrl());
+  /** Why the cache or the API server cannot be relied on at present. */
+  Optional<String> problem() {
+    boolean answers = System.nanoTime() - answeredNanos < SILENCE_MAX.toNanos();
+    if (answers && reflectors.stream().allMatch(Reflector::isFresh)) {
+      return Optional.empty();
+    }
+    String waiting =
+        answers
+            ? "the cache of nodes, pods and claims is loading, or is over %d s old"
+                .formatted(Reflector.AGE_MAX.toSeconds())
+            : "waiting for the API server at " + client.getMasterUrl();
+    return Optional.of(failures.values().stream().findAny().orElse(waiting));
   }
 
-  boolean isLoaded() {
-    return !informers.isEmpty() && informers.stream().allMatch(SharedIndexInformer::hasSynced);
+  /** The kinds that it follows, with nodes before pods. */
+  List<Reflector<?>> reflectors() {
+    return reflectors;
   }
 
-  Set<Subject> cachedSubjects() {
-    return cache.keySet();
+  boolean follows(Subject subject) {
+    return reflectors.stream().anyMatch(each -> each.covers(subject));
+  }
+
+  Stream<Subject> cachedSubjects() {
+    return reflectors.stream().flatMap(each -> each.cache().keySet().stream());
   }
 
   Observation cached(Subject subject) {
-    return cache.getOrDefault(subject, new Missing(subject));
+    for (Reflector<?> each : reflectors) {
+      if (each.covers(subject)) {
+        return each.cache().getOrDefault(subject, new Missing(subject));
+      }
+    }
+    return new Missing(subject);
+  }
+
+  /** The pods that, by the cache, keep {@code node} against a pod of this priority. */
+  List<PodName> cachedNominees(String node, int priority) {
+    return nominees.values().stream()
+        .filter(pod -> pod.keeps(node, priority))
+        .map(PodState::subject)
+        .toList();
   }
 
   /** A read without a resource version is linearizable. */
   Observation read(Subject subject) {
+    return explained(() -> get(subject));
+  }
+
+  Map<Subject, Observation> readPodsOn(String node) {
+    Map<Subject, Observation> all = new LinkedHashMap<>();
+    explained(() -> client.pods().inAnyNamespace().withField("spec.nodeName", node).list())
+        .getItems()
+        .stream()
+        .map(PodState::of)
+        .forEach(pod -> all.put(pod.subject(), pod));
+    return all;
+  }
+
+  private <T> T explained(Supplier<T> request) {
     try {
-      return get(subject);
+      return request.get();
     } catch (KubernetesClientException e) {
-      throw new IllegalStateException(describe(e), e);
+      throw new IllegalStateException(describe(client, e), e);
     }
   }
 
   private Observation get(Subject subject) {
-    return switch (subject) {
-      case PodName(String namespace, String name) -> {
-        Pod pod = client.pods().inNamespace(namespace).withName(name).get();
-        yield pod == null ? new Missing(subject) : PodState.of(pod);
-      }
-      case NodeName(String name) -> {
-        Node node = client.nodes().withName(name).get();
-        yield node == null ? new Missing(subject) : NodeState.of(node);
-      }
-    };
+    Optional<Observation> found =
+        switch (subject) {
+          case PodName(String namespace, String name) ->
+              Optional.ofNullable(client.pods().inNamespace(namespace).withName(name).get())
+                  .map(PodState::of);
+          case NodeName(String name) ->
+              Optional.ofNullable(client.nodes().withName(name).get()).map(this::summary);
+          case ClaimName(String namespace, String name) -> {
+            var claims = client.resources(ResourceClaim.class).inNamespace(namespace);
+            yield Optional.ofNullable(claims.withName(name).get()).map(ClaimState::of);
+          }
+          case DeviceName _ -> Optional.empty();
+        };
+    return found.orElse(new Missing(subject));
   }
 
-  Map<Subject, Observation> readNodes() {
-    return readAll(client.nodes()::list, NodeState::of);
+  private NodeState summary(Node node) {
+    return NodeState.of(node, selector);
   }
 
-  Map<Subject, Observation> readPods() {
-    return readAll(client.pods().inAnyNamespace()::list, PodState::of);
-  }
-
-  private static <R extends HasMetadata> Map<Subject, Observation> readAll(
-      Function<ListOptions, KubernetesResourceList<R>> list, Function<R, Observation> summary) {
-    Map<Subject, Observation> all = new LinkedHashMap<>();
-    ListOptions options = new ListOptions();
-    options.setLimit(PAGE_SIZE);
-    do {
-      KubernetesResourceList<R> page = list.apply(options);
-      page.getItems().stream().map(summary).forEach(each -> all.put(each.subject(), each));
-      options.setContinue(page.getMetadata().getContinue());
-    } while (options.getContinue() != null && !options.getContinue().isEmpty());
-    return all;
-  }
-
-  Pod parsePod(JsonNode json) {
-    return client.getKubernetesSerialization().convertValue(json, Pod.class);
+  <T> T parse(JsonNode json, Class<T> type) {
+    return client.getKubernetesSerialization().convertValue(json, type);
   }
 
   @Override
   public void close() {
-    informers.forEach(SharedIndexInformer::close);
-    client.close();
-  }
-
-  /** Puts a summary of each object into the cache. The informer keeps only its name and version. */
-  private final class Summaries<R extends HasMetadata> extends BasicItemStore<R> {
-    private final Function<R, Observation> summary;
-    private final Supplier<R> empty;
-    private final Consumer<Subject> changed;
-
-    Summaries(Function<R, Observation> summary, Supplier<R> empty, Consumer<Subject> changed) {
-      super(Cache::metaNamespaceKeyFunc);
-      this.summary = summary;
-      this.empty = empty;
-      this.changed = changed;
-    }
-
-    @Override
-    public @Nullable R put(String key, R object) {
-      Observation seen = summary.apply(object);
-      cache.put(seen.subject(), seen);
-      changed.accept(seen.subject());
-      ObjectMeta meta = new ObjectMeta();
-      meta.setNamespace(object.getMetadata().getNamespace());
-      meta.setName(object.getMetadata().getName());
-      meta.setResourceVersion(object.getMetadata().getResourceVersion());
-      R stub = empty.get();
-      stub.setMetadata(meta);
-      return super.put(key, stub);
-    }
-
-    @Override
-    public @Nullable R remove(String key) {
-      String[] parts = key.split("/", 2);
-      Subject subject = parts.length == 2 ? new PodName(parts[0], parts[1]) : new NodeName(key);
-      cache.remove(subject);
-      changed.accept(subject);
-      return super.remove(key);
-    }
+    threads.shutdownNow();
   }
 }

@@ -11,12 +11,10 @@ import dev.ordinal.kubernetes.plan.Ledger.Moment;
 import dev.ordinal.kubernetes.plan.Observation;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Subject;
-import dev.ordinal.kubernetes.plan.Subject.NodeName;
-import dev.ordinal.kubernetes.plan.Subject.PodName;
+import dev.ordinal.kubernetes.plan.Timeline;
 import dev.ordinal.terminal.Complaint;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +43,7 @@ final class Reconciler implements AutoCloseable {
   private final Cluster cluster;
   private final Store store;
   private final Duration hold;
+  private final Supplier<Optional<String>> fence;
   private final Runnable countCorrection;
   private final Runnable countFailure;
   private final ScheduledThreadPoolExecutor threads =
@@ -53,29 +52,36 @@ final class Reconciler implements AutoCloseable {
           Thread.ofPlatform().name("reconciler-", 1).factory(),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  /** Each pod and node waits at most once. */
+  /** Each subject waits at most once. */
   private final Set<Subject> queued = ConcurrentHashMap.newKeySet();
 
-  /** One for each second of the hold. Only {@link #tick} uses these two fields. */
-  private final Deque<Sample> samples = new ArrayDeque<>();
-
+  /** Only {@link #tick} uses this field. */
   private long sweptNanos = System.nanoTime();
+
+  private volatile Timeline timeline;
   private volatile Moment lapsed = Moment.NONE;
   private volatile boolean hasComparedAll;
   private volatile boolean reachesStore = true;
   private volatile String activity = "starting";
 
-  private record Sample(Moment moment, long nanos) {}
-
-  /** {@code hold} is how long an admitted request may take. */
-  Reconciler(Cluster cluster, Store store, Duration hold, WebhookMetrics metrics) {
+  /**
+   * @param hold how long an admitted request may take
+   * @param fence why another store may still admit requests, if one may
+   */
+  Reconciler(
+      Cluster cluster,
+      Store store,
+      Duration hold,
+      WebhookMetrics metrics,
+      Supplier<Optional<String>> fence) {
+    this.fence = fence;
+    this.timeline = new Timeline(hold, List.of());
     this.cluster = cluster;
     this.store = store;
     this.hold = hold;
     this.countCorrection = metrics.counter("corrections", "Corrections of pods and nodes");
     this.countFailure = metrics.counter("failures", "Corrections that failed and are repeated");
     metrics.gauge("queued", "Pods and nodes that wait for a correction", queued::size);
-    metrics.gauge("ready", "1 if this copy admits pods", () -> isReady() ? 1 : 0);
   }
 
   void start() {
@@ -84,21 +90,31 @@ final class Reconciler implements AutoCloseable {
     var _ = threads.scheduleWithFixedDelay(this::tick, 0, 1, TimeUnit.SECONDS);
   }
 
-  boolean isReady() {
+  private boolean isReady() {
     return hasComparedAll && reachesStore && store.cached().isReady();
   }
 
-  String whyNotReady() {
-    return "Ordinal's webhook is not ready: " + activity;
+  /** Why the store cannot be relied on at present. */
+  Optional<String> problem() {
+    return isReady() ? Optional.empty() : Optional.of(activity);
+  }
+
+  /** A correction that keeps doubtful charges for the whole hold. */
+  Correction correction(Ledger ledger) {
+    return new Correction(ledger, lapsed);
+  }
+
+  /** A correction that gives up doubtful charges of this age. */
+  Correction correction(Ledger ledger, Duration doubt) {
+    return new Correction(ledger, lapsed, timeline.before(System.nanoTime(), doubt));
   }
 
   private void tick() {
     try {
-      samples.add(new Sample(store.cached().moment(), System.nanoTime()));
+      Moment moment = store.cached().moment();
       long now = System.nanoTime();
-      while (!samples.isEmpty() && now - samples.getFirst().nanos() >= hold.toNanos()) {
-        lapsed = samples.removeFirst().moment();
-      }
+      timeline = timeline.with(moment, now);
+      lapsed = timeline.before(now, hold);
       checkStore();
       if (!isReady()) {
         becomeReady();
@@ -132,10 +148,13 @@ final class Reconciler implements AutoCloseable {
 
   private void becomeReady() {
     Ledger ledger = store.current();
-    if (!ledger.hasEpoch()) {
+    if (fence.get().isPresent()) {
+      // The hold of a new epoch must begin after the last admission of the earlier store.
+      report("waiting until it may use the store");
+    } else if (!ledger.hasEpoch()) {
       commitUnlessOutdated(ledger.beginEpoch(UUID.randomUUID().toString()));
-    } else if (!cluster.isLoaded()) {
-      report(cluster.whyNotLoaded());
+    } else if (cluster.problem().isPresent()) {
+      report("waiting for Kubernetes");
     } else if (!ledger.isReady() && !ledger.isFillingSince(lapsed)) {
       // The charges of requests that are still under way may have been lost.
       report(
@@ -143,8 +162,7 @@ final class Reconciler implements AutoCloseable {
               .formatted(hold.toSeconds()));
     } else {
       report("comparing the store with the nodes and pods of Kubernetes");
-      correctAll(NodeName.class, cluster::readNodes);
-      correctAll(PodName.class, cluster::readPods);
+      cluster.reflectors().forEach(this::correctAll);
       if (!ledger.isReady()) {
         commitUnlessOutdated(ledger.markReady());
       }
@@ -157,25 +175,35 @@ final class Reconciler implements AutoCloseable {
     }
   }
 
-  private void correctAll(Class<?> kind, Supplier<Map<Subject, Observation>> readAll) {
-    Correction correction = new Correction(store.current(), lapsed);
-    Map<Subject, Observation> all = readAll.get();
+  private void correctAll(Reflector<?> kind) {
+    Correction correction = correction(store.current());
+    Map<Subject, Observation> all = kind.readAll();
     correction
         .ledger()
         .subjects()
-        .filter(kind::isInstance)
+        .filter(kind::covers)
         .forEach(subject -> all.putIfAbsent(subject, new Missing(subject)));
-    for (List<Observation> part : Iterables.partition(all.values(), COMMITS_AT_ONCE)) {
+    boolean _ = correctAll(correction, all.values());
+  }
+
+  /** Returns whether the ledger of {@code correction} is outdated now. */
+  boolean correctAll(Correction correction, Collection<Observation> readAfterwards) {
+    boolean hasChanged = false;
+    for (List<Observation> part : Iterables.partition(readAfterwards, COMMITS_AT_ONCE)) {
       Map<Observation, CompletableFuture<Outcome>> commits = new LinkedHashMap<>();
       for (Observation seen : part) {
         correction.transaction(seen).ifPresent(change -> commits.put(seen, store.commit(change)));
       }
-      commits.forEach((seen, outcome) -> {
-        if (!isDone(seen.subject(), outcome.join())) {
-          correct(seen);
+      for (Map.Entry<Observation, CompletableFuture<Outcome>> each : commits.entrySet()) {
+        Outcome outcome = each.getValue().join();
+        boolean isDone = isDone(each.getKey().subject(), outcome);
+        hasChanged |= outcome.isCommitted() || !isDone;
+        if (!isDone) {
+          correct(each.getKey());
         }
-      });
+      }
     }
+    return hasChanged;
   }
 
   /** Finds lapsed charges, and repeats corrections that failed. */
@@ -183,7 +211,7 @@ final class Reconciler implements AutoCloseable {
     sweptNanos = System.nanoTime();
     Ledger ledger = store.cached();
     Stream.concat(
-            cluster.cachedSubjects().stream(),
+            cluster.cachedSubjects(),
             ledger.subjects().filter(subject -> cluster.cached(subject) instanceof Missing))
         .filter(subject -> differs(ledger, cluster.cached(subject)))
         .forEach(this::check);
@@ -207,7 +235,7 @@ final class Reconciler implements AutoCloseable {
   }
 
   private boolean differs(Ledger ledger, Observation hint) {
-    return new Correction(ledger, lapsed).transaction(hint).isPresent();
+    return correction(ledger).transaction(hint).isPresent();
   }
 
   /** Unless the store agrees with {@code hint}, reads its subject and corrects the store. */
@@ -217,11 +245,10 @@ final class Reconciler implements AutoCloseable {
     }
   }
 
-  /** Reads a pod or node from the API server, and corrects the store. */
-  void correct(Subject subject) {
+  /** Reads an object from the API server, and corrects the store. */
+  private void correct(Subject subject) {
     for (int attempt = 0; attempt < Store.ATTEMPTS_MAX; attempt++) {
-      Correction correction =
-          new Correction(attempt == 0 ? store.cached() : store.current(), lapsed);
+      Correction correction = correction(attempt == 0 ? store.cached() : store.current());
       Optional<Transaction> change = correction.transaction(cluster.read(subject));
       if (change.isEmpty() || isDone(subject, store.commit(change.get()).join())) {
         return;

@@ -1,24 +1,23 @@
 package dev.ordinal.kubernetes;
 
 import dev.ordinal.client.Amounts;
-import dev.ordinal.client.Outcome;
-import dev.ordinal.client.PoolDiagnosis;
-import dev.ordinal.client.Transaction;
 import dev.ordinal.kubernetes.plan.Admission;
 import dev.ordinal.kubernetes.plan.Charge;
-import dev.ordinal.kubernetes.plan.Ledger;
 import dev.ordinal.kubernetes.plan.Observation;
+import dev.ordinal.kubernetes.plan.Observation.ClaimState;
+import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
 import dev.ordinal.kubernetes.plan.Resources;
 import dev.ordinal.kubernetes.plan.Subject.NodeName;
 import dev.ordinal.kubernetes.plan.Subject.PodName;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
-/** Decides the requests that the API server sends for review, and commits their admissions. */
-record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
+/** Finds out what a request of the API server would take, and has that admitted. */
+record Reviewer(Cluster cluster, Admitter admitter) {
   /** The kubelet's copy of a static pod has this annotation. */
   private static final String MIRROR = "kubernetes.io/config.mirror";
 
@@ -37,13 +36,15 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
   Optional<Denial> review(JsonNode request) {
     boolean isDryRun = request.path("dryRun").asBoolean(false);
     JsonNode object = request.path("object");
+    JsonNode old = request.path("oldObject");
     String resource = text(request, "/resource/resource") + "/" + text(request, "/subResource");
     return switch (text(request, "/operation") + " " + resource) {
       case "CREATE pods/binding", "CREATE bindings/" ->
           bind(text(request, "/namespace"), object, isDryRun);
-      case "CREATE pods/" -> create(cluster.parsePod(object), isDryRun);
+      case "CREATE pods/" -> create(cluster.parse(object, Pod.class), isDryRun);
       case "UPDATE pods/resize" ->
-          resize(cluster.parsePod(request.path("oldObject")), cluster.parsePod(object), isDryRun);
+          resize(cluster.parse(old, Pod.class), cluster.parse(object, Pod.class), isDryRun);
+      case "UPDATE resourceclaims/status" -> allocate(old, object, isDryRun);
       default -> Optional.empty();
     };
   }
@@ -53,6 +54,10 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
   }
 
   private Optional<Denial> bind(String namespace, JsonNode binding, boolean isDryRun) {
+    String node = text(binding, "/target/name");
+    if (isUnshared(node)) {
+      return Optional.empty();
+    }
     PodName name = new PodName(namespace, text(binding, "/metadata/name"));
     if (!name.isValid()) {
       return Optional.of(new Denial(404, "NotFound", name + " does not exist"));
@@ -62,19 +67,19 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
     if (!(seen instanceof PodState cached && cached.uid().equals(uid))) {
       seen = cluster.read(name);
     }
+    if (!uid.isEmpty() && !(seen instanceof PodState pod && pod.awaitsBinding(uid))) {
+      // This binding can never take effect, and the API server says why.
+      return Optional.empty();
+    }
     if (!(seen instanceof PodState pod)) {
       return Optional.of(new Denial(404, "NotFound", name + " does not exist"));
-    }
-    if (!uid.isEmpty() && !uid.equals(pod.uid())) {
-      return Optional.of(new Denial(409, "Conflict", name + " was deleted and created again"));
     }
     if (pod.isBound()) {
       String message = "%s is already assigned to node %s".formatted(name, pod.node());
       return Optional.of(new Denial(409, "Conflict", message));
     }
-    String node = text(binding, "/target/name");
     return new NodeName(node).isValid()
-        ? admit(Charge.on(node, pod), isDryRun)
+        ? admit(Charge.on(node, pod), pod, isDryRun)
         : Optional.of(Denial.forbidden(Admission.unknown(node)));
   }
 
@@ -82,7 +87,8 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
   private Optional<Denial> create(Pod created, boolean isDryRun) {
     PodState pod = PodState.of(created);
     Map<String, String> annotations = created.getMetadata().getAnnotations();
-    if (!pod.isBound() || (annotations != null && annotations.containsKey(MIRROR))) {
+    boolean isStatic = annotations != null && annotations.containsKey(MIRROR);
+    if (!pod.isBound() || isStatic || isUnshared(pod.node())) {
       return Optional.empty();
     }
     // Each repetition has a new UID, and would be charged although it fails.
@@ -90,51 +96,42 @@ record Reviewer(Cluster cluster, Store store, Reconciler reconciler) {
     if (cluster.cached(name) instanceof PodState && cluster.read(name) instanceof PodState) {
       return Optional.of(new Denial(409, "AlreadyExists", name + " already exists"));
     }
-    if (name.isValid() && store.cached().hasCharges(name)) {
-      // An earlier pod of this name may just have been deleted, and must not count any more.
-      reconciler.correct(name);
-    }
-    return admit(Charge.creating(pod), isDryRun);
+    return admit(Charge.creating(pod), pod, isDryRun);
   }
 
   private Optional<Denial> resize(Pod before, Pod after, boolean isDryRun) {
     PodState pod = PodState.of(before);
     Amounts size = Resources.resizedRequest(after);
-    return !pod.isActive() || pod.request().covers(size)
+    return !pod.isActive() || isUnshared(pod.node()) || pod.request().covers(size)
         ? Optional.empty()
-        : admit(Charge.resizing(pod, size), isDryRun);
+        : admit(Charge.resizing(pod, size), pod, isDryRun);
   }
 
-  private Optional<Denial> admit(Charge claim, boolean isDryRun) {
-    if (!claim.isValid()) {
-      return Optional.of(Denial.forbidden(claim.pod() + " has an invalid name, UID or node"));
-    }
-    Ledger ledger = ready(isDryRun ? store.current() : store.cached());
-    if (!claim.node().isEmpty() && ledger.pool(claim.node()).isEmpty()) {
-      // The node may just have joined.
-      reconciler.correct(new NodeName(claim.node()));
-      ledger = ready(store.current());
-    }
-    if (isDryRun) {
-      return new Admission(ledger, claim).objection().map(Denial::forbidden);
-    }
-    for (int attempt = 0; attempt < Store.ATTEMPTS_MAX; attempt++) {
-      Admission admission = new Admission(ledger, claim);
-      Transaction change = admission.transaction();
-      Outcome outcome = (attempt == 0 ? store.commitInBatch(change) : store.commit(change)).join();
-      Optional<PoolDiagnosis> diagnosis = outcome.poolDiagnosis(0);
-      if (diagnosis.isPresent() || !Store.isOutdated(outcome)) {
-        return diagnosis.map(admission::explain).map(Denial::forbidden);
-      }
-      ledger = ready(store.current());
-    }
-    throw new IllegalStateException("too many requests for %s at once".formatted(claim.pod()));
+  private boolean isUnshared(String node) {
+    return cluster.cached(new NodeName(node)) instanceof NodeState state && !state.isShared();
   }
 
-  private Ledger ready(Ledger ledger) {
-    if (!reconciler.isReady() || !ledger.isReady()) {
-      throw new IllegalStateException(reconciler.whyNotReady());
+  private Optional<Denial> admit(Charge claim, PodState pod, boolean isDryRun) {
+    return claim.isValid()
+        ? admitter.admit(claim, pod.standing(), isDryRun).map(Denial::forbidden)
+        : Optional.of(Denial.forbidden(claim.pod() + " has an invalid name, UID or node"));
+  }
+
+  private Optional<Denial> allocate(JsonNode old, JsonNode object, boolean isDryRun) {
+    ClaimState before = ClaimState.of(cluster.parse(old, ResourceClaim.class));
+    ClaimState after = ClaimState.of(cluster.parse(object, ResourceClaim.class));
+    if (before.devices().containsAll(after.devices())) {
+      return Optional.empty();
     }
-    return ledger;
+    if (!before.isValid()) {
+      return Optional.of(Denial.forbidden(before.subject() + " has an invalid name or UID"));
+    }
+    if (cluster.problem().isEmpty() && !cluster.follows(before.subject())) {
+      throw new IllegalStateException(
+          "Ordinal's webhook could not list resourceclaims when it started;"
+              + " grant it that right, and restart it");
+    }
+    var wanted = new ClaimState(before.subject(), before.uid(), before.version(), after.devices());
+    return admitter.admit(wanted, isDryRun).map(Denial::forbidden);
   }
 }

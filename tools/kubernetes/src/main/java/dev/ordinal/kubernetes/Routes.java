@@ -28,16 +28,21 @@ final class Routes {
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
 
   private final Reviewer reviewer;
+  private final Readiness readiness;
+  private final boolean onlyReports;
   private final WebhookMetrics metrics;
   private final LongConsumer admitted;
   private final LongConsumer refused;
   private final LongConsumer failed;
 
-  Routes(Reviewer reviewer, WebhookMetrics metrics) {
+  /** With {@code onlyReports}, it admits every request. */
+  Routes(Reviewer reviewer, Readiness readiness, boolean onlyReports, WebhookMetrics metrics) {
     this.reviewer = reviewer;
+    this.readiness = readiness;
+    this.onlyReports = onlyReports;
     this.metrics = metrics;
     this.admitted = metrics.reviews("admitted");
-    this.refused = metrics.reviews("refused");
+    this.refused = metrics.reviews(onlyReports ? "reported" : "refused");
     this.failed = metrics.reviews("failed");
   }
 
@@ -67,39 +72,50 @@ final class Routes {
       failed.accept(System.nanoTime() - began);
       LOG.warn("cannot review a request: {}", Complaint.words(e));
       // The API server passes on the text of this status, but not that of 503.
-      return HttpListener.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, Complaint.words(e));
+      return onlyReports
+          ? answer(request, Optional.empty())
+          : HttpListener.text(HttpResponseStatus.INTERNAL_SERVER_ERROR, Complaint.words(e));
     }
   }
 
-  private static FullHttpResponse answer(JsonNode request, Optional<Denial> denial) {
+  private FullHttpResponse answer(JsonNode request, Optional<Denial> denial) {
     ObjectNode review = JsonMapper.shared().createObjectNode();
     review.put("apiVersion", "admission.k8s.io/v1").put("kind", "AdmissionReview");
-    ObjectNode response = review.putObject("response").put("allowed", denial.isEmpty());
+    ObjectNode response =
+        review.putObject("response").put("allowed", onlyReports || denial.isEmpty());
     response.set("uid", request.path("uid"));
-    denial.ifPresent(why ->
+    if (denial.orElse(null) instanceof Denial(int code, String reason, String message)) {
+      if (onlyReports) {
+        String name =
+            request.path("namespace").asString("") + "/" + request.path("name").asString("");
+        LOG.info("would refuse {}: {}", name, message);
+        response.putArray("warnings").add("Ordinal's webhook would refuse this: " + message);
+      } else {
         response
             .putObject("status")
-            .put("code", why.code())
-            .put("reason", why.reason())
-            .put("message", why.message()));
+            .put("code", code)
+            .put("reason", reason)
+            .put("message", message);
+      }
+    }
     return HttpListener.answer(HttpResponseStatus.OK, "application/json", review.toString());
   }
 
   private FullHttpResponse monitor(String path) {
-    Reconciler reconciler = reviewer.reconciler();
     return switch (path) {
       case "/metrics" -> HttpListener.metrics(metrics.scrape());
       case "/health" -> HttpListener.text(HttpResponseStatus.OK, "alive");
       case "/ready" ->
-          reconciler.isReady()
-              ? HttpListener.text(HttpResponseStatus.OK, "ready")
-              : HttpListener.text(HttpResponseStatus.SERVICE_UNAVAILABLE, reconciler.whyNotReady());
+          readiness
+              .problem()
+              .map(why -> HttpListener.text(HttpResponseStatus.SERVICE_UNAVAILABLE, why))
+              .orElseGet(() -> HttpListener.text(HttpResponseStatus.OK, "ready"));
       default -> HttpListener.text(HttpResponseStatus.NOT_FOUND, "try /metrics, /health or /ready");
     };
   }
 
   /** Answers the requests of one connection by their path and body, off the event loop. */
-  private static final class Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
+  private final class Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Executor workers;
     private final BiFunction<String, String, FullHttpResponse> route;
 
@@ -113,7 +129,11 @@ final class Routes {
       String path = request.uri().split("\\?", 2)[0];
       String body = request.content().toString(StandardCharsets.UTF_8);
       boolean keepAlive = HttpUtil.isKeepAlive(request);
-      workers.execute(() -> HttpListener.send(context, route.apply(path, body), keepAlive));
+      workers.execute(() -> {
+        FullHttpResponse response = route.apply(path, body);
+        // The API server would keep using its connections to a copy that has left the Service.
+        HttpListener.send(context, response, keepAlive && readiness.problem().isEmpty());
+      });
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.ordinal.kubernetes;
 
+import dev.ordinal.client.ClientBuilder;
 import dev.ordinal.client.Key;
+import dev.ordinal.client.KeyRange;
 import dev.ordinal.client.Mirror;
 import dev.ordinal.client.MirrorEvent;
 import dev.ordinal.client.OrderId;
 import dev.ordinal.client.OrdinalClient;
 import dev.ordinal.client.Outcome;
+import dev.ordinal.client.Row;
 import dev.ordinal.client.StoreException;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.kubernetes.plan.Ledger;
@@ -18,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The ledger in Ordinal: a mirror to plan on, and a client to commit with. */
 final class Store implements AutoCloseable {
@@ -27,7 +32,7 @@ final class Store implements AutoCloseable {
   /** Below the 10 s for which the API server waits, so that it can report the cause. */
   private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
-  private final List<String> addresses;
+  private final Supplier<ClientBuilder> builders;
   private final String prefix;
   private final Batcher batcher =
       new Batcher(
@@ -38,15 +43,14 @@ final class Store implements AutoCloseable {
 
   private record Connection(OrdinalClient client, Mirror mirror) {}
 
-  Store(List<String> addresses, String prefix) {
-    this.addresses = addresses;
+  Store(Supplier<ClientBuilder> builders, String prefix) {
+    this.builders = builders;
     this.prefix = prefix;
     this.connection = connect();
   }
 
   private Connection connect() {
-    OrdinalClient client =
-        OrdinalClient.builder(addresses).commitTimeout(TIMEOUT).readTimeout(TIMEOUT).build();
+    OrdinalClient client = builders.get().commitTimeout(TIMEOUT).readTimeout(TIMEOUT).build();
     Mirror mirror = client.mirror(List.of(Key.of(prefix)));
     var _ =
         mirror.listen(event -> {
@@ -58,7 +62,7 @@ final class Store implements AutoCloseable {
     return new Connection(client, mirror);
   }
 
-  /** Reports each pod and node whose rows change. {@code listener} must not block. */
+  /** Reports each subject whose rows change. {@code listener} must not block. */
   void follow(Consumer<Subject> listener) {
     changed = listener;
   }
@@ -78,9 +82,14 @@ final class Store implements AutoCloseable {
     }
     boolean isLoaded = !before.order().equals(OrderId.NONE);
     if (isLoaded && (now.order().isBefore(before.order()) || !now.epoch().equals(before.epoch()))) {
-      connection = connect();
-      old.client().close();
+      reconnect();
     }
+  }
+
+  synchronized void reconnect() {
+    Connection old = connection;
+    connection = connect();
+    old.client().close();
   }
 
   /** The ledger as the mirror has it, without waiting. */
@@ -100,8 +109,17 @@ final class Store implements AutoCloseable {
 
   private IllegalStateException unreadable(Throwable cause) {
     String why = cause instanceof StoreException ? cause.getMessage() : "no answer";
-    return new IllegalStateException(
-        "cannot read the store at %s: %s".formatted(addresses, why), cause);
+    return new IllegalStateException("cannot read the store: " + why, cause);
+  }
+
+  /** The pods or claims that have an allocation from a pool. */
+  List<Subject> holders(Key pool) {
+    Ledger ledger = cached();
+    try (Stream<Row> rows = connection.client().holders(pool, KeyRange.prefix(prefix))) {
+      return rows.flatMap(row -> ledger.subjectOf(row.key()).stream()).toList();
+    } catch (StoreException e) {
+      throw unreadable(e);
+    }
   }
 
   CompletableFuture<Outcome> commit(Transaction transaction) {

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordinal.kubernetes.plan.Subject.NodeName;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClusterTest {
@@ -23,12 +25,13 @@ class ClusterTest {
       String message = "cannot read the API server at %s: java.net.ConnectException".formatted(url);
       Config config = Config.empty();
       config.setMasterUrl(url);
-      try (Cluster cluster = new Cluster(config)) {
+      try (KubernetesClient client = Cluster.connect(config);
+          Cluster cluster = new Cluster(client, Map.of())) {
         assertThatThrownBy(() -> cluster.read(new NodeName("n1"))).hasMessageStartingWith(message);
         cluster.follow(_ -> {});
         await()
             .atMost(Duration.ofMinutes(1))
-            .untilAsserted(() -> assertThat(cluster.whyNotLoaded()).startsWith(message));
+            .untilAsserted(() -> assertThat(cluster.problem().orElseThrow()).startsWith(message));
       }
     }
   }

@@ -1,14 +1,14 @@
 package dev.ordinal.kubernetes.plan;
 
+import com.google.common.math.LongMath;
 import dev.ordinal.client.Amounts;
 import dev.ordinal.client.Pool;
-import dev.ordinal.client.PoolDiagnosis;
-import dev.ordinal.client.PoolRefusal;
 import dev.ordinal.client.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 
 /**
  * Charges a node for a request, before the API server carries it out.
@@ -52,20 +52,36 @@ public final class Admission {
    * the last write tells how long a request may be under way.
    */
   public Transaction transaction() {
+    return transaction(false, false);
+  }
+
+  /**
+   * @param readsPool whether it conflicts with any other change to the node's charges
+   * @param isForced whether it may overcommit the node
+   */
+  Transaction transaction(boolean readsPool, boolean isForced) {
     Transaction.Builder transaction = ledger.transaction(claim.pod());
-    charges().forEach(charge -> transaction.operation(ledger.write(charge, false)));
+    if (readsPool) {
+      transaction.read(ledger.poolKey(claim.node()));
+    }
+    charges().forEach(charge -> transaction.operation(ledger.write(charge, isForced)));
     return transaction.build();
   }
 
-  /** For a dry run: why the store would refuse the transaction in the ledger's state. */
-  public Optional<String> objection() {
+  /** Why the store would refuse the transaction in the ledger's state, in Kubernetes' words. */
+  Optional<String> objection() {
+    return objection(_ -> 0);
+  }
+
+  /** The same, if the other pods used so much less of each resource. */
+  Optional<String> objection(ToLongFunction<String> unused) {
     return charges().stream()
         .filter(Charge::hasNode)
-        .flatMap(charge -> objection(charge).stream())
+        .flatMap(charge -> objection(charge, unused).stream())
         .findFirst();
   }
 
-  private Optional<String> objection(Charge charge) {
+  private Optional<String> objection(Charge charge, ToLongFunction<String> unused) {
     Optional<Pool> pool = ledger.pool(charge.node());
     if (pool.isEmpty()) {
       return Optional.of(unknown(charge.node()));
@@ -77,28 +93,13 @@ public final class Admission {
     }
     for (String resource : charge.amounts().toMap().keySet()) {
       long others = pool.get().used().get(resource) - own.get(resource);
-      long left = Math.max(0, pool.get().capacity().get(resource) - others);
+      long free = pool.get().capacity().get(resource) - others;
+      long left = Math.max(0, LongMath.saturatedAdd(free, unused.applyAsLong(resource)));
       if (charge.amounts().get(resource) > Math.max(left, own.get(resource))) {
         return Optional.of(lacks(charge, resource, left));
       }
     }
     return Optional.empty();
-  }
-
-  /** The store's refusal, in the words of Kubernetes. */
-  public String explain(PoolDiagnosis diagnosis) {
-    PoolRefusal why = diagnosis.refusal();
-    Charge charge =
-        charges().stream()
-            .filter(each -> ledger.poolKey(each.node()).equals(why.key()))
-            .findFirst()
-            .orElse(claim);
-    return switch (why.problem()) {
-      case EXHAUSTED -> lacks(charge, why.dimension(), why.present());
-      case MISSING -> unknown(charge.node());
-      case CLOSED -> closed(charge.node());
-      default -> diagnosis.toString();
-    };
   }
 
   private static String lacks(Charge charge, String resource, long left) {

@@ -1,6 +1,7 @@
 package dev.ordinal.kubernetes.plan;
 
 import dev.ordinal.client.Amounts;
+import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
 import dev.ordinal.kubernetes.plan.Subject.PodName;
 import java.util.Optional;
@@ -23,7 +24,8 @@ public record Charge(PodName pod, String uid, String node, Amounts amounts, long
 
   /** For binding a pod to {@code node}, or for a pod that is there. */
   public static Charge on(String node, PodState pod) {
-    return new Charge(pod.subject(), pod.uid(), node, pod.request(), SETTLED);
+    Amounts amounts = node.isEmpty() ? Resources.standard(pod.request()) : pod.request();
+    return new Charge(pod.subject(), pod.uid(), node, amounts, SETTLED);
   }
 
   /** For creating a pod that names its node. */
@@ -31,9 +33,32 @@ public record Charge(PodName pod, String uid, String node, Amounts amounts, long
     return new Charge(pod.subject(), pod.uid(), pod.node(), pod.request(), CREATING);
   }
 
-  /** For giving a pod another size. */
+  /** For giving a pod another size. Its extended resources cannot change. */
   public static Charge resizing(PodState pod, Amounts size) {
-    return new Charge(pod.subject(), pod.uid(), pod.node(), size, pod.version());
+    return new Charge(
+        pod.subject(), pod.uid(), pod.node(), Resources.standard(size), pod.version());
+  }
+
+  /** The same binding, for a newer state of the pod. */
+  Charge of(PodState now) {
+    return on(node, now);
+  }
+
+  /** Only the resources that this node's kubelet checks. A correction later records the others. */
+  public Charge checkedBy(NodeState target) {
+    return new Charge(pod, uid, node, Resources.only(amounts, target::checks), basis);
+  }
+
+  boolean isBinding() {
+    return basis == SETTLED;
+  }
+
+  boolean isCreation() {
+    return basis == CREATING;
+  }
+
+  boolean isResize() {
+    return basis > CREATING;
   }
 
   /** Whether its names are valid. No correction would find the row of any other charge. */
@@ -41,7 +66,7 @@ public record Charge(PodName pod, String uid, String node, Amounts amounts, long
     return pod.isValid() && Subject.isName(uid) && (!hasNode() || Subject.isName(node));
   }
 
-  boolean hasNode() {
+  public boolean hasNode() {
     return !node.isEmpty();
   }
 
@@ -60,5 +85,15 @@ public record Charge(PodName pod, String uid, String node, Amounts amounts, long
     return owner
         .map(now -> now.version() <= basis || (hasNode() && !now.isBound()))
         .orElse(basis == CREATING);
+  }
+
+  /**
+   * Whether its request is open, but may well have failed. Kubernetes checks quotas after the
+   * webhook, so that holds for any creation or resize. A scheduler reports a failed binding.
+   */
+  boolean isDoubtful(Optional<PodState> owner) {
+    return hasNode()
+        && isOpen(owner)
+        && owner.map(now -> now.isBound() || now.standing().wasRejected()).orElse(true);
   }
 }

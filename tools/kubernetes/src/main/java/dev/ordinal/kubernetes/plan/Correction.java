@@ -5,9 +5,12 @@ import dev.ordinal.client.Key;
 import dev.ordinal.client.Operation;
 import dev.ordinal.client.Pool;
 import dev.ordinal.client.Transaction;
+import dev.ordinal.kubernetes.plan.Observation.ClaimState;
 import dev.ordinal.kubernetes.plan.Observation.Missing;
 import dev.ordinal.kubernetes.plan.Observation.NodeState;
 import dev.ordinal.kubernetes.plan.Observation.PodState;
+import dev.ordinal.kubernetes.plan.Subject.ClaimName;
+import dev.ordinal.kubernetes.plan.Subject.DeviceName;
 import dev.ordinal.kubernetes.plan.Subject.NodeName;
 import dev.ordinal.kubernetes.plan.Subject.PodName;
 import java.util.ArrayList;
@@ -15,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the rows of a pod or node agree with Kubernetes.
+ * Makes the rows of a pod, node or claim agree with Kubernetes.
  *
  * <p><b>Commit a correction only if its observation was read from the API server after its ledger
  * and its moment were taken.</b> The observation is then newer than the decisions in the ledger,
@@ -23,8 +26,14 @@ import java.util.Optional;
  * only tells that such a read is worthwhile.
  *
  * @param lapsed a moment so long ago that the requests admitted by then have ended
+ * @param overdue a later moment, by which {@linkplain Charge#isDoubtful doubtful} charges lapse
  */
-public record Correction(Ledger ledger, Ledger.Moment lapsed) {
+public record Correction(Ledger ledger, Ledger.Moment lapsed, Ledger.Moment overdue) {
+  /** For charges that keep no pod waiting. */
+  public Correction(Ledger ledger, Ledger.Moment lapsed) {
+    this(ledger, lapsed, Ledger.Moment.NONE);
+  }
+
   /** Empty if nothing has to change. */
   public Optional<Transaction> transaction(Observation seen) {
     return switch (seen) {
@@ -32,6 +41,11 @@ public record Correction(Ledger ledger, Ledger.Moment lapsed) {
       case Missing(PodName pod) -> ofPod(pod, Optional.empty());
       case NodeState node -> ofNode(node.subject().name(), Optional.of(node.allocatable()));
       case Missing(NodeName node) -> ofNode(node.name(), Optional.empty());
+      case ClaimState claim ->
+          new Devices(ledger).correction(claim.subject(), Optional.of(claim), lapsed);
+      case Missing(ClaimName claim) ->
+          new Devices(ledger).correction(claim, Optional.empty(), lapsed);
+      case Missing(DeviceName device) -> new Devices(ledger).correction(device);
     };
   }
 
@@ -45,7 +59,8 @@ public record Correction(Ledger ledger, Ledger.Moment lapsed) {
       boolean isDue =
           owner.isPresent() && due.filter(d -> d.node().equals(charge.node())).isPresent();
       isRecorded |= isDue;
-      if (charge.isOpen(owner) && !ledger.precedes(entry.row(), lapsed)) {
+      boolean isOverdue = charge.isDoubtful(owner) && ledger.precedes(entry.row(), overdue);
+      if (charge.isOpen(owner) && !isOverdue && !ledger.precedes(entry.row(), lapsed)) {
         continue;
       }
       if (!isDue) {

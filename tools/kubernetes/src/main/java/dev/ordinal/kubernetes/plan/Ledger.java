@@ -13,6 +13,8 @@ import dev.ordinal.client.ReadView;
 import dev.ordinal.client.Row;
 import dev.ordinal.client.Transaction;
 import dev.ordinal.client.Value;
+import dev.ordinal.kubernetes.plan.Subject.ClaimName;
+import dev.ordinal.kubernetes.plan.Subject.DeviceName;
 import dev.ordinal.kubernetes.plan.Subject.NodeName;
 import dev.ordinal.kubernetes.plan.Subject.PodName;
 import java.util.List;
@@ -27,6 +29,8 @@ import java.util.stream.Stream;
  * <pre>
  * node/NODE                     a pool with the node's allocatable resources
  * pod/NAMESPACE/NAME/UID/NODE   a {@link Charge}
+ * device/DEVICE                 a pool for one claim, see {@link Devices}
+ * claim/NAMESPACE/NAME/UID/DEVICE
  * epoch                         "filling EPOCH" or "ready EPOCH"
  * </pre>
  *
@@ -107,7 +111,7 @@ public record Ledger(String prefix, ReadView view) {
     return transaction().read(KeyRange.prefix(rowsOf(pod)));
   }
 
-  Key poolKey(String node) {
+  public Key poolKey(String node) {
     return Key.of(prefix + "node/" + node);
   }
 
@@ -115,13 +119,20 @@ public record Ledger(String prefix, ReadView view) {
     return view.get(poolKey(node)).filter(Row::isPool).map(Row::pool);
   }
 
-  private String rowsOf(PodName pod) {
-    return prefix + "pod/" + pod.namespace() + "/" + pod.name() + "/";
+  public Key poolKey(DeviceName device) {
+    return Key.of(prefix + "device/" + device.name());
   }
 
-  /** Whether any pod of this name is charged. */
-  public boolean hasCharges(PodName pod) {
-    return !entries(pod).isEmpty();
+  Optional<Pool> pool(DeviceName device) {
+    return view.get(poolKey(device)).filter(Row::isPool).map(Row::pool);
+  }
+
+  String rowsOf(ClaimName claim) {
+    return prefix + "claim/" + claim.namespace() + "/" + claim.name() + "/";
+  }
+
+  private String rowsOf(PodName pod) {
+    return prefix + "pod/" + pod.namespace() + "/" + pod.name() + "/";
   }
 
   /** The charges of all pods that have had this name. */
@@ -160,16 +171,22 @@ public record Ledger(String prefix, ReadView view) {
     return Operation.allocate(key, Value.of(stage), isForced ? demand.forced() : demand);
   }
 
-  /** The pods and nodes that have rows. */
+  /** Everything that has rows. */
   public Stream<Subject> subjects() {
     return view.scan(KeyRange.prefix(prefix)).flatMap(row -> subjectOf(row.key()).stream());
   }
 
-  /** The pod or node to which a key under the prefix belongs. */
+  /** The subject to which a key under the prefix belongs. */
   public Optional<Subject> subjectOf(Key key) {
     String[] parts = key.text().substring(prefix.length()).split("/", -1);
     if (parts.length == 2 && parts[0].equals("node")) {
       return Optional.of(new NodeName(parts[1]));
+    }
+    if (parts.length > 1 && parts[0].equals("device")) {
+      return Optional.of(new DeviceName(key.text().substring((prefix + "device/").length())));
+    }
+    if (parts.length > 4 && parts[0].equals("claim")) {
+      return Optional.of(new ClaimName(parts[1], parts[2]));
     }
     return parts.length == 5 && parts[0].equals("pod")
         ? Optional.of(new PodName(parts[1], parts[2]))

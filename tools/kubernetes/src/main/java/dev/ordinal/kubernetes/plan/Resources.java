@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodExtendedResourceClaimStatus;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -15,15 +15,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Converts Kubernetes' resources to amounts: thousandths of a CPU, and whole units of all else.
  *
- * <p>The rules are those of the scheduler of Kubernetes 1.34, see {@code PodRequests} in its
+ * <p>The rules are those by which the kubelet admits pods, see {@code PodRequests} in Kubernetes'
  * package {@code component-helpers/resource}. Like that, this adds exactly and rounds up last.
  */
 public final class Resources {
@@ -31,6 +37,8 @@ public final class Resources {
   private static final String MEMORY = "memory";
   private static final BigDecimal AMOUNT_MAX = BigDecimal.valueOf(Long.MAX_VALUE);
   private static final int NAME_LENGTH_MAX = 63;
+  private static final Pattern STANDARD =
+      Pattern.compile("cpu|memory|pods|ephemeral-storage|hugepages-.*|.*kubernetes\\.io/.*");
 
   /** A pool has at most 2 KiB, including its key. */
   private static final int TEXT_LENGTH_MAX = 1500;
@@ -38,42 +46,96 @@ public final class Resources {
   private Resources() {}
 
   static Amounts allocatable(Node node) {
-    return amounts(exact(node.getStatus() == null ? null : node.getStatus().getAllocatable()));
+    return amounts(listed(node));
   }
 
-  /** What a pod takes of its node. */
-  public static Amounts request(Pod pod) {
-    return request(
-        pod, status(pod).getConditions().stream().anyMatch(each -> rejectsSize(each, pod)));
+  /** The dimensions that a node lists with an amount of 0, as when a device plugin has failed. */
+  static Set<String> exhausted(Node node) {
+    return listed(node).entrySet().stream()
+        .filter(each -> each.getValue().signum() == 0)
+        .map(each -> dimension(each.getKey()))
+        .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Unlike the scheduler, this ignores a verdict on an earlier size. The present one may fit. */
-  private static boolean rejectsSize(PodCondition verdict, Pod pod) {
-    Long judged = verdict.getObservedGeneration();
-    return "PodResizePending".equals(verdict.getType())
-        && "Infeasible".equals(verdict.getReason())
-        && (judged == null || judged.equals(pod.getMetadata().getGeneration()));
+  private static Map<String, BigDecimal> listed(Node node) {
+    return exact(node.getStatus() == null ? null : node.getStatus().getAllocatable());
+  }
+
+  static boolean isExtended(String dimension) {
+    return !STANDARD.matcher(dimension).matches();
+  }
+
+  static Amounts standard(Amounts amounts) {
+    return only(amounts, dimension -> !isExtended(dimension));
+  }
+
+  static Amounts only(Amounts amounts, Predicate<String> isKept) {
+    Map<String, Long> kept = new TreeMap<>(amounts.toMap());
+    return kept.keySet().removeIf(isKept.negate()) ? Amounts.of(kept) : amounts;
+  }
+
+  /** What a pod takes of its node. A resize counts unless the kubelet will never grant it. */
+  static Amounts request(Pod pod) {
+    return isResize(pod, "Infeasible") ? granted(pod) : resizedRequest(pod);
+  }
+
+  /** This ignores the kubelet's verdict on an earlier size, since the present one may fit. */
+  static boolean isResize(Pod pod, String verdict) {
+    return status(pod).getConditions().stream()
+        .filter(each -> "PodResizePending".equals(each.getType()))
+        .filter(each -> verdict.equals(each.getReason()))
+        .map(each -> Optional.ofNullable(each.getObservedGeneration()))
+        .anyMatch(
+            judged -> judged.isEmpty() || judged.get().equals(pod.getMetadata().getGeneration()));
   }
 
   /** What it takes with a new size. The verdict in its status is about an earlier one. */
   public static Amounts resizedRequest(Pod pod) {
-    return request(pod, false);
+    Amounts wanted = total(pod, container -> requests(container.getResources()));
+    return status(pod).getContainerStatuses().isEmpty() ? wanted : max(wanted, granted(pod));
   }
 
-  private static Amounts request(Pod pod, boolean isInfeasible) {
+  /** The larger of the size that the kubelet has allocated, and the size that is in force. */
+  static Amounts granted(Pod pod) {
+    Function<Container, Map<String, BigDecimal>> allocated =
+        container ->
+            reported(pod, container)
+                .map(each -> exact(each.getAllocatedResources()))
+                .filter(each -> !each.isEmpty())
+                .orElseGet(() -> requests(container.getResources()));
+    Function<Container, Map<String, BigDecimal>> actual =
+        container ->
+            reported(pod, container)
+                .map(ContainerStatus::getResources)
+                .map(Resources::requests)
+                .orElseGet(() -> allocated.apply(container));
+    return max(total(pod, allocated), total(pod, actual));
+  }
+
+  private static Optional<ContainerStatus> reported(Pod pod, Container container) {
+    PodStatus status = status(pod);
+    return Stream.concat(
+            status.getContainerStatuses().stream(), status.getInitContainerStatuses().stream())
+        .filter(each -> container.getName().equals(each.getName()))
+        .findFirst();
+  }
+
+  private static Amounts total(Pod pod, Function<Container, Map<String, BigDecimal>> sizes) {
+    Function<Container, Map<String, BigDecimal>> size =
+        container -> withoutDevices(sizes.apply(container), pod, container);
     Map<String, BigDecimal> sidecars = new TreeMap<>();
     Map<String, BigDecimal> starting = new TreeMap<>();
     for (Container init : pod.getSpec().getInitContainers()) {
       if ("Always".equals(init.getRestartPolicy())) {
-        sidecars = sum(sidecars, running(init, status(pod), isInfeasible));
+        sidecars = sum(sidecars, size.apply(init));
       } else {
         // It runs beside the sidecars that are listed before it.
-        starting = max(starting, sum(sidecars, requests(init.getResources())));
+        starting = max(starting, sum(sidecars, size.apply(init)));
       }
     }
     Map<String, BigDecimal> running = sidecars;
     for (Container container : pod.getSpec().getContainers()) {
-      running = sum(running, running(container, status(pod), isInfeasible));
+      running = sum(running, size.apply(container));
     }
     Map<String, BigDecimal> total = max(starting, running);
     requests(pod.getSpec().getResources())
@@ -86,25 +148,19 @@ public final class Resources {
     return amounts(sum(total, exact(pod.getSpec().getOverhead())));
   }
 
-  /** During a resize, a container takes the largest of its wanted, granted and actual sizes. */
-  private static Map<String, BigDecimal> running(
-      Container container, PodStatus pod, boolean isInfeasible) {
-    Map<String, BigDecimal> wanted = requests(container.getResources());
-    List<ContainerStatus> reported =
-        Stream.concat(pod.getContainerStatuses().stream(), pod.getInitContainerStatuses().stream())
-            .filter(each -> container.getName().equals(each.getName()))
-            .filter(each -> each.getResources() != null)
-            .toList();
-    if (reported.isEmpty()) {
-      return wanted;
+  /** A resource claim may serve a container's request for an extended resource. */
+  private static Map<String, BigDecimal> withoutDevices(
+      Map<String, BigDecimal> size, Pod pod, Container container) {
+    PodExtendedResourceClaimStatus claim = status(pod).getExtendedResourceClaimStatus();
+    if (claim != null) {
+      claim.getRequestMappings().stream()
+          .filter(each -> container.getName().equals(each.getContainerName()))
+          .forEach(each -> size.remove(each.getResourceName()));
     }
-    ContainerStatus status = reported.getFirst();
-    Map<String, BigDecimal> held =
-        max(requests(status.getResources()), exact(status.getAllocatedResources()));
-    return isInfeasible ? held : max(wanted, held);
+    return size;
   }
 
-  private static PodStatus status(Pod pod) {
+  static PodStatus status(Pod pod) {
     return Objects.requireNonNullElseGet(pod.getStatus(), PodStatus::new);
   }
 
@@ -130,7 +186,7 @@ public final class Resources {
   }
 
   static Amounts max(Amounts a, Amounts b) {
-    return Amounts.of(merge(a.toMap(), b.toMap(), Math::max));
+    return a.covers(b) ? a : Amounts.of(merge(a.toMap(), b.toMap(), Math::max));
   }
 
   private static <T> Map<String, T> merge(Map<String, T> a, Map<String, T> b, BinaryOperator<T> f) {

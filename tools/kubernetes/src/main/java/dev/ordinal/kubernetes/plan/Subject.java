@@ -32,4 +32,22 @@ public sealed interface Subject {
       return "node " + name;
     }
   }
+
+  /** The name of a resource claim. */
+  record ClaimName(String namespace, String name) implements Subject {
+    @Override
+    public String toString() {
+      return "claim " + namespace + "/" + name;
+    }
+  }
+
+  /**
+   * A device, as {@code DRIVER/POOL/DEVICE}. It is no object of its own, so it is always missing.
+   */
+  record DeviceName(String name) implements Subject {
+    @Override
+    public String toString() {
+      return "device " + name;
+    }
+  }
 }

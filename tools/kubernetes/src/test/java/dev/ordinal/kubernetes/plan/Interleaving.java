@@ -34,6 +34,8 @@ import java.util.stream.Stream;
 final class Interleaving {
   private static final Amounts CAPACITY = Amounts.parse("cpu=5 pods=3");
 
+  private static final Standing USUAL = new Standing(0, "", false, false, Amounts.NONE, false);
+
   /** Only this node changes its size, leaves, and gets pods without an admission. */
   private static final String UNSTEADY = "c";
 
@@ -77,7 +79,7 @@ final class Interleaving {
     try (mirror) {
       ledgers.add(new Ledger(prefix, mirror.awaitCurrent().join()));
       clusters.add(Map.of());
-      NODES.forEach(node -> change(new NodeState(new NodeName(node), CAPACITY)));
+      NODES.forEach(node -> change(new NodeState(new NodeName(node), CAPACITY, Set.of(), true)));
       for (int i = 0; i < stepCount; i++) {
         step();
         checkSafety();
@@ -147,7 +149,7 @@ final class Interleaving {
 
   private void create() {
     String node = random.nextInt(3) == 0 ? pick(NODES) : "";
-    PodState pod = new PodState(pick(NAMES), "uid" + ++ids, 0, node, size(), true, false);
+    PodState pod = new PodState(pick(NAMES), "uid" + ++ids, 0, node, size(), true, false, USUAL);
     Runnable write =
         () -> {
           if (!cluster().containsKey(pod.subject())) {
@@ -174,13 +176,14 @@ final class Interleaving {
                 pod.node(),
                 pod.request(),
                 false,
-                pod.isModified())
+                pod.isModified(),
+                USUAL)
             : new Missing(pod.subject()));
   }
 
   private void changeNode() {
     NodeName node = new NodeName(UNSTEADY);
-    change(random.nextBoolean() ? new Missing(node) : new NodeState(node, size()));
+    change(random.nextBoolean() ? new Missing(node) : new NodeState(node, size(), Set.of(), true));
   }
 
   private void request(Charge claim, Runnable write) {
@@ -193,9 +196,7 @@ final class Interleaving {
       Optional<String> dryRun = new Admission(ledger(), claim).objection();
       Outcome outcome = commit(admission.transaction());
       if (outcome.isCommitted() || outcome.poolDiagnosis(0).isPresent()) {
-        assertThat(outcome.poolDiagnosis(0).map(admission::explain))
-            .as("dry run")
-            .isEqualTo(dryRun);
+        assertThat(outcome.isCommitted()).as("dry run: %s", dryRun).isEqualTo(dryRun.isEmpty());
       }
       if (outcome.isCommitted()) {
         admitted.add(write);
@@ -334,7 +335,7 @@ final class Interleaving {
   private PodState with(PodState pod, String node, Amounts request) {
     boolean isModified = pod.isModified() || !request.equals(pod.request());
     return new PodState(
-        pod.subject(), pod.uid(), version(), node, request, pod.isActive(), isModified);
+        pod.subject(), pod.uid(), version(), node, request, pod.isActive(), isModified, USUAL);
   }
 
   private void withPod(Map<Subject, Observation> cluster, Consumer<PodState> action) {

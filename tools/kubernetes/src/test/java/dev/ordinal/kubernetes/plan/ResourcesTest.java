@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.client.Amounts;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerExtendedResourceRequest;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodExtendedResourceClaimStatus;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -112,6 +114,34 @@ class ResourcesTest {
     assertThat(Resources.request(pod)).hasToString("cpu=2000 memory=30 pods=1");
     pod.getMetadata().setGeneration(3L);
     assertThat(Resources.request(pod)).hasToString("cpu=4000 memory=30 pods=1");
+  }
+
+  private static ContainerStatus running(String container, String requests) {
+    ContainerStatus status = new ContainerStatus();
+    status.setName(container);
+    status.setResources(requests(requests));
+    status.setAllocatedResources(quantities(requests));
+    return status;
+  }
+
+  @Test
+  void whatMovesBetweenContainersCountsOnce() {
+    Pod pod = pod(container("cpu=1"), container("cpu=3"));
+    pod.setStatus(new PodStatus());
+    pod.getStatus()
+        .setContainerStatuses(List.of(running("cpu=1", "cpu=3"), running("cpu=3", "cpu=1")));
+    assertThat(Resources.resizedRequest(pod)).hasToString("cpu=4000 pods=1");
+  }
+
+  @Test
+  void aRequestThatAResourceClaimServesTakesNothingOfTheNode() {
+    Pod pod = pod(container("a.io/gpu=1"), container("a.io/gpu=2"));
+    var served = new ContainerExtendedResourceRequest("a.io/gpu=2", "request-0", "a.io/gpu");
+    pod.setStatus(new PodStatus());
+    pod.getStatus()
+        .setExtendedResourceClaimStatus(
+            new PodExtendedResourceClaimStatus(List.of(served), "claim"));
+    assertThat(Resources.request(pod)).hasToString("a.io/gpu=1 pods=1");
   }
 
   @Test

@@ -1,0 +1,35 @@
+package dev.ordinal.kubernetes.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordinal.client.Transaction;
+import dev.ordinal.embedded.EmbeddedStore;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+
+/** Gives each test an empty ledger, in a store that the tests of a class share. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class LedgerFixture {
+  @AutoClose private final EmbeddedStore store = EmbeddedStore.start();
+  private String prefix = "";
+
+  @BeforeEach
+  void beginEpoch() {
+    prefix = UUID.randomUUID() + "/";
+    assertThat(commits(ledger().beginEpoch("first"))).isTrue();
+  }
+
+  Ledger ledger() {
+    return new Ledger(prefix, store.client().snapshot());
+  }
+
+  boolean commits(Transaction transaction) {
+    return store.client().commit(transaction).isCommitted();
+  }
+
+  void correct(Correction correction, Observation seen) {
+    correction.transaction(seen).ifPresent(change -> store.client().commit(change).orThrow());
+  }
+}
