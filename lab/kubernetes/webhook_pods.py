@@ -74,6 +74,8 @@ def priority(value: int, policy: str = "PreemptLowerPriority") -> str:
     """The name of a class."""
     name = f"{policy.lower()}-{value}"
     call("POST", "/apis/scheduling.k8s.io/v1/priorityclasses", resource(name, value=value, preemptionPolicy=policy))
+    probe = resource("probe", spec=spec(0, priorityClassName=name))
+    until(f"the API server knows the class {name}", lambda: do("POST", PODS, probe, dryRun="All"), PATIENCE)
     return name
 
 

@@ -17,9 +17,10 @@ from webhook import PATIENCE, Json, pools
 PODS = CORE + "/pods"
 COUNT = 60
 SEED = int(os.environ.get("SEED", "1"))
+# In ascending order.
 QUANTITIES = {
-    "cpu": ["1m", "250m", "0.3", "1", "1500m", "2", "100u"],
-    "memory": ["1Ki", "1e3", "64Mi", "100M", "1.5Gi", "1500m", "12345"],
+    "cpu": ["100u", "1m", "250m", "0.3", "1", "1500m", "2"],
+    "memory": ["1500m", "1e3", "1Ki", "12345", "64Mi", "100M", "1.5Gi"],
     "ephemeral-storage": ["0", "1G", "512Mi"],
     "hugepages-2Mi": ["2Mi", "64Mi"],
     "example.com/gpu": ["1", "2", "1k"],
@@ -61,18 +62,25 @@ def shape(dice: random.Random, is_resized: bool) -> Json:
 
 
 def start_resize(name: str, dice: random.Random) -> None:
-    """Plays the kubelet, which reports the old size, or one that it has granted meanwhile."""
+    """Plays the kubelet, which reports the size in force and the size that it has granted.
+
+    All containers change a resource in the same direction. The scheduler of 1.34 counts twice what moves between containers.
+    """
+    ranks = {each: dice.sample(range(3), 3) for each in ("cpu", "memory")}
+
+    def sizes() -> list[Json]:
+        drawn = {each: sorted(dice.choices(QUANTITIES[each], k=3), key=QUANTITIES[each].index) for each in ranks}
+        return [{each: drawn[each][ranks[each][i]] for each in ranks} for i in range(3)]
+
     pod = get(f"{PODS}/{name}")
     status: Json = {"phase": "Running"}
     for kind, field in ("containers", "containerStatuses"), ("initContainers", "initContainerStatuses"):
         for container in pod["spec"].get(kind, []):
-            old = container["resources"]["requests"]
+            is_resizable = kind == "containers" or "restartPolicy" in container
+            actual, granted, container["resources"]["requests"] = sizes() if is_resizable else [container["resources"]["requests"]] * 3
             status.setdefault(field, []).append({
                 "name": container["name"], "image": "none", "imageID": "", "ready": True, "restartCount": 0,
-                "resources": {"requests": old}, "allocatedResources": old})
-            if kind == "containers" or "restartPolicy" in container:
-                container["resources"]["requests"] = small(dice)
-                status[field][-1]["allocatedResources"] = dice.choice([old, small(dice)])
+                "resources": {"requests": actual}, "allocatedResources": granted})
     status["conditions"] = [{"type": "PodResizePending", "status": "True", "reason": dice.choice(["Deferred", "Infeasible"])}]
     do("PUT", f"{PODS}/{name}/resize", pod)
     do("PATCH", f"{PODS}/{name}/status", {"status": status})
