@@ -9,7 +9,7 @@ from api import Fatal, call, do, get, make_namespace, resource, same, until
 from webhook import PATIENCE, reviews
 from webhook_cases import EXEMPT, admitted
 from webhook_pods import (
-    JOB, PODS, SPENT, History, await_pod, clear, condition, container, create, deploy, is_deferred, is_resized, phase, priority,
+    JOB, NODES, PODS, SPENT, History, await_pod, clear, condition, container, create, deploy, is_deferred, is_resized, phase, priority,
     resize, schedulers_paused, spec)
 
 DRA = "/apis/resource.k8s.io/v1"
@@ -94,17 +94,17 @@ def jobs() -> str:
 
 def preempt(scheduler: str) -> History:
     """A Deployment's pod fills each node, and an urgent pod preempts it; four times over."""
-    history, nodes = History(), ["node1", "node2", "node3"]
-    for node in nodes:
+    history = History()
+    for node in NODES:
         deploy("filler-" + node, 1, spec(60, on=node, schedulerName=scheduler))
     for turn in range(1, 5):
         until("the fillers run", lambda: [phase(pod) for pod in get(PODS)["items"]] == ["Running"] * 3, PATIENCE)
-        for node in nodes:
+        for node in NODES:
             create(f"urgent-{turn}-{node}", 60, on=node, priorityClassName=priority(1000))
-        for node in nodes:
+        for node in NODES:
             await_pod(f"urgent-{turn}-{node}")
         same(len(history.so_far().preempted), 3 * turn, "victims")
-        for node in nodes:
+        for node in NODES:
             do("DELETE", f"{PODS}/urgent-{turn}-{node}")
     same(history.rejected, {}, "pods that the kubelet failed")
     return history
@@ -132,12 +132,12 @@ def unlisted() -> str:
 def quota() -> str:
     """Deployments that name their nodes are over their quota. Another team's pods must get those nodes."""
     history, before = History(), reviews(1)["admitted"]
-    for node, size in ("node1", 10), ("node2", 100):
-        deploy("pinned-" + node, 1, spec(size, nodeName=node), SPENT)
-    until("pods that never exist fill the nodes", lambda: reviews(1)["admitted"] >= before + 8, PATIENCE)
-    for node in "node1", "node2":
-        create("web-" + node, 50, on=node)
-    for node in "node1", "node2":
+    for i, (node, size) in enumerate([("node1", 10), ("node2", 100), *[("node3", 25)] * 4]):
+        deploy(f"pinned-{i}", 1, spec(size, nodeName=node), SPENT)
+    until("pods that never exist fill the nodes", lambda: reviews(1)["admitted"] >= before + 12, PATIENCE)
+    for node in NODES:
+        create("web-" + node, 90, on=node)
+    for node in NODES:
         await_pod("web-" + node)
     same(history.so_far().refused, {}, "refused pods")
     return "pods that never exist keep nobody out"

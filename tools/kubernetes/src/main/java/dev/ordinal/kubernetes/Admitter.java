@@ -17,6 +17,7 @@ import dev.ordinal.kubernetes.plan.Subject.DeviceName;
 import dev.ordinal.kubernetes.plan.Subject.NodeName;
 import dev.ordinal.kubernetes.plan.Survey;
 import dev.ordinal.kubernetes.plan.Survey.Verdict;
+import dev.ordinal.kubernetes.plan.Waiters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -37,7 +38,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
 
   Optional<String> admit(Charge claim, Standing standing, boolean isDryRun) {
     Ledger ledger = readiness.require(store.cached());
-    if (!isDryRun && cluster.cachedNominees(claim.node(), standing.priority()).isEmpty()) {
+    if (!isDryRun && !new Waiters(ledger, claim.node()).precede(claim) && cluster.cachedNominees(claim.node(), standing.priority()).isEmpty()) {
       Charge checked =
           cluster.cached(new NodeName(claim.node())) instanceof NodeState node
               ? claim.checkedBy(node)
@@ -64,10 +65,11 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
             return Optional.empty();
           }
         }
-        case Verdict.Blocked(String reason, Duration patience) -> {
+        case Verdict.Blocked(String reason, Duration patience, Optional<Transaction> meanwhile) -> {
           if (waited.compareTo(patience) >= 0) {
             return Optional.of(reason);
           }
+          meanwhile.filter(_ -> !isDryRun).ifPresent(this::commit);
           Uninterruptibles.sleepUninterruptibly(
               Duration.ofNanos(
                   Math.clamp(waited.toNanos(), PAUSE_MIN.toNanos(), PAUSE_MAX.toNanos())));
@@ -93,7 +95,7 @@ record Admitter(Cluster cluster, Store store, Reconciler reconciler, Readiness r
       subjects.addAll(cluster.cachedNominees(node.name(), standing.priority()));
     }
     Correction correction =
-        reconciler.correction(readiness.require(store.current()), Survey.doubt(claim));
+        reconciler.correction(readiness.require(store.current()), Survey.DOUBT);
     Map<Subject, Observation> seen =
         claim.hasNode() ? cluster.readPodsOn(claim.node()) : new LinkedHashMap<>();
     subjects.forEach(subject -> seen.computeIfAbsent(subject, cluster::read));

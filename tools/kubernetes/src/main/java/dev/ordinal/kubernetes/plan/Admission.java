@@ -65,6 +65,7 @@ public final class Admission {
       transaction.read(ledger.poolKey(claim.node()));
     }
     charges().forEach(charge -> transaction.operation(ledger.write(charge, isForced)));
+    new Waiters(ledger, claim.node()).leave(claim).ifPresent(transaction::operation);
     return transaction.build();
   }
 

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
  * <pre>
  * node/NODE                     a pool with the node's allocatable resources
  * pod/NAMESPACE/NAME/UID/NODE   a {@link Charge}
+ * wait/NODE/UID                 what one of the {@link Waiters} needs
  * device/DEVICE                 a pool for one claim, see {@link Devices}
  * claim/NAMESPACE/NAME/UID/DEVICE
  * epoch                         "filling EPOCH" or "ready EPOCH"

@@ -22,10 +22,13 @@ import java.util.stream.Stream;
  * that another pod was promised.
  */
 public final class Survey {
+  /** The age at which a doubtful charge lapses if it keeps another pod out. */
+  public static final Duration DOUBT = Duration.ofSeconds(3);
+
   /** How long a request waits for the victims of a nominee to be marked as terminating. */
   static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  /** How long it waits for doubtful charges. That exceeds each {@link #doubt}. */
+  /** How long it waits for doubtful charges to lapse or to become real. */
   static final Duration PATIENCE_MAX = Duration.ofSeconds(7);
 
   /** What to do with the request. */
@@ -36,8 +39,12 @@ public final class Survey {
     /** Admit it without a charge. */
     record Unchecked() implements Verdict {}
 
-    /** Refuse it once it has waited for {@code patience}, and until then survey again. */
-    record Blocked(String reason, Duration patience) implements Verdict {}
+    /** Refuse it once it has waited for {@code patience}, and until then commit {@code meanwhile} and survey again. */
+    record Blocked(String reason, Duration patience, Optional<Transaction> meanwhile) implements Verdict {
+      Blocked(String reason, Duration patience) {
+        this(reason, patience, Optional.empty());
+      }
+    }
   }
 
   /** The charge of another pod on the node, and that pod if it exists. */
@@ -64,6 +71,7 @@ public final class Survey {
   private final Charge claim;
   private final Standing standing;
   private final Admission admission;
+  private final Waiters waiters;
 
   /** All charges on the node that belong to a pod in {@link #seen}. */
   private final List<Charge> charges;
@@ -80,19 +88,12 @@ public final class Survey {
     Charge current = claim.isBinding() ? owner(claim).map(claim::of).orElse(claim) : claim;
     this.claim = node(claim).map(current::checkedBy).orElse(current);
     this.admission = new Admission(ledger, this.claim);
+    this.waiters = new Waiters(ledger, claim.node());
     this.charges =
         seen.keySet().stream()
             .flatMap(each -> each instanceof PodName pod ? chargesOf(pod) : Stream.empty())
             .filter(charge -> charge.node().equals(claim.node()))
             .toList();
-  }
-
-  /**
-   * The age at which a doubtful charge gives way to {@code claim}. Creations come last. Otherwise a
-   * controller that is over its quota could keep a node by replacing each of its charges.
-   */
-  public static Duration doubt(Charge claim) {
-    return Duration.ofSeconds(claim.isCreation() ? 5 : 3);
   }
 
   private Stream<Charge> chargesOf(PodName pod) {
@@ -134,18 +135,18 @@ public final class Survey {
   }
 
   private Verdict onFreeNode() {
-    return unlessNominated(admission.transaction(!nominees().isEmpty(), false));
+    return unlessPromised(admission.transaction(!nominees().isEmpty(), false));
   }
 
   private Verdict onFullNode(String lack) {
     if (fitsWithout(this::stalled)) {
-      return unlessNominated(admission.transaction(true, true));
+      return unlessPromised(admission.transaction(true, true));
     }
     if (fitsWithout(
         resource ->
             sum(rivals().map(Rival::charge).map(Charge::amounts), resource)
                 - sum(rivals().map(Rival::firm), resource))) {
-      return new Verdict.Blocked(lack, PATIENCE_MAX);
+      return waitForRivals(lack);
     }
     if (claim.isCreation() && fitsWithout(amountsOf(standing::evicts))) {
       // A scheduler would preempt for such a pod. Without one, the kubelet does.
@@ -154,10 +155,16 @@ public final class Survey {
     if (claim.isResize() && ledger.pool(claim.node()).filter(p -> !p.isClosed()).isPresent()) {
       // The kubelet defers it. It would grant it, though, if a promised pod has not arrived.
       return rivals().anyMatch(Rival::isOpen)
-          ? new Verdict.Blocked(lack, PATIENCE_MAX)
+          ? waitForRivals(lack)
           : unlessNominated(admission.transaction(true, true));
     }
     return new Verdict.Blocked(lack, Duration.ZERO);
+  }
+
+  private Verdict waitForRivals(String lack) {
+    boolean joins = !claim.isCreation() && rivals().anyMatch(each -> each.owner().isEmpty());
+    return new Verdict.Blocked(
+        lack, PATIENCE_MAX, joins ? Optional.of(waiters.join(claim)) : Optional.empty());
   }
 
   /** What is charged for deferred resizes that the kubelet still cannot grant. */
@@ -180,6 +187,15 @@ public final class Survey {
     return Resources.standard(rival.charge().amounts()).toMap().entrySet().stream()
         .anyMatch(each ->
             each.getValue() > capacity.get(each.getKey()) - sum(others.stream(), each.getKey()));
+  }
+
+  private Verdict unlessPromised(Transaction transaction) {
+    List<Amounts> needs = waiters.precede(claim) ? waiters.needs() : List.of();
+    return admission
+        .objection(resource -> stalled(resource) - sum(needs.stream(), resource))
+        .filter(_ -> !needs.isEmpty())
+        .map(this::waitForRivals)
+        .orElseGet(() -> unlessNominated(transaction));
   }
 
   /** The victims of a new nominee may not be terminating yet, so a refusal waits for that. */

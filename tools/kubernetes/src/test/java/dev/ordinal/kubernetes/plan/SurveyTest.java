@@ -58,8 +58,12 @@ class SurveyTest extends LedgerFixture {
   }
 
   private Verdict verdict(Charge claim, PodState pod) {
+    return verdict(ledger(), claim, pod);
+  }
+
+  private Verdict verdict(Ledger ledger, Charge claim, PodState pod) {
     seen.putIfAbsent(pod.subject(), claim.isCreation() ? new Missing(pod.subject()) : pod);
-    return new Survey(ledger(), seen, claim, pod.standing()).verdict().orElseThrow();
+    return new Survey(ledger, seen, claim, pod.standing()).verdict().orElseThrow();
   }
 
   private Verdict bind(PodState pod) {
@@ -162,11 +166,18 @@ class SurveyTest extends LedgerFixture {
   }
 
   @Test
-  void aBindingOutlastsADoubtfulChargeBeforeACreationDoes() {
-    PodState pod = pod("a", "n", 1, 0);
-    assertThat(Survey.doubt(Charge.creating(pod)))
-        .isGreaterThan(Survey.doubt(Charge.on("n", pod)))
-        .isLessThan(Survey.PATIENCE_MAX);
+  void aCreationDoesNotTakeWhatABindingHasWaitedFor() {
+    assertThat(commits(create(pod("a", "n", 3, 0)))).isTrue();
+    Verdict.Blocked waiting = (Verdict.Blocked) bind(pod("b", "", 2, 0));
+    giveUpOnDoubtfulCharges();
+    assertThat(commits(waiting.meanwhile().orElseThrow())).isTrue();
+    Ledger before = ledger();
+    PodState next = pod("c", "n", 3, 0);
+    assertThat(new Waiters(before, "n").precede(Charge.creating(next))).isTrue();
+    assertThat(patience(verdict(before, Charge.creating(next), next))).isGreaterThan(Survey.DOUBT);
+    assertThat(commits(create(pod("d", "n", 2, 0)))).as("a pod that leaves enough").isTrue();
+    assertThat(commits(bind(pod("b", "", 2, 0)))).isTrue();
+    assertThat(new Waiters(ledger(), "n").needs()).isEmpty();
   }
 
   @Test
