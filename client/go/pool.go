@@ -22,6 +22,8 @@ type poolShape struct {
 	reserved   []int64 // It is empty without a reservation.
 	isClosed   bool
 	isName     bool
+	// Where changePools has last found the pool. Nothing else may use it, because views share a shape.
+	lastIndex int
 }
 
 var noShape poolShape

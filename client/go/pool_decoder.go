@@ -2,6 +2,8 @@ package ordinal
 
 import pb "example.com/ordinal/internal/storepb"
 
+const usesInBlock = 64
+
 // A poolChange has the new state of a key, which is the zero Pool if the key is no pool any more.
 type poolChange struct {
 	key  string
@@ -13,6 +15,7 @@ type poolDecoder struct {
 	shapes  map[uint64]*poolShape
 	numbers map[string]uint64 // It has the newest number of each key.
 	changes []poolChange      // They apply in this order.
+	spare   []int64           // The uses of the next pools go here.
 }
 
 func (d *poolDecoder) apply(update *pb.PoolUpdate) error {
@@ -28,10 +31,23 @@ func (d *poolDecoder) apply(update *pb.PoolUpdate) error {
 			return errorOf(nil, "the store has sent a malformed update of the pool with the number %d", uses[0])
 		}
 		end := 2 + len(shape.dimensions)
-		d.changes = append(d.changes, poolChange{shape.key, Pool{shape, signed(uses[2:end]), int64(uses[1])}})
+		d.changes = append(d.changes, poolChange{shape.key, Pool{shape, d.keep(uses[2:end]), int64(uses[1])}})
 		uses = uses[end:]
 	}
 	return nil
+}
+
+// keep copies the uses of a pool. Several pools share a block, which is small because any of them keeps it alive.
+func (d *poolDecoder) keep(uses []uint64) []int64 {
+	if len(d.spare) < len(uses) {
+		d.spare = make([]int64, max(len(uses), usesInBlock))
+	}
+	kept := d.spare[:len(uses):len(uses)]
+	d.spare = d.spare[len(uses):]
+	for index, use := range uses {
+		kept[index] = int64(use)
+	}
+	return kept
 }
 
 func (d *poolDecoder) define(definition *pb.PoolDefinition) {
@@ -54,9 +70,10 @@ func (d *poolDecoder) define(definition *pb.PoolDefinition) {
 	}
 }
 
+// takeChanges returns a slice that is valid until the next update is applied.
 func (d *poolDecoder) takeChanges() []poolChange {
 	changes := d.changes
-	d.changes = nil
+	d.changes = changes[:0]
 	return changes
 }
 

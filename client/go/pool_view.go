@@ -76,9 +76,7 @@ func changePools(pools []Pool, changes []poolChange) []Pool {
 	moved := map[string]Pool{} // These keys are added or removed, or were for a while.
 	for _, change := range changes {
 		_, hasMoved := moved[change.key]
-		if index, ok := findPool(pools, change.key); ok && !hasMoved && change.pool.shape != nil {
-			pools[index] = change.pool
-		} else {
+		if hasMoved || change.pool.shape == nil || !replacePool(pools, change.pool) {
 			moved[change.key] = change.pool
 		}
 	}
@@ -93,4 +91,17 @@ func changePools(pools []Pool, changes []poolChange) []Pool {
 	}
 	slices.SortFunc(pools, func(a, b Pool) int { return strings.Compare(a.Key(), b.Key()) })
 	return pools
+}
+
+// replacePool reports whether the list has the pool's key. Most changes keep the shape and the index, and need no search.
+func replacePool(pools []Pool, pool Pool) (isListed bool) {
+	index := pool.shape.lastIndex
+	if index >= len(pools) || pools[index].shape != pool.shape {
+		if index, isListed = findPool(pools, pool.Key()); !isListed {
+			return false
+		}
+		pool.shape.lastIndex = index
+	}
+	pools[index] = pool
+	return true
 }

@@ -11,6 +11,7 @@ import (
 	"fmt"
 	"log"
 	"slices"
+	"strconv"
 	"sync/atomic"
 	"time"
 
@@ -56,8 +57,9 @@ func main() {
 		log.Fatal(err)
 	}
 	r := &run{trace: trace, batch: *batch}
+	digits := len(strconv.Itoa(len(trace.nodes)))
 	for index, node := range trace.nodes {
-		r.nodeKeys = append(r.nodeKeys, fmt.Sprintf("%s%06d", nodePrefix, index))
+		r.nodeKeys = append(r.nodeKeys, fmt.Sprintf("%s%0*d", nodePrefix, digits, index))
 		r.share += node.gpu * 9 / 10 / int64(*schedulers)
 	}
 	if err := r.carryOut(context.Background(), *schedulers, *duration); err != nil {
@@ -78,7 +80,8 @@ func (r *run) carryOut(ctx context.Context, count int, duration time.Duration) e
 				return err
 			}
 		}
-		watch, err := client.WatchPools(ctx, nodePrefix)
+		// A scheduler looks at the pools only after its own commits, which end the delay.
+		watch, err := client.WatchPools(ctx, nodePrefix, ordinal.WithDelay(time.Second))
 		if err != nil {
 			return err
 		}

@@ -120,7 +120,6 @@ func (s *scheduler) plan(tx *ordinal.Txn, free []resources) (hasTasks bool) {
 			demand.Pools[index] = s.nodeKeys[node]
 		}
 		var placement ordinal.Writes
-		placement.RequireAbsent(taskKey(task))
 		placement.Allocate(taskKey(task), description(), []ordinal.Demand{demand})
 		tx.OneOf(&placement)
 		hasTasks = true
