@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -42,7 +43,12 @@ final class BlockingWebSocket {
     this.out = out;
   }
 
-  /** Asks for the upgrade, and throws unless the server agrees. */
+  /**
+   * Asks for the upgrade.
+   *
+   * @throws ChannelException if a manager refuses
+   * @throws IOException if something else answers, such as a proxy whose manager is down
+   */
   void shakeHands(URI uri, Map<String, String> headers) throws IOException {
     StringBuilder request = new StringBuilder("GET ");
     request.append(uri.getRawPath()).append('?').append(uri.getRawQuery());
@@ -58,8 +64,11 @@ final class BlockingWebSocket {
         throw new IOException("the answer to the handshake is too long");
       }
     }
-    if (!response.toString().startsWith("HTTP/1.1 101")) {
-      throw new ChannelException("The server refuses the websocket.");
+    String head = response.toString();
+    if (!head.startsWith("HTTP/1.1 101")) {
+      throw head.toLowerCase(Locale.ROOT).contains("\r\n" + ChannelSocket.REFUSAL + ":")
+          ? new ChannelException("The server refuses the websocket.")
+          : new IOException("the answer is " + head.substring(0, head.indexOf("\r\n")));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.ordinal.manager.remote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.ordinal.batch.BatchMain;
 import dev.ordinal.client.tls.TlsSettings;
 import dev.ordinal.manager.ClusterMain;
@@ -14,6 +15,8 @@ import dev.ordinal.manager.testing.TestManager;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -172,6 +175,22 @@ class ThinClientIT {
     assertThat(waiting.join())
         .extracting(Said::code, Said::out)
         .containsExactly(OptionalInt.of(1), whole("batch wait awaited").out());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {404, 502, 503, 504})
+  void aProxyWithoutItsManagerIsPassedOver(int status) throws IOException {
+    HttpServer proxy =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    proxy.createContext("/", exchange -> exchange.sendResponseHeaders(status, -1));
+    proxy.start();
+    try {
+      String both = url(proxy.getAddress().getPort()) + "," + url(manager.port());
+      assertThat(thin("batch list --prefix first", both, new StringWriter()).out())
+          .contains("first");
+    } finally {
+      proxy.stop(0);
+    }
   }
 
   private static MessageChannel open(String verb, String... words) throws IOException {
