@@ -43,7 +43,7 @@ public final class CommandLines {
           return run(parsed, failures);
         })
         .setExecutionExceptionHandler(failures)
-        .setParameterExceptionHandler((refusal, _) -> Complaint.of(refusal));
+        .setParameterExceptionHandler((refusal, words) -> Complaint.of(refusal, List.of(words)));
   }
 
   /**
@@ -76,7 +76,7 @@ public final class CommandLines {
     try {
       return verb.getExecutionStrategy().execute(verb.getParseResult());
     } catch (ParameterException refusal) {
-      return Complaint.of(refusal);
+      return Complaint.of(refusal, verb.getParseResult().originalArgs());
     } catch (ExecutionException failed) {
       return failures.explain(failed.getCause() instanceof Exception cause ? cause : failed, verb);
     }

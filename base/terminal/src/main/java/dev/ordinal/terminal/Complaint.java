@@ -5,9 +5,11 @@ import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -37,14 +39,28 @@ public final class Complaint {
   }
 
   /** Prints a usage error and a pointer to the help. The full usage would bury the error. */
-  static int of(ParameterException refusal) {
+  static int of(ParameterException refusal, List<String> typed) {
     CommandLine line = refusal.getCommandLine();
     String words =
         refusal instanceof UnmatchedArgumentException unknown
             ? unknown(unknown, line)
-            : Numbers.overflow(refusal).orElseGet(() -> words(refusal));
+            : Numbers.overflow(refusal).orElseGet(() -> withTypedName(refusal, typed));
     print(line, "%s; see '%s --help'".formatted(words, name(line)));
     return WRONG_ARGUMENTS;
+  }
+
+  /** picocli calls an option by its longest name, which the user may never have seen. */
+  private static String withTypedName(ParameterException refusal, List<String> typed) {
+    String message = words(refusal);
+    if (!(refusal.getArgSpec() instanceof OptionSpec option)) {
+      return message;
+    }
+    return typed.stream()
+        .map(word -> word.split("=", 2)[0])
+        .filter(List.of(option.names())::contains)
+        .findFirst()
+        .map(name -> message.replace("option '" + option.longestName(), "option '" + name))
+        .orElse(message);
   }
 
   /** Which word is not known, and the one that was probably meant. */

@@ -84,8 +84,12 @@ final class Numbers {
     return number;
   }
 
-  /** {@link URI} itself takes any number for a port. */
+  /** {@link URI} itself takes any number for a port, and the host in "host:80" for a scheme. */
   private static URI urlOf(String word) {
+    if (!word.matches("(?i)https?://.+")) {
+      throw new TypeConversionException(
+          "'%s' is no URL such as http://HOST:PORT or https://HOST:PORT".formatted(word));
+    }
     URI url;
     try {
       url = new URI(word);

@@ -46,7 +46,7 @@ class NumbersTest {
     @Option(names = "--hours")
     double hours;
 
-    @Option(names = "--url")
+    @Option(names = {"--url", "--endpoint-url"})
     URI url = URI.create("http://127.0.0.1");
 
     @Override
@@ -95,6 +95,19 @@ class NumbersTest {
   void aNumberOutOfRangeIsAUsageError(String words, String error) {
     assertThat(line.execute(words.split(" ", -1))).isEqualTo(2);
     assertThat(said.toString()).contains(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--url, 127.0.0.1:7500",
+    "--url, localhost:7500",
+    "--url, manager",
+    "--endpoint-url, ftp://manager"
+  })
+  void aUrlWithoutItsSchemeIsRefusedUnderTheNameThatWasTyped(String option, String value) {
+    assertThat(line.execute(option, value)).isEqualTo(2);
+    assertThat(said.toString())
+        .contains("option '" + option + "'", "'" + value + "' is no URL such as http://HOST:PORT");
   }
 
   @Test
