@@ -7,13 +7,17 @@ import dev.ordinal.proto.admin.v1.Enforced;
 import dev.ordinal.proto.admin.v1.Grant;
 import dev.ordinal.proto.admin.v1.Membership;
 import dev.ordinal.proto.admin.v1.Right;
+import dev.ordinal.server.error.Errors;
 import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 
 /** Changes of access, as administrators make them. */
 public final class AccessChanges {
   public static final AccessRule ENFORCED =
       AccessRule.newBuilder().setEnforced(Enforced.getDefaultInstance()).build();
+
+  private static final int ATTEMPTS_MAX = 10;
 
   private AccessChanges() {}
 
@@ -45,7 +49,17 @@ public final class AccessChanges {
     return change(by, ChangeAccessRequest.newBuilder().addRemove(rule));
   }
 
+  /** As a client does, it tries again if other rules came between, such as the leader's roster. */
   public static long change(Channel by, ChangeAccessRequest.Builder change) {
-    return AccessGrpc.newBlockingStub(by).change(change.build()).getOrder();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return AccessGrpc.newBlockingStub(by).change(change.build()).getOrder();
+      } catch (StatusRuntimeException failed) {
+        String said = String.valueOf(failed.getStatus().getDescription());
+        if (attempt == ATTEMPTS_MAX || !said.contains(Errors.RULES_CHANGED)) {
+          throw failed;
+        }
+      }
+    }
   }
 }
