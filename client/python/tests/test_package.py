@@ -115,10 +115,10 @@ def test_it_installs(way: str, tmp_path: Path) -> None:
     pip, offline = (sys.executable, "-m", "pip"), ("--no-index", "--no-deps", "--no-build-isolation", "--no-cache-dir")
     if way == "wheel":
         call(*pip, "wheel", *offline, "--wheel-dir", tmp_path, repository / "client/python")
-        source = str(next(tmp_path.glob("ordinal-*-py3-none-any.whl")))
+        source = str(next(tmp_path.glob("ordinal_client-*-py3-none-any.whl")))
     elif way == "archive":
         call(PROJECT / "packaging/scripts/wheel", tmp_path)
-        source = str(next(tmp_path.glob("ordinal-*-py3-none-any.whl")))
+        source = str(next(tmp_path.glob("ordinal_client-*-py3-none-any.whl")))
         with ZipFile(source) as wheel:
             *files, record = wheel.namelist()
             for name in files:
@@ -134,4 +134,5 @@ def test_it_installs(way: str, tmp_path: Path) -> None:
     [info] = target.glob("*.dist-info")
     assert next(info.rglob("LICENSE")).read_text() == (PROJECT / "LICENSE").read_text()
     project, installed = tomllib.loads((PACKAGE / "pyproject.toml").read_text())["project"], Distribution.at(info)
+    assert installed.name == "ordinal-client"
     assert (installed.version, installed.requires) == (project["version"], project["dependencies"])

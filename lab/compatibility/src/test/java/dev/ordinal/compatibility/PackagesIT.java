@@ -151,7 +151,7 @@ class PackagesIT {
   void productionHasNothingOfTheLaboratory() throws Exception {
     assertThat(names(Archive.product()))
         .contains("/runtime/bin/java", "/lib/ordinal-cli", "/native/librocksdbjni")
-        .containsPattern("/python/ordinal-\\S+\\.whl")
+        .containsPattern("/python/ordinal_client-\\S+\\.whl")
         .doesNotContain("chaos", "simulation", "testcontainers", "awaitility", "junit")
         .contains("config/launcher/jvm.sh", "config/jvm/replica.args")
         .contains("/kubernetes/kubernetes-client-")
