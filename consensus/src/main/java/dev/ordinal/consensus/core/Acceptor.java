@@ -19,12 +19,17 @@ final class Acceptor {
   private final Local local;
   private final LogWindow log;
   private final LogCompaction compaction;
+
+  /** The highest ballot that it has promised. It rejects every lower one. */
   private Ballot promised;
+
+  /** The ballot in which it has accepted its whole tail. */
   private Ballot accepted;
 
   /** The match index: the log equals that of the leader of {@code accepted} through this slot. */
   private long matched = UNMATCHED;
 
+  /** What the disk has. It lags behind the other fields while writes are in flight. */
   private Durable durable;
 
   Acceptor(Local local, LogCompaction compaction, RecoveredState recovered) {

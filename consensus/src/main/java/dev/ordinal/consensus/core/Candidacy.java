@@ -28,6 +28,8 @@ final class Candidacy {
   private final Map<Integer, Message.Promise> promises = new TreeMap<>();
   private final Retry retry;
   private final long startTick;
+
+  /** The write group that holds the adopted tail. The election ends when that is durable. */
   private long adoptedGroup = NOT_ADOPTED;
 
   /** {@code predecessor} is the ballot that transferred leadership, or {@link Ballot#NONE}. */

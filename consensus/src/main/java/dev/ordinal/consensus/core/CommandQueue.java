@@ -20,7 +20,11 @@ final class CommandQueue {
   private final Quota queueBounds;
   private final Quota batchBounds;
   private final ArrayDeque<Event.Proposed> waiting = new ArrayDeque<>();
+
+  /** The number of commands in the waiting proposals. */
   private int commands;
+
+  /** Their total size. */
   private long bytes;
 
   CommandQueue(Quota queueBounds, Quota batchBounds) {

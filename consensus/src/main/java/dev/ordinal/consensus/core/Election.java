@@ -36,6 +36,7 @@ final class Election {
   /** When this replica starts a pre-vote of its own. */
   private long deadline;
 
+  /** The highest round that others are known to have promised. A new ballot must exceed it. */
   private long roundSeen;
 
   Election(Local local, RandomGenerator random) {

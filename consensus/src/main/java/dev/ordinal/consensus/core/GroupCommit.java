@@ -25,8 +25,14 @@ final class GroupCommit {
   private final Outbox outbox;
   private final Ticks ticks;
   private final ArrayDeque<Open> open = new ArrayDeque<>();
+
+  /** The changes for the next write. */
   private List<LogChange> gathered = new ArrayList<>();
+
+  /** The first slot that these append. */
   private long gatheredFrom = NOWHERE;
+
+  /** The number of the last group whose write has started. */
   private long started;
 
   /**

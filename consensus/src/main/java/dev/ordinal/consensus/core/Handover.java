@@ -26,7 +26,10 @@ final class Handover {
   /** The target of the transfer in progress. */
   private int target = NOBODY;
 
+  /** When the transfer in progress began. */
   private long startTick;
+
+  /** Whether its target has been sent the Transfer. */
   private boolean targetTold;
 
   /** The caller that requested the transfer in progress, if one did. */
@@ -35,6 +38,7 @@ final class Handover {
   /** A Transfer was sent in this ballot, even if that transfer has since been given up. */
   private boolean everTold;
 
+  /** The transfers that have timed out in this ballot. */
   private int failures;
 
   /** No transfer to a voter of higher priority starts before this tick. */

@@ -26,14 +26,22 @@ final class Learner {
   private final LogWindow log;
   private final LogCompaction compaction;
   private final ArrayDeque<Awaited> awaited = new ArrayDeque<>();
+
+  /** Every slot through this one is known to be decided, and is in the log. */
   private long decided;
+
+  /** The last slot that the state machine has reported as applied. */
   private long applied;
 
   /** The highest decided slot that any peer has announced. */
   private long heard;
 
+  /** The peer that got the last Want. */
   private int askedMember = NOBODY;
+
+  /** The decided slot in that Want. Only the same request must wait for {@link #retry}. */
   private long askedAfter = -1;
+
   private final Retry retry;
 
   /** The peer to ask once the state machine has caught up. */

@@ -25,16 +25,22 @@ final class LogCompaction {
   /** Ascending, a step apart, after the base. */
   private final ArrayDeque<CutPoint> cutPoints = new ArrayDeque<>();
 
+  /** The log is compacted through this point. */
   private LogPoint base;
+
+  /** The state machine is durable through this slot. */
   private long compactableThrough;
+
+  /** Every member has decided the slots through this one. */
   private long heldByAll;
 
-  /**
-   * The total size of all decided entries. {@code bytesBefore} is the part at or below the base.
-   */
+  /** The total size of all decided entries. */
   private long bytes;
 
+  /** The part of {@link #bytes} at or below the base. */
   private long bytesBefore;
+
+  /** What {@link #bytes} was at the newest cut point. */
   private long lastCutPointBytes;
 
   LogCompaction(Settings settings, RecoveredState recovered) {
@@ -46,7 +52,6 @@ final class LogCompaction {
     }
   }
 
-  /** The log is compacted through this point. */
   LogPoint base() {
     return base;
   }

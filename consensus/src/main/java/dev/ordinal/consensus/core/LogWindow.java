@@ -23,8 +23,14 @@ final class LogWindow {
    */
   private @Nullable LoggedEntry[] entries = new @Nullable LoggedEntry[CAPACITY_MIN];
   private long[] bytesThrough = new long[CAPACITY_MIN];
+
+  /** The last slot that is not in memory. */
   private long base;
+
+  /** The hash of the log through the base. */
   private EntryHash baseHash;
+
+  /** The last slot of the log. */
   private long length;
 
   /** An empty window on a log that ends at {@code base}. */

@@ -12,8 +12,14 @@ import java.util.List;
 final class Membership {
   private final int self;
   private final Incarnation incarnation;
+
+  /** The current configuration, and the slot from which it holds. */
   private ConfigurationRange range;
+
+  /** Derived from {@link #range}. */
   private boolean votes;
+
+  /** Derived from {@link #range}. */
   private List<Integer> otherVoters = List.of();
 
   Membership(int self, Incarnation incarnation, ConfigurationRange range) {

@@ -25,9 +25,16 @@ final class NonVoters {
   private static final long SILENT_TIMEOUTS = 4;
 
   private static final class Progress {
+    /** Its disk; null before its first report. */
     private @Nullable Incarnation incarnation;
+
+    /** Its decided slot, as it has last reported it. */
     private long decided = Acceptor.UNMATCHED;
+
+    /** Its applied slot, likewise. */
     private long applied;
+
+    /** When it was last heard. */
     private long reportTick;
 
     /** Its pending request is for the entries after this slot. */

@@ -14,11 +14,14 @@ import java.util.TreeSet;
 final class NonVotingFollower {
   private final Local local;
   private final Learner learner;
+
+  /** The highest ballot from which a leader's message has arrived. */
   private Ballot heard = Ballot.NONE;
 
   /** The nodes that have connected, members or not, newest last. */
   private final List<Integer> met = new ArrayList<>();
 
+  /** The index of the peer that was last polled. */
   private int asked;
 
   NonVotingFollower(Local local, Learner learner) {

@@ -16,8 +16,14 @@ final class Pace {
   private static final long NO_STEP = -1;
 
   private final Local local;
+
+  /** The current estimate. */
   private long ticks;
+
+  /** The estimate cannot fall before this tick. */
   private long windowEnd;
+
+  /** The longest step since the estimate could last fall. */
   private long slowestInWindow = NO_STEP;
 
   /** Starts with the estimate {@code firstTicks}, which the first step replaces. */

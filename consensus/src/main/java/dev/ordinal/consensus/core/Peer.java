@@ -6,13 +6,30 @@ import dev.ordinal.consensus.quorum.Configuration;
 /**
  * The leader's replication progress for one other voter.
  *
- * <p>The leader first synchronises the follower: with a Sync if the missing entries are in memory,
- * or else with decided entries from the log. It then pipelines entries, up to {@link
- * Settings#pipeline}. A lost message shows as a gap in heartbeat replies or as a Want. The leader
- * then synchronises again, with exponential backoff while the follower makes no progress.
+ * <p>A lost message shows as a gap in heartbeat replies or as a Want. The leader then synchronises
+ * again, with exponential backoff while the follower makes no progress.
+ *
+ * <p>Simply resending every entry that is not acknowledged in time would bury a follower with a
+ * slow disk in copies of what it is still writing. So a follower also reports what it has received,
+ * and only a gap in that counts as a loss.
  */
 final class Peer {
   private static final long NEVER = -1;
+
+  /** {@link #resync} leads from any state to one of the last two. */
+  private enum State {
+    /**
+     * The follower gets no entries until its next reply shows where its log ends. This is the first
+     * state, and it returns if the next entry to send has left the leader's memory.
+     */
+    PROBING,
+
+    /** It lacks entries that are no longer in memory, and fetches them from the log on disk. */
+    CATCHING_UP,
+
+    /** It was sent a Sync, and gets each new entry, up to {@link Settings#pipeline}. */
+    STREAMING
+  }
 
   private final Local local;
   private final Acceptor acceptor;
@@ -26,31 +43,42 @@ final class Peer {
   /** Its last reported match index, including entries that it is still writing. */
   private long received = Acceptor.UNMATCHED;
 
+  /** The highest slot that it has reported as applied. */
   private long applied;
 
   /** Its last reported decided slot; 0 before its first reply. */
   private long decided;
 
-  /** The next slot to send; 0 while the follower needs to be synchronised. */
+  /** What the leader sends it. */
+  private State state = State.PROBING;
+
+  /** The next slot to send. It is used only while streaming. */
   private long next;
 
-  /** The entries that it lacks are no longer in memory, so it catches up from the log. */
-  private boolean behind;
-
+  /** The leader's decided slot, as the follower was last told it. */
   private long toldDecided;
+
+  /** The send tick of the newest heartbeat that it has answered. */
   private long echoedTick;
+
+  /** The read round of that heartbeat. See {@link ReadIndex}. */
   private long echoedRound;
 
   /** The send tick of the newest heartbeat for which it granted a lease. */
   private long heldTick = NEVER;
 
-  private long fedAfter = NEVER;
-  private final Retry feeding;
+  /** The slot after which it was last sent entries again; {@code NEVER} after progress. */
+  private long lastResyncSlot = NEVER;
+
+  private final Retry resyncBackoff;
+
+  /** When its match index last rose, or the leader last began to wait for that. */
   private long progressTick;
 
   /** When it last reported a higher decided slot while it was catching up from the log. */
   private long catchUpTick = NEVER;
 
+  /** It has recently failed as a leader or candidate. See {@link Setbacks}. */
   private boolean reluctant;
 
   Peer(Local local, Acceptor acceptor, Ballot ballot, int member) {
@@ -60,7 +88,7 @@ final class Peer {
     this.ballot = ballot;
     this.member = member;
     this.echoedTick = local.ticks().now();
-    this.feeding = new Retry(local);
+    this.resyncBackoff = new Retry(local);
   }
 
   int member() {
@@ -85,7 +113,7 @@ final class Peer {
    */
   boolean isWorking(long allowance) {
     long recent = local.ticks().now() - local.timing().electionTicksMax() - allowance;
-    boolean catchesUp = behind && catchUpTick != NEVER && catchUpTick >= recent;
+    boolean catchesUp = state == State.CATCHING_UP && catchUpTick != NEVER && catchUpTick >= recent;
     return echoedTick >= recent && (received > matched || decided > applied || catchesUp);
   }
 
@@ -125,14 +153,14 @@ final class Peer {
     if (reported > matched) {
       matched = reported;
       progressTick = local.ticks().now();
-      fedAfter = NEVER;
+      lastResyncSlot = NEVER;
     }
   }
 
   void onEcho(Message.HeartbeatReply reply, long leaderDecided) {
     echoedTick = Math.max(echoedTick, reply.sentTick());
     echoedRound = Math.max(echoedRound, reply.readSequence());
-    if (behind && reply.decided() > decided) {
+    if (state == State.CATCHING_UP && reply.decided() > decided) {
       catchUpTick = local.ticks().now();
     }
     decided = reply.decided();
@@ -144,38 +172,37 @@ final class Peer {
     onAccepted(reply.matched(), reply.applied());
     boolean stalled = local.ticks().now() - progressTick >= local.timing().retryTicks();
     boolean gap = Math.max(matched, received) < next - 1 && stalled;
-    if (next == 0 || received == Acceptor.UNMATCHED || gap) {
-      feed(reply.decided(), leaderDecided);
+    if (state != State.STREAMING || received == Acceptor.UNMATCHED || gap) {
+      resync(reply.decided(), leaderDecided);
     }
   }
 
   /** The follower requests the entries after {@code want.decided}. */
   void onWant(Message.Want want, long leaderDecided) {
     if (want.resumes()) {
-      fedAfter = NEVER;
+      lastResyncSlot = NEVER;
     }
-    feed(want.decided(), leaderDecided);
+    resync(want.decided(), leaderDecided);
   }
 
   /**
    * Sends the entries after {@code decided}, unless the backoff for the same request still runs.
    */
-  void feed(long decided, long leaderDecided) {
-    if (decided != fedAfter) {
-      feeding.begin();
-    } else if (feeding.isDue()) {
-      feeding.repeat();
+  void resync(long decided, long leaderDecided) {
+    if (decided != lastResyncSlot) {
+      resyncBackoff.begin();
+    } else if (resyncBackoff.isDue()) {
+      resyncBackoff.repeat();
     } else {
       return;
     }
-    fedAfter = decided;
+    lastResyncSlot = decided;
     progressTick = local.ticks().now();
     if (decided >= log.base()) {
       sync(Math.min(decided, log.length()), leaderDecided);
     } else {
-      next = 0;
-      if (!behind) {
-        behind = true;
+      if (state != State.CATCHING_UP) {
+        stopStreaming(State.CATCHING_UP);
         local.outbox().observe(new Observation.FellBehind(member, decided));
       }
       acceptor.serveDecided(member, decided);
@@ -183,10 +210,10 @@ final class Peer {
   }
 
   private void sync(long after, long leaderDecided) {
-    if (matched != Acceptor.UNMATCHED && !behind) {
+    if (matched != Acceptor.UNMATCHED && state != State.CATCHING_UP) {
       local.outbox().observe(new Observation.Resynced(member));
     }
-    behind = false;
+    state = State.STREAMING;
     var entries = log.entries(after + 1, log.length());
     var sync = new Message.Sync(ballot, after, log.hash(after), entries, leaderDecided);
     local.outbox().send(member, sync);
@@ -196,8 +223,10 @@ final class Peer {
 
   /** Sends new entries, up to the pipeline limit. */
   void stream(long leaderDecided) {
-    if (next <= log.base()) {
-      next = 0;
+    if (state == State.STREAMING && next <= log.base()) {
+      stopStreaming(State.PROBING);
+    }
+    if (state != State.STREAMING) {
       return;
     }
     long known = Math.max(matched, log.base());
@@ -214,6 +243,11 @@ final class Peer {
       local.outbox().send(member, new Message.Commit(ballot, leaderDecided));
       toldDecided = leaderDecided;
     }
+  }
+
+  private void stopStreaming(State then) {
+    state = then;
+    next = 0;
   }
 
   private boolean admits(long known) {

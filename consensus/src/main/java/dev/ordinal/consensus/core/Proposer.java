@@ -38,9 +38,10 @@ final class Proposer {
   /** The slot of this leader's first own entry, a no-op (rule R8). */
   private long barrier = NOT_PROPOSED;
 
+  /** When the last heartbeats were sent. */
   private long heartbeatTick;
 
-  /** The membership change to propose as soon as the window has room. */
+  /** The membership change to propose as soon as the window is open. */
   private Event.@Nullable Reconfigure change;
 
   /** The lease is valid in this step, so reads need no heartbeat round. */
@@ -109,7 +110,7 @@ final class Proposer {
   void startFirst() {
     long since = local.membership().range().since();
     proposeBarrier();
-    peers.keySet().forEach(member -> feed(member, since));
+    peers.keySet().forEach(member -> resync(member, since));
     sendHeartbeats();
     decide();
   }
@@ -117,7 +118,7 @@ final class Proposer {
   /** Starts leading. Members that promised get a Sync now, the others after a heartbeat reply. */
   void start(Map<Integer, Message.Promise> promises) {
     proposeBarrier();
-    promises.forEach((member, promise) -> feed(member, promise.decided()));
+    promises.forEach((member, promise) -> resync(member, promise.decided()));
     sendHeartbeats();
     decide();
   }
@@ -266,8 +267,8 @@ final class Proposer {
     return held;
   }
 
-  private void feed(int member, long decided) {
-    peer(member).feed(decided, learner.decided());
+  private void resync(int member, long decided) {
+    peer(member).resync(decided, learner.decided());
   }
 
   void onWant(int from, Message.Want want) {
@@ -282,6 +283,10 @@ final class Proposer {
   /**
    * Rule R5: a slot is decided when a quorum has it durable in this ballot. The leader's own disk
    * is one vote like any other.
+   *
+   * <p>Counting equal entries from earlier ballots would be wrong. An entry can be on a majority of
+   * the disks, in different ballots, and still lose to a tail with a higher ballot than all of
+   * them.
    */
   void decide() {
     if (acceptor.log().length() == learner.decided()) {
@@ -372,7 +377,7 @@ final class Proposer {
     proposeChange();
     boolean held = barrier == NOT_PROPOSED || isChanging();
     if (!held && local.groups().mayStart()) {
-      while (!queue.isEmpty() && hasRoom(queue.nextBytesMax()) && !learner.isBacklogged()) {
+      while (!queue.isEmpty() && fitsWindow(queue.nextBytesMax()) && !learner.isBacklogged()) {
         CommandQueue.Cut cut = queue.cut();
         LoggedEntry logged = acceptor.propose(cut.entry());
         learner.await(logged.slot(), cut.tickets());
@@ -380,12 +385,12 @@ final class Proposer {
     }
   }
 
-  private boolean hasRoom(long bytes) {
+  private boolean fitsWindow(long bytes) {
     return isWindowOpen(
         bytes + acceptor.log().bytesBetween(learner.decided(), acceptor.log().length()));
   }
 
-  /** Rule R8. An adopted tail may fill the window (rule R7): then the barrier waits for room. */
+  /** Rule R8. An adopted tail may fill the window (rule R7): then the barrier must wait. */
   private void proposeBarrier() {
     if (barrier == NOT_PROPOSED && isWindowOpen(0) && !acceptor.isClosing()) {
       barrier = acceptor.propose(Entry.barrier()).slot();

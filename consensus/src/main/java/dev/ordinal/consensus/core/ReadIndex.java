@@ -24,8 +24,14 @@ final class ReadIndex {
   private final Local local;
   private final Reads own;
   private final ArrayDeque<Question> waiting = new ArrayDeque<>();
+
+  /** The number of the newest heartbeat round. */
   private long startedRound;
+
+  /** When that round began. */
   private long startedTick;
+
+  /** The newest round that a quorum has echoed. */
   private long confirmedRound;
 
   /** {@code own} are the reads that wait at this very replica. */

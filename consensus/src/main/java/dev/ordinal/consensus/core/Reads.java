@@ -22,7 +22,9 @@ final class Reads {
   /** The number of requests sent. */
   private long asked;
 
+  /** The leader that got the last request. */
   private int askedNode = Role.NOBODY;
+
   private final Retry retry;
 
   /**

@@ -6,7 +6,11 @@ package dev.ordinal.consensus.core;
  */
 final class Retry {
   private final Local local;
+
+  /** When the request was last sent. */
   private long sentTick;
+
+  /** How long after that it is due again. */
   private long intervalTicks;
 
   Retry(Local local) {

@@ -2,7 +2,27 @@ package dev.ordinal.consensus.core;
 
 import dev.ordinal.consensus.quorum.Configuration;
 
-/** The current role of this replica, and all transitions between roles. */
+/**
+ * The current role of this replica, and all transitions between roles. A replica starts as a
+ * follower without a leader. {@code consensus/transcripts} shows the transitions at work.
+ *
+ * <pre>
+ * from         to           when
+ * Following    PreVoting    its election timer is due, and it has written and applied everything
+ *              Campaigning  its leader sends Transfer, and it has that leader's whole log
+ * PreVoting    Campaigning  an electing quorum has granted the pre-vote
+ * Campaigning  Leading      an electing quorum has promised, and the adopted tail is durable
+ *              PreVoting    its timer is due while it still lacks decided entries
+ *              Following    a voter rejects its ballot, or a decided entry conflicts
+ *                           with the tail that it has adopted
+ * Starting     Leading      the new configuration is durable here
+ *              Following    a decided entry conflicts with its tail
+ * Leading      Following    it steps down, for an {@link Observation.Reason}
+ * any role     Following    it promises or hears a higher ballot, or hears a current leader;
+ *                           or a stop-sign is decided that names another first leader
+ *              Starting     a stop-sign is decided that names it as the first leader
+ * </pre>
+ */
 final class Roles {
   private static final int NOBODY = Role.NOBODY;
 

@@ -19,11 +19,14 @@ final class Setbacks {
   private static final int MEMORY_TIMEOUTS = 64;
 
   private final Local local;
+
+  /** The setbacks that are not yet forgotten. */
   private int count;
 
   /** How many of them were leaderships without progress. */
   private int stalls;
 
+  /** The tick at which the reluctance ends. */
   private long reluctantUntil;
 
   Setbacks(Local local) {

@@ -43,6 +43,8 @@ final class Allocator {
   private final Credit credit;
   private final Request request;
   private final Allocation[] made;
+
+  /** How much of {@link #made} is filled. */
   private int madeCount;
 
   /** What {@code row} wants in addition to the allocations that it has {@code kept}. */

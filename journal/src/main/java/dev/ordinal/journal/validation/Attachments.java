@@ -16,8 +16,13 @@ final class Attachments {
   private final Map<Long, Load> loads = new HashMap<>();
   private final LeaseAllocations allocations;
 
+  /** The keys that the draft newly attaches, over all leases. */
   private int keys;
+
+  /** Those of them that have a time to live. Each needs a lease of its own. */
   private int ownLeases;
+
+  /** The memory that these keys and leases will take. */
   private long bytes;
 
   private record Load(int keys, long keyBytes) {
@@ -34,7 +39,7 @@ final class Attachments {
     return switch (tenure) {
       case Tenure.Forever() -> null;
       case Tenure.Limited limited ->
-          hasRoomFor(key, LeaseView.LEASE_BYTES) && ownLeases < leases.room().leases()
+          hasCapacityFor(key, LeaseView.LEASE_BYTES) && ownLeases < leases.room().leases()
               ? null
               : new Refusal.LeaseFull(0);
       case Tenure.Leased(long lease) -> check(key, lease);
@@ -49,17 +54,19 @@ final class Attachments {
       return null;
     }
     Load load = loads.getOrDefault(lease, Load.NONE);
-    LeaseView.LeaseRoom room = leases.room(lease);
-    if (load.keys() >= room.keys() || load.keyBytes() + key.length() > room.keyBytes()) {
+    LeaseView.LeaseRoom left = leases.room(lease);
+    if (load.keys() >= left.keys() || load.keyBytes() + key.length() > left.keyBytes()) {
       return new Refusal.LeaseFull(lease);
     }
-    return hasRoomFor(key, 0) ? null : new Refusal.LeaseFull(0);
+    return hasCapacityFor(key, 0) ? null : new Refusal.LeaseFull(0);
   }
 
-  /** Whether all leases together have room for {@code key}, and for {@code moreBytes} beside it. */
-  private boolean hasRoomFor(Key key, long moreBytes) {
-    LeaseView.StoreRoom room = leases.room();
-    return keys < room.keys() && bytes + LeaseView.bytesOf(key) + moreBytes <= room.bytes();
+  /**
+   * Whether all leases together have capacity for {@code key}, and for {@code moreBytes} beside it.
+   */
+  private boolean hasCapacityFor(Key key, long moreBytes) {
+    LeaseView.StoreRoom left = leases.room();
+    return keys < left.keys() && bytes + LeaseView.bytesOf(key) + moreBytes <= left.bytes();
   }
 
   LeaseAllocations allocations() {

@@ -23,7 +23,9 @@ public record Claimed(long raised, long lowered) {
         lowered + Math.min(before, 0) - Math.min(after, 0));
   }
 
-  /** What is left of {@code bounds} for the value itself; they must have room for the claims. */
+  /**
+   * What is left of {@code bounds} for the value itself; they must be wide enough for the claims.
+   */
   Bounds within(Bounds bounds) {
     return new Bounds(bounds.low() + raised, bounds.high() - lowered);
   }

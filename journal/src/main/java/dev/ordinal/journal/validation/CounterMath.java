@@ -14,11 +14,11 @@ final class CounterMath {
 
   /** Null if {@code value + delta} stays within {@code bounds}, which admit {@code value}. */
   static @Nullable Refusal breaks(Key key, long value, long delta, Bounds bounds) {
-    long room = delta >= 0 ? bounds.high() - value : value - bounds.low();
+    long distance = delta >= 0 ? bounds.high() - value : value - bounds.low();
     long step = delta >= 0 ? delta : -delta;
-    return Long.compareUnsigned(step, room) <= 0
+    return Long.compareUnsigned(step, distance) <= 0
         ? null
-        : new Refusal.Bound(key, step - room, value);
+        : new Refusal.Bound(key, step - distance, value);
   }
 
   /** Whether the sum of both is a {@code long}. */

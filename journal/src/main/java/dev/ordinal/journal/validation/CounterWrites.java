@@ -87,8 +87,8 @@ final class CounterWrites {
    */
   private @Nullable Refusal move(
       Write last, KeyState.Counter counter, long delta, Claimed others, Claims after) {
-    Bounds room = others.within(counter.bounds());
-    Refusal refusal = CounterMath.breaks(last.key(), counter.value(), delta, room);
+    Bounds unclaimed = others.within(counter.bounds());
+    Refusal refusal = CounterMath.breaks(last.key(), counter.value(), delta, unclaimed);
     return refusal != null
         ? refusal
         : write(last, counter.value() + delta, counter.bounds(), after);

@@ -33,6 +33,7 @@ final class Credit {
   /** By pool, the answers of {@link #beyond} since the row's last allocation. */
   private Map<Key, Amounts> known = Collections.emptyMap();
 
+  /** How many new allocations the row had then. */
   private int madeWhenKnown = -1;
 
   /**

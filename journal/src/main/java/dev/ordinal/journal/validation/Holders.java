@@ -31,8 +31,13 @@ final class Holders {
   /** By pool, the rows of the first {@link #indexed} placements. */
   private final Map<Key, List<Key>> placed = new TreeMap<>();
 
+  /** Placements are indexed only when holders are looked up. */
   private int indexed;
+
+  /** The refusals so far that have asked for examples. */
   private int namingRefusals;
+
+  /** The bytes of the keys that they have named. */
   private long namedBytes;
 
   /** Ascending rows, and what it has cost to find them. */

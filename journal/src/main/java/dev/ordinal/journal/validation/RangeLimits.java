@@ -24,7 +24,7 @@ public record RangeLimits(int keysMax, long readBytesMax) {
     };
   }
 
-  /** Whether a transaction may write so many keys. A few keys may have any length. */
+  /** Whether a transaction may write this many keys. A few keys may have any length. */
   boolean admit(int keys, long keyBytes) {
     return keys <= keysMax
         && (keys <= Limits.STANDARD.operationsMax() || keyBytes <= Limits.BULK_KEY_BYTES_MAX);

@@ -29,9 +29,10 @@ final class RowWrites {
   private final PoolWrites pools;
   private final LeaseAllocations leases;
 
-  /** Those of all alternatives so far. The present one's begin at {@link #placementsFrom}. */
+  /** Those of all alternatives so far. */
   private final List<Placement> placements = new ArrayList<>();
 
+  /** Where the placements of the present alternative begin. */
   private int placementsFrom;
 
   /** By row, the demands that wait, oldest first. Null while demands are met at once. */

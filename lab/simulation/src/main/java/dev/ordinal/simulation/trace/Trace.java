@@ -7,16 +7,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The events of a run: a rolling digest of every (time, member, event) to compare two runs of one
- * seed, and optionally the same as lines of text.
+ * seed. It also passes them to an observer, if there is one.
  */
 public final class Trace {
-  private final @Nullable Consumer<String> lines;
+  private final @Nullable Observer observer;
   private long digest;
   private long events;
 
   /** With {@code lines} null, only the digest is kept. */
   public Trace(@Nullable Consumer<String> lines) {
-    this.lines = lines;
+    this.observer = lines == null ? null : new TraceLines(lines);
+  }
+
+  public Trace(Observer observer) {
+    this.observer = observer;
   }
 
   public long digest() {
@@ -32,27 +36,25 @@ public final class Trace {
   public void event(long now, int member, Event event) {
     events++;
     digest = Fingerprint.mix(digest, now, member, Fingerprint.of(event));
-    if (lines != null && !(event instanceof Event.Tick)) {
-      print(now, member, event.toString());
+    if (observer != null) {
+      observer.event(now, member, event);
     }
   }
 
-  /** {@code member} wants {@code effect}; told by the events already, so it is text only. */
+  /**
+   * {@code member} wants {@code effect}; told by the events already, so it is not in the digest.
+   */
   public void effect(long now, int member, Action effect) {
-    if (lines != null) {
-      print(now, member, "    " + effect);
+    if (observer != null) {
+      observer.effect(now, member, effect);
     }
   }
 
   /** Something happens to the surroundings of {@code member}; 0 for all of them. */
   public void surroundings(long now, int member, String what) {
     digest = Fingerprint.mix(digest, now, member, what.hashCode());
-    print(now, member, "*** " + what);
-  }
-
-  private void print(long now, int member, String text) {
-    if (lines != null) {
-      lines.accept("%8d.%03d  %d  %s".formatted(now / 1_000, now % 1_000, member, text));
+    if (observer != null) {
+      observer.surroundings(now, member, what);
     }
   }
 }

@@ -87,7 +87,7 @@ final class Clients implements Asker {
   }
 
   /** {@code changer} will ask {@code machine} for a change, by the ticket that this gives. */
-  long start(MembershipChanger changer, Machine machine) {
+  long start(Asker changer, Machine machine) {
     long ticket = nextTicket();
     if (machine.isUp()) {
       waiting.put(ticket, changer);
