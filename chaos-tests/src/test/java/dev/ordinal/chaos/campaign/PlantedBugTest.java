@@ -3,7 +3,12 @@ package dev.ordinal.chaos.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordinal.chaos.history.Anomaly;
+import dev.ordinal.simulation.mutants.Mutants;
+import dev.ordinal.simulation.mutants.PlantedClasses;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a judge finds a bug in real replicas. */
 class PlantedBugTest {
@@ -16,6 +21,25 @@ class PlantedBugTest {
                 .allMatch(kind -> bug.isShownBy(new Anomaly(kind, "x").toString())))
         .noneMatch(bug -> bug.isShownBy(new Anomaly(Anomaly.Kind.UNDECIDED, "x").toString()))
         .noneMatch(bug -> bug.isShownBy("50 more commits did not come within 1 minute"));
+  }
+
+  /** Hunts take long and run seldom, so they would notice a stale patch only much later. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "chaos/ageing/ageing.diff",
+        "chaos/campaign/replicas.diff",
+        "chaos/system/conditions.diff",
+        "chaos/system/journal.diff",
+        "chaos/system/pools.diff",
+        "simulation/mutants/consensus.diff",
+        "simulation/mutants/lasting.diff",
+        "simulation/mutants/log.diff"
+      })
+  void everyBugCanBePlantedInThePresentSources(String patches) {
+    assertThat(Mutants.read(PlantedBug.class, "/dev/ordinal/" + patches))
+        .isNotEmpty()
+        .allSatisfy(bug -> assertThat(PlantedClasses.sources(bug, Path.of(".."))).isNotEmpty());
   }
 
   @Test

@@ -46,7 +46,8 @@ public final class PlantedClasses {
     }
   }
 
-  private static Map<String, String> sources(Mutant mutant, Path checkout) {
+  /** The changed sources, by file. Throws if the place of an edit is missing or ambiguous. */
+  public static Map<String, String> sources(Mutant mutant, Path checkout) {
     Map<String, String> sources = new LinkedHashMap<>();
     for (Mutant.Edit edit : mutant.edits()) {
       String source = sources.computeIfAbsent(edit.file(), file -> read(checkout, file));
